@@ -17,7 +17,15 @@ import java.util.Arrays;
  * </pre>
  *
  * A_j and s also decay during the refractory period; v and h do not change. Arguments: C (ms), R, E_L, theta, a_v, b_v and b_s (rates),
- * delta_s, f_v, delta_v, and the lists tau (ms), f and delta with one value for each after-spike current.
+ * delta_s, f_v, delta_v, and the lists tau (ms), f and delta with one value for each after-spike current. For example, in entrain.conf:
+ *
+ * <pre>
+ * cell_model = PublishedGlif5.java
+ * cell_args {
+ *   C = 10 ms, R = 1, E_L = 0, theta = 1, a_v = 2 Hz, b_v = 10 Hz, b_s = 50 Hz, delta_s = 0.2, f_v = 0.1, delta_v = 0.05
+ *   tau = [10 ms, 50 ms], f = [0.9, 1], delta = [-0.3, -0.1]
+ * }
+ * </pre>
  */
 public final class PublishedGlif5 implements ScalarCellModel {
   private final double dtMs;
