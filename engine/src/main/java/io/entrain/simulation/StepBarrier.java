@@ -8,12 +8,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Barrier at which the threads of a process meet after every round. A waiting thread first spins, which makes a round cheap, and then
  * yields, so that other threads can run on a busy machine. If a thread fails, the barrier is broken and no longer blocks.
+ *
+ * <p>A thread learns in stages that all others have arrived: first from the three before it, then from those 4, 8 and 12 before it, which
+ * have by then heard of their three, and so on. So each of 64 threads reads 9 counters, not 63.
  */
-final class StepBarrier {
+class StepBarrier {
   private static final VarHandle ROUNDS = MethodHandles.arrayElementVarHandle(long[].class);
   /** Distance between the counters of two threads, so that they are in different cache lines. */
   private static final int STRIDE = 16;
   private static final int SPINS = 400;
+
+  /** Each stage multiplies the number of threads of which one has heard by this. */
+  private static final int FAN = 4;
+
+  /** More than the stages of a round. A counter has the round times this number, plus the stage. */
+  private static final int STAGES = 16;
 
   private final int threads;
   private final long[] rounds;
@@ -33,21 +42,34 @@ final class StepBarrier {
    * @return false if the barrier is broken
    */
   boolean await(int thread, int stride, long round) {
-    ROUNDS.setRelease(rounds, (thread + 1) * STRIDE, round);
-    for (int other = 0; other < threads; other += stride) {
-      int spins = 0;
-      while ((long) ROUNDS.getAcquire(rounds, (other + 1) * STRIDE) < round) {
-        if (cause.get() != null) {
+    int members = Math.ceilDiv(threads, stride);
+    long stage = round * STAGES;
+    for (int step = 1; step < members; step *= FAN) {
+      ROUNDS.setRelease(rounds, (thread + 1) * STRIDE, ++stage);
+      for (int distance = step; distance < Math.min(FAN * step, members); distance += step) {
+        int other = thread - distance * stride;
+        if (!awaitStage(other < 0 ? other + members * stride : other, stage)) {
           return false;
-        }
-        if (++spins < SPINS) {
-          Thread.onSpinWait();
-        } else {
-          Thread.yield();
         }
       }
     }
     return cause.get() == null;
+  }
+
+  /** Waits until another thread has reached a stage. Returns false if the barrier is broken. */
+  boolean awaitStage(int other, long stage) {
+    int spins = 0;
+    while ((long) ROUNDS.getAcquire(rounds, (other + 1) * STRIDE) < stage) {
+      if (cause.get() != null) {
+        return false;
+      }
+      if (++spins < SPINS) {
+        Thread.onSpinWait();
+      } else {
+        Thread.yield();
+      }
+    }
+    return true;
   }
 
   /** Breaks the barrier permanently. Only the first cause is kept. */

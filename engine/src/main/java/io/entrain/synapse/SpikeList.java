@@ -16,8 +16,11 @@ public final class SpikeList {
     neurons = new int[capacity];
   }
 
+  /** Does not write to an empty list, so that other threads keep it in their caches. */
   public void clear() {
-    size = 0;
+    if (size != 0) {
+      size = 0;
+    }
   }
 
   public void add(int neuron) {

@@ -9,17 +9,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StepBarrierTest {
-  private static final int ROUNDS = 2000;
-
   /** Returns the rounds after which a thread found another one in a round that the barrier should rule out. */
-  private static List<Integer> wrongRounds(StepBarrier barrier, int partition, int[][] reached) {
+  private static List<Integer> wrongRounds(StepBarrier barrier, int partition, int stride, int rounds, int[][] reached) {
     List<Integer> wrong = new ArrayList<>();
-    for (int round = 1; round <= ROUNDS; round++) {
-      reached[partition][0] = round;
-      barrier.await(partition, 1, round);
+    for (int round = 1; round <= rounds; round++) {
+      reached[partition / stride][0] = round;
+      barrier.await(partition, stride, round);
       for (int[] other : reached) {
         if (other[0] != round && other[0] != round + 1) {
           wrong.add(round);
@@ -30,20 +28,34 @@ class StepBarrierTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 5})
-  void shouldHoldEachThreadUntilAllHaveArrived(int threads) throws Exception {
+  @CsvSource({"1, 1, 2000", "2, 1, 2000", "5, 1, 2000", "11, 2, 200", "19, 1, 100"})
+  void shouldHoldEachThreadUntilAllHaveArrived(int threads, int stride, int rounds) throws Exception {
     StepBarrier barrier = new StepBarrier(threads);
-    int[][] reached = new int[threads][1];
+    int[][] reached = new int[Math.ceilDiv(threads, stride)][1];
     List<Future<List<Integer>>> results = new ArrayList<>();
     try (ExecutorService executor = Executors.newFixedThreadPool(threads)) {
-      for (int thread = 0; thread < threads; thread++) {
+      for (int thread = 0; thread < threads; thread += stride) {
         int partition = thread;
-        results.add(executor.submit(() -> wrongRounds(barrier, partition, reached)));
+        results.add(executor.submit(() -> wrongRounds(barrier, partition, stride, rounds, reached)));
       }
     }
     for (Future<List<Integer>> result : results) {
       assertThat(result.get()).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "4, 3", "5, 4", "16, 6", "64, 9", "256, 12"})
+  void shouldReadFewCountersOfOtherThreads(int threads, int counters) {
+    List<Integer> read = new ArrayList<>();
+    StepBarrier barrier = new StepBarrier(threads) {
+      @Override
+      boolean awaitStage(int other, long stage) {
+        return read.add(other);
+      }
+    };
+    barrier.await(1, 1, 1);
+    assertThat(read).hasSize(counters).doesNotContain(1).doesNotHaveDuplicates();
   }
 
   @Test
