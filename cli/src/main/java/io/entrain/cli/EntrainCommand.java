@@ -63,16 +63,23 @@ final class EntrainCommand implements Runnable {
   @Spec
   private CommandSpec spec;
 
-  @Option(
-      names = "--debug",
-      scope = ScopeType.INHERIT,
-      description = "Show the stack trace of an error.")
   private boolean debug;
 
   private final Map<String, String> environment;
 
   private EntrainCommand(Map<String, String> environment) {
     this.environment = environment;
+  }
+
+  @Option(
+      names = "--debug",
+      scope = ScopeType.INHERIT,
+      description = "Show the stack trace of an error, and how many threads simulate.")
+  void setDebug(boolean wanted) {
+    debug = wanted;
+    if (wanted) {
+      Logging.showChoiceOfThreads();
+    }
   }
 
   /** The command with all its subcommands. {@code environment}: environment variables. */

@@ -48,6 +48,15 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.jhdf").setLevel(Level.ERROR);
   }
 
+  /** Writes to standard error how many threads simulate, and why. */
+  static void showChoiceOfThreads() {
+    Logger logger = context().getLogger("io.entrain.simulation");
+    logger.detachAndStopAllAppenders();
+    logger.addAppender(started(context(), standardError()));
+    logger.setAdditive(false);
+    logger.setLevel(Level.DEBUG);
+  }
+
   /**
    * Writes warnings and errors also to a file on a file system that may be slow or not available. Nobody waits for it: messages are then
    * missing there.

@@ -1,11 +1,16 @@
 package io.entrain.simulation;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Decides how many partitions a thread simulates: one, or two while the machine is busy. If another process uses a processor, threads that
  * wait for each other in every round are slower than half as many threads. The choice compares measured speeds, and repeats the comparison
  * less and less often. It never changes a result.
  */
 class ThreadChoice {
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadChoice.class);
+
   /** A measurement has at most this number of steps: about 10 ms in the default network. */
   private static final int MOST_STEPS = 2000;
 
@@ -94,7 +99,7 @@ class ThreadChoice {
         if (Math.max(usual, perStep) <= COMPARABLE * Math.min(usual, perStep)) {
           decide(other, Math.min(usual, perStep));
         } else if (comparisons == MOST_COMPARISONS) {
-          decide(otherSum, usualSum);
+          decide(otherSum / comparisons, usualSum / comparisons);
         } else {
           measurements = pause - 1;
         }
@@ -102,8 +107,14 @@ class ThreadChoice {
     }
   }
 
+  /** Chooses by the time of a step with each choice, ns. */
   private void decide(double ofOther, double ofUsual) {
     boolean faster = ofOther * MARGIN < ofUsual;
+    if (LOG.isDebugEnabled()) {
+      LOG.debug(
+          "a step takes {} ns with all threads and {} ns with half of them: {} go on", Math.round(shared ? ofOther : ofUsual),
+          Math.round(shared ? ofUsual : ofOther), faster != shared ? "half" : "all");
+    }
     shared = faster != shared;
     pause = faster ? PAUSE_AFTER_CHANGE : Math.min(2 * pause, LONGEST_PAUSE);
     measurements = 0;
