@@ -5,10 +5,12 @@ import io.entrain.config.LifConfig;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.network.NeuronTable;
+import io.entrain.network.SynapseTable;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * The target rates of selected neurons.
@@ -40,9 +42,7 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
 
   private static float[][][] predict(Experiment experiment, ExperimentFiles files, int[] neurons) {
     ExperimentConfig config = experiment.config();
-    RicciardiTransfer[] transfers = config.dynamics().synapses().k() == 0
-        ? TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config))
-        : withSynapticNoise(config, files.readInitial().currentSpread());
+    RicciardiTransfer[] transfers = Arrays.stream(neurons).mapToObj(transfers(experiment, files)).toArray(RicciardiTransfer[]::new);
     boolean hasFormula = config.dynamics().cell() instanceof LifConfig;
     double[] external = experiment.model().constants().synapses().externalInput();
     float[][][] hz = new float[experiment.tasks().size()][config.time().targetRows()][neurons.length];
@@ -52,22 +52,21 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
         for (int i = 0; i < neurons.length; i++) {
           int neuron = neurons[i];
           double mean = targets.get(row, neuron) + external[neuron];
-          hz[task][row][i] = hasFormula && experiment.isTrained(neuron) ? (float) transfers[neuron].rate(mean) : Float.NaN;
+          hz[task][row][i] = hasFormula && experiment.isTrained(neuron) ? (float) transfers[i].rate(mean) : Float.NaN;
         }
       }
     }
     return hz;
   }
 
-  /** The transfer functions of neurons whose noise comes from the static synapses. */
-  private static RicciardiTransfer[] withSynapticNoise(ExperimentConfig config, double currentSpread) {
-    LifConfig cell = config.dynamics().cell().lif();
-    double synapticMs = config.dynamics().synapses().tauBaleMs();
-    double sigma = RicciardiTransfer.sigmaOfCurrent(currentSpread, synapticMs);
-    double raised = RicciardiTransfer.raisedBySynapses(sigma, cell.tauMemeMs(), synapticMs);
-    RicciardiTransfer[] transfers = new RicciardiTransfer[config.population().neurons()];
-    Arrays.fill(
-        transfers, new RicciardiTransfer(sigma, cell.tauMemeMs(), cell.threshe() + raised, cell.vre() + raised, cell.refracMs()));
-    return transfers;
+  /** The transfer function of each neuron. Its noise comes from the static synapses, if there are any. */
+  private static IntFunction<RicciardiTransfer> transfers(Experiment experiment, ExperimentFiles files) {
+    ExperimentConfig config = experiment.config();
+    SynapseTable synapses = experiment.model().staticSynapses();
+    if (synapses != null && config.dynamics().synapses().k() > 0) {
+      return new SynapticNoise(config, synapses, files.readInitial().spikeCounts())::transfer;
+    }
+    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    return neuron -> transfers[neuron];
   }
 }
