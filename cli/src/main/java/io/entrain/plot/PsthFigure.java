@@ -19,6 +19,8 @@ final class PsthFigure {
   /** Narrower bins are merged to about this width, because they would show little but noise. */
   private static final double BIN_MS = 50;
 
+  private static final String REACHED = "from the current reached";
+
   private PsthFigure() {}
 
   /** One panel for each neuron at {@code positions} in the results. */
@@ -78,7 +80,11 @@ final class PsthFigure {
     double[] rate = results.tasks().get(task).targetRateHz(neuron);
     double[] centres = time.fromMs(IntStream.range(0, model.bins()).mapToDouble(model::centreMs).toArray());
     CurvePlot curves = curves(results, centres, model.meanHz(), model.semHz());
-    curves.line(source(results), time.fromMs(TrialData.rowTimesMs(results, task)), rate, Theme.LINE, Theme.BLACK);
+    double[] times = time.fromMs(TrialData.rowTimesMs(results, task));
+    curves.line(source(results), times, rate, Theme.LINE, Theme.BLACK);
+    if (RateOfCurrent.isKnown(results)) {
+      curves.line(REACHED, times, RateOfCurrent.of(results.tasks().get(task), neuron), Theme.DASHED_LINE, Theme.BLACK);
+    }
     String title = NeuronPages.title(results, neuron, merged(rate, periods), model.meanHz());
     return new PanelGrid.Panel(title, null, curves.finishFromZero(time.scale(), MAX_TICKS));
   }
@@ -105,6 +111,9 @@ final class PsthFigure {
   static Legend legend(TestResults results, TrialData.TimeAxis time) {
     String model = results.trials() == 1 ? "model, 1 trial" : "model, mean of " + results.trials() + " trials \u00b1 s.e.m.";
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(source(results), Theme.LINE, Theme.BLACK)));
+    if (RateOfCurrent.isKnown(results)) {
+      entries.add(Legend.Entry.line(REACHED, Theme.DASHED_LINE, Theme.BLACK));
+    }
     entries.add(
         results.trials() == 1
             ? Legend.Entry.line(model, Theme.MEDIUM_LINE, Theme.BLUE)

@@ -32,6 +32,19 @@ final class PsthFigureTest {
   }
 
   @Test
+  void shouldPredictTheRateAtTheCurrentThatANeuronHasReached() {
+    TestResults predicted = SyntheticResults.of(1, 2, 1);
+    TestResults.Task task = predicted.tasks().getFirst();
+    double middle = Arrays.stream(task.target(0)).average().orElseThrow();
+    for (int row = 0; row < task.rows(); row++) {
+      task.trials().get(0).currents()[row][0] = (float) middle + 0.1f;
+      task.trials().get(1).currents()[row][0] = (float) middle + 0.3f;
+    }
+    double expected = 25 / (1 + Math.exp(-3 * (middle + 0.2 - 0.7)));
+    assertThat(Datasets.y(panel(predicted, 0).plot(), "from the current reached")[0]).isCloseTo(expected, within(0.02));
+  }
+
+  @Test
   void shouldStartAtZeroHertz() {
     assertThat(panel(results, 0).plot().getRangeAxis().getLowerBound()).isZero();
   }
@@ -48,7 +61,7 @@ final class PsthFigureTest {
   @Test
   void shouldHaveNoBandForASingleTrial() {
     TestResults single = SyntheticResults.of(1, 1, 1);
-    assertThat(panel(single, 0).plot().getDatasetCount()).isEqualTo(2);
+    assertThat(panel(single, 0).plot().getDatasetCount()).isEqualTo(3);
   }
 
   @Test
