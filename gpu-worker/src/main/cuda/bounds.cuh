@@ -15,6 +15,8 @@ struct ColumnArguments {
   int steps;
   /** The first of the columns; there are ROWS, of which the last may be beyond P. */
   int first;
+  /** Number of updates that can be pending. */
+  int depth;
 };
 
 /** Copies some columns of P, with its pending updates. A block copies those of a batch; each warp of it, some rows. */
@@ -24,7 +26,7 @@ __device__ void copyColumns(const ColumnArguments<Real, Number, Stored>& a) {
   const int lane = threadIdx.x % LANES;
   const int inputs = batch.inputs;
   const Stored* p = a.covariances + batch.covariances + lane;
-  const Number* pending = a.pending + size_t(batch.vectors) * PENDING + lane;
+  const Number* pending = a.pending + size_t(batch.vectors) * a.depth + lane;
   Real* columns = a.columns + size_t(batch.vectors) * ROWS + lane;
   for (int row = threadIdx.x / LANES; row < inputs; row += blockDim.x / LANES) {
     for (int column = a.first; column < min(a.first + ROWS, inputs); column++) {

@@ -3,6 +3,7 @@
 #include "history.cuh"
 #include "learned.cuh"
 #include "rounded.cuh"
+#include "rows.cuh"
 #include "steps.cuh"
 #include "traces.cuh"
 
@@ -76,6 +77,8 @@ using IntRows = RowArguments<Real, Saturating<int>>;
 KERNELS(gain, LANES, updateGain<true>, OwnGain)
 KERNELS(gain_global, LANES, updateGain<false>, OwnGain)
 KERNELS(gain_other, LANES, updateGain<false>, OtherGain)
+KERNELS(gain_rows, LANES, updateGainFromChanges<true>, ChangeArguments)
+KERNELS(gain_rows_global, LANES, updateGainFromChanges<false>, ChangeArguments)
 KERNELS(gain_float16, LANES, updateRounded, HalfGain)
 KERNELS(gain_int16, LANES, updateRounded, ShortGain)
 KERNELS(gain_int32, LANES, updateRounded, IntGain)

@@ -9,12 +9,14 @@ import io.entrain.learning.FloatHistorySolver;
 import io.entrain.learning.FloatPackedKernel;
 import io.entrain.learning.FloatPlasticSynapses;
 import io.entrain.learning.FloatQuantizedCovariance;
+import io.entrain.learning.FloatRowCovariance;
 import io.entrain.learning.InputPenalties;
 import io.entrain.learning.LaneLayout;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -27,6 +29,12 @@ import org.openjdk.jmh.annotations.Setup;
  */
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class CovarianceBenchmark extends KernelBenchmark {
+  /** The traces repeat after so many updates. From one to the next they decay, and some inputs fire: 4 Hz, 10 ms. */
+  private static final int UPDATES = 64;
+
+  private static final float DECAY = 0.9355f;
+  private static final double SHARE_THAT_FIRES = 0.04;
+
   /** Number of neurons of the thread. */
   @Param("2048")
   public int neurons;
@@ -35,12 +43,13 @@ public class CovarianceBenchmark extends KernelBenchmark {
   @Param({"58", "128", "400"})
   public int inputs;
 
-  @Param({"float32", "float16", "int16", "small"})
+  @Param({"float32", "rows", "float16", "int16", "small"})
   public String storage = "";
 
   private LaneLayout layout;
   private FloatGainSolver solver;
-  private float[] traces;
+  private float[][] traces;
+  private int updates;
   private float[] product;
 
   @Setup
@@ -54,13 +63,18 @@ public class CovarianceBenchmark extends KernelBenchmark {
     solver = switch (storage) {
       case "float16" -> stored(CovarianceFormat.FLOAT16, 1);
       case "int16" -> stored(CovarianceFormat.INT16, 4096);
+      case "rows" -> withIdentity(new FloatRowCovariance(layout, DECAY), 1);
       case "small" -> new FloatHistorySolver(new FloatPlasticSynapses(table, layout, 1), new InputPenalties(0, 1, 0.8, 0.01), 10);
       default -> withIdentity(new FloatCovariance(layout, FloatPackedKernel.create()), 1);
     };
-    traces = new float[FloatPackedKernel.vectorLength(inputs)];
     product = new float[FloatPackedKernel.vectorLength(inputs)];
-    for (int i = 0; i < traces.length; i++) {
-      traces[i] = 0.01f * (i % 17);
+    SplittableRandom random = new SplittableRandom(1);
+    traces = new float[UPDATES][product.length];
+    for (int update = 0; update < 2 * UPDATES; update++) {
+      for (int i = 0; i < product.length; i++) {
+        float spike = random.nextDouble() < SHARE_THAT_FIRES ? 0.01f : 0;
+        traces[update % UPDATES][i] = DECAY * traces[(update + UPDATES - 1) % UPDATES][i] + spike;
+      }
     }
   }
 
@@ -82,8 +96,9 @@ public class CovarianceBenchmark extends KernelBenchmark {
 
   @Benchmark
   public float[] update() {
+    float[] r = traces[updates++ % UPDATES];
     for (int batch = 0; batch < layout.batches(); batch++) {
-      solver.update(batch, traces, product);
+      solver.update(batch, r, product);
     }
     return product;
   }

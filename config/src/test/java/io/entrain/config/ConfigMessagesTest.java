@@ -147,10 +147,12 @@ class ConfigMessagesTest {
         "plastic_wiring.sign = dales | plastic_wiring.sign = dales: must be one of free, dale (entrain.conf:1)",
         "plastic_wiring.sign = true | plastic_wiring.sign = true: must be one of free, dale (entrain.conf:1)",
         "weight_bound = -1 ms | weight_bound = -1 ms: must not be negative (entrain.conf:1)",
-        "plastic_wiring.sign = dale, PCompute = small | PCompute = small: must be fast if plastic_wiring.sign is dale: "
+        "plastic_wiring.sign = dale, PCompute = small | PCompute = small: must be fast or rows if plastic_wiring.sign is dale: "
             + "weights are kept within their bounds with the stored P (entrain.conf:1)",
-        "weight_bound = 1 ms, PCompute = small | PCompute = small: must be fast if weight_bound is set: "
+        "weight_bound = 1 ms, PCompute = small | PCompute = small: must be fast or rows if weight_bound is set: "
             + "weights are kept within their bounds with the stored P (entrain.conf:1)",
+        "PCompute = rows, PPrecision = float16 | PCompute = rows: needs P in the precision of the state: set PPrecision = float32, or "
+            + "PCompute = fast (entrain.conf:1)",
         "PCompute = small, PHistory = 4 ms | PHistory = 4 ms: must be at least learn_every = 10 ms (entrain.conf:1)",
       })
   void shouldRefuseUnsupportedValues(String text, String message) {

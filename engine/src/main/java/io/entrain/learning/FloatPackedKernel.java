@@ -56,9 +56,9 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
   /**
    * {@code y = y - sum q (q'x)} over the pending vectors q, oldest first.
    *
-   * @param pending {@link #PENDING_STEPS} times 16 n numbers one after another; not modified
+   * @param pending vectors of 16 n numbers, one after another; not modified
    * @param at index of the first pending vector
-   * @param steps number of pending vectors; the others are zero
+   * @param steps number of pending vectors
    */
   void subtractPending(int n, float[] pending, int at, int steps, float[] x, float[] y);
 

@@ -75,10 +75,24 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   @Override
   public void subtractPending(int n, float[] pending, int at, int steps, float[] x, float[] y) {
     int length = n * LANES;
-    for (int step = 0; step < steps; step += 2) {
+    for (int step = 0; step + 1 < steps; step += 2) {
       for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
         subtractTwo(pending, at + step * length, length, x, y, lane);
       }
+    }
+    for (int lane = 0; steps % 2 == 1 && lane < LANES; lane += SPECIES.length()) {
+      subtractOne(pending, at + (steps - 1) * length, length, x, y, lane);
+    }
+  }
+
+  private static void subtractOne(float[] pending, int q, int length, float[] x, float[] y, int lane) {
+    FloatVector sum = FloatVector.zero(SPECIES);
+    for (int b = lane; b < length; b += LANES) {
+      sum = fromArray(SPECIES, pending, q + b).fma(fromArray(SPECIES, x, BEGIN + b), sum);
+    }
+    sum = sum.neg();
+    for (int b = lane; b < length; b += LANES) {
+      sum.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
     }
   }
 

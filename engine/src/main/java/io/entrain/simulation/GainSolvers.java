@@ -7,6 +7,7 @@ import io.entrain.learning.DoubleHistorySolver;
 import io.entrain.learning.DoublePackedKernel;
 import io.entrain.learning.DoublePlasticSynapses;
 import io.entrain.learning.DoubleQuantizedCovariance;
+import io.entrain.learning.DoubleRowCovariance;
 import io.entrain.learning.DoubleSharedCovariance;
 import io.entrain.learning.FloatCovariance;
 import io.entrain.learning.FloatGainSolver;
@@ -14,6 +15,7 @@ import io.entrain.learning.FloatHistorySolver;
 import io.entrain.learning.FloatPackedKernel;
 import io.entrain.learning.FloatPlasticSynapses;
 import io.entrain.learning.FloatQuantizedCovariance;
+import io.entrain.learning.FloatRowCovariance;
 import io.entrain.learning.FloatSharedCovariance;
 import io.entrain.learning.GainState;
 import io.entrain.learning.InitialCovariance;
@@ -35,6 +37,8 @@ final class GainSolvers {
     LaneLayout layout = synapses.layout();
     return switch (model.numerics().covariance()) {
       case CovarianceConfig.FromHistory(int updates) -> new FloatHistorySolver(synapses, penalties(model), updates);
+      case CovarianceConfig.Stored _ when model.numerics().byRows() ->
+          initialised(model, layout, new FloatRowCovariance(layout, (float) model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> FloatSharedCovariance.suits(layout)
             ? new FloatSharedCovariance(layout)
@@ -50,6 +54,8 @@ final class GainSolvers {
     LaneLayout layout = synapses.layout();
     return switch (model.numerics().covariance()) {
       case CovarianceConfig.FromHistory(int updates) -> new DoubleHistorySolver(synapses, penalties(model), updates);
+      case CovarianceConfig.Stored _ when model.numerics().byRows() ->
+          initialised(model, layout, new DoubleRowCovariance(layout, model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> new NarrowedCovariance(layout, new FloatCovariance(layout, FloatPackedKernel.create()));
         case FLOAT64 -> DoubleSharedCovariance.suits(layout)

@@ -7,6 +7,7 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.network.SynapseTable;
+import io.entrain.synapse.DoubleSpikeTraces;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,11 @@ public record NetworkModel(
 
   public int neurons() {
     return constants.neurons();
+  }
+
+  /** Factor by which the spike trace of the first neuron decays from one update of the weights to the next. */
+  public double traceDecay() {
+    return DoubleSpikeTraces.decay(constants.synapses(), 0, time.learningInterval());
   }
 
   /** Number of feed-forward neurons. */

@@ -25,9 +25,8 @@ public final class FloatSpikeTraces {
     gain = new double[neurons + feedForward];
     delay = constants.delaySteps();
     for (int neuron = 0; neuron < decay.length; neuron++) {
-      double tauMs = constants.tauPlasMs()[neuron % neurons];
-      decay[neuron] = 1 - constants.dtMs() / tauMs;
-      gain[neuron] = 1 / tauMs;
+      decay[neuron] = decayPerStep(constants, neuron % neurons);
+      gain[neuron] = 1 / constants.tauPlasMs()[neuron % neurons];
     }
   }
 
@@ -112,6 +111,15 @@ public final class FloatSpikeTraces {
         values[range.from() + i] *= factor[i];
       }
     }
+  }
+
+  /** Factor by which the trace of a neuron decays in some steps, as {@link Updater#advanceTo} computes it. */
+  public static float decay(SynapseConstants constants, int neuron, int steps) {
+    return (float) power(decayPerStep(constants, neuron), steps);
+  }
+
+  private static double decayPerStep(SynapseConstants constants, int neuron) {
+    return 1 - constants.dtMs() / constants.tauPlasMs()[neuron];
   }
 
   /** {@code base} to an integer power by repeated squaring, which gives the same bits on every machine. */

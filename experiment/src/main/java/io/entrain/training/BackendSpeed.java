@@ -4,6 +4,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.CovarianceFormat;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.NumericsConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.ConstantsFactory;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param trialSeconds duration of a trial without learning
  * @param stepSeconds duration of a step of this trial
  * @param updateSeconds duration of an update of P and the weights: what a trial with learning takes longer, divided by the updates
- * @param updateRate bytes of P per second that an update reads and writes; 0 if P is not stored, or if updates take no measurable time
+ * @param updateRate bytes of P per second that an update reads and writes; 0 unless it reads all of P and takes a measurable time
  * @param loopSeconds duration of a loop with the measurement of the correlation
  * @param digest digest of the weights after the first loop, which must be the same on all backends
  */
@@ -89,7 +90,8 @@ public record BackendSpeed(
 
   /** Bytes of P that an update reads and writes on average. */
   private static double bytesPerUpdate(Experiment experiment) {
-    if (experiment.config().numerics().covariance() instanceof CovarianceConfig.Stored stored) {
+    NumericsConfig numerics = experiment.config().numerics();
+    if (numerics.covariance() instanceof CovarianceConfig.Stored stored && !numerics.byRows()) {
       long bytes = DataSizes.of(NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), 1).memory().covariances();
       boolean pending = stored.format() == CovarianceFormat.FLOAT32 || stored.format() == CovarianceFormat.FLOAT64;
       return pending ? bytes * (1 + 1 / PENDING_UPDATES) : 2.0 * bytes;

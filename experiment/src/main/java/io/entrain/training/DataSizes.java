@@ -9,6 +9,8 @@ import io.entrain.config.TimeConfig;
 import io.entrain.config.catalog.ArgumentCatalog;
 import io.entrain.experiment.ExperimentGenerator;
 import io.entrain.experiment.TaskStimulus;
+import io.entrain.learning.FloatPackedKernel;
+import io.entrain.learning.FloatRowCovariance;
 import io.entrain.simulation.NetworkMemory;
 import io.entrain.simulation.NetworkSize;
 
@@ -37,11 +39,12 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
         stimulus > ExperimentGenerator.LARGEST_STIMULUS && config.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS);
     boolean stored = config.numerics().covariance() instanceof CovarianceConfig.Stored;
     long numbers = Math.round(neurons * rowLength(config.numerics().covariance(), plasticInputs) * (stored ? unshared : 1));
-    long covariances = numbers * bytes(config.numerics());
+    boolean byRows = config.numerics().byRows();
+    long covariances = (byRows ? network.inputLists() * FloatRowCovariance.numbers(plasticInputs) : numbers) * bytes(config.numerics());
     long weights = real * plastic;
     boolean bounded = config.dynamics().learning().bounds().exist();
     long multipliers = bounded ? weights : 0;
-    int numbersOfInput = bounded ? 8 : 6;
+    int numbersOfInput = (bounded ? 4 : 2) + (byRows ? FloatRowCovariance.NUMBERS_OF_INPUT : FloatPackedKernel.PENDING_STEPS);
     NetworkMemory memory =
         new NetworkMemory(
             covariances,

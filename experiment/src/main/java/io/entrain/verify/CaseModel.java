@@ -40,7 +40,7 @@ final class CaseModel {
     return new NetworkModel(
         config.time(),
         constants(),
-        new NumericsConfig(precision, covariance()),
+        new NumericsConfig(precision, covariance(), config.numerics().byRows()),
         config.dynamics().learning(),
         staticSynapses,
         table(withFeedForward(inputs.plasticSynapses())),

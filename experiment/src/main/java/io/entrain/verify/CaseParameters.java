@@ -73,6 +73,7 @@ record CaseParameters(ExperimentConfig config, int tasks, int loops, int trials)
       ParameterKind kind = ParameterCatalog.require(key).kind();
       values.put(key, kind.numeric() || kind.canBeList() ? json.getDouble(key) : json.getString(key));
     }
+    values.put("FloatPrecision", "float64"); // of the expected results
     values.put("learning", json.hasPath("learning") ? json.getString("learning") : "original");
     for (String key : GLIF) {
       if (json.hasPath(key)) {

@@ -22,7 +22,8 @@ final class DataSizesIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "", "LX = 3", "FloatPrecision = float64", "PPrecision = float64", "PPrecision = int16, PScale = 8192",
+        "PCompute = fast", "PCompute = rows", "LX = 3", "FloatPrecision = float64", "PPrecision = float64",
+        "PPrecision = int16, PScale = 8192",
         "PPrecision = int32, PScale = 1e6",
         "PCompute = small", "plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 4 }",
         "plastic_wiring { sign = dale, plugin = io.entrain.network.SharedPlasticWiring, args.group = 16 }"

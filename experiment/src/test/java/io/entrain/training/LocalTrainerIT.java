@@ -62,7 +62,7 @@ class LocalTrainerIT {
   @ValueSource(
       strings = {"sig = 0.3", "LX = 5, wpX = 2", "PPrecision = int16, PScale = 8192",
         "plastic_wiring.plugin = io.entrain.network.SharedPlasticWiring", "PCompute = small, LX = 3, wpX = 1", "guided_loops = 12",
-        "plastic_wiring.sign = dale, LX = 2, wpX = 1, sweep_parts = 7"})
+        "plastic_wiring.sign = dale, LX = 2, wpX = 1, sweep_parts = 7", "PCompute = rows"})
   void shouldContinueAfterARestoreAsIfItHadNeverStopped(String more) throws IOException {
     SmallExperiment whole = experiment("whole", more);
     SmallExperiment pieces = experiment("pieces", more);
@@ -92,6 +92,8 @@ class LocalTrainerIT {
         "LX = 7, wpX = 2, synaptic_delay = 0.3 ms",
         "LX = 3, wpX = 1, PCompute = small, sig = 0.2",
         "PPrecision = float16",
+        "PCompute = rows, LX = 3, wpX = 1",
+        "PCompute = rows, plastic_wiring.sign = dale, FloatPrecision = float64, PPrecision = float64",
         "plastic_wiring.plugin = io.entrain.network.SharedPlasticWiring, plastic_wiring.args.group = 7",
         "plastic_wiring.plugin = io.entrain.network.SharedPlasticWiring, PCompute = small, penmu = 0",
         "PPrecision = int32, PScale = 1e6, FloatPrecision = float64",
@@ -113,7 +115,7 @@ class LocalTrainerIT {
       strings = {
         "sig = 0.2", "sig = 0.2, noise_model = current", "tau_plas = { distribution = uniform, min = 50 ms, max = 200 ms }",
         "FloatPrecision = float64, PPrecision = float64", "PCompute = small, LX = 2, wpX = 1",
-        "plastic_wiring.sign = dale, weight_bound = 1.5 ms"
+        "plastic_wiring.sign = dale, weight_bound = 1.5 ms", "PCompute = rows, weight_bound = 1.5 ms"
       })
   void shouldGiveTheSameBitsWithoutTheVectorApi(String more) throws IOException {
     SmallExperiment experiment = experiment("e", more);

@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the engine with a direct implementation of the equations, on random networks. */
 class EngineSimulationIT {
@@ -74,6 +75,15 @@ class EngineSimulationIT {
     CaseReport report = compare(parameters, inputs, 1, threads);
     assertThat(report.notes()).isEmpty();
     assertThat(report.passed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 3})
+  void shouldAgreeWithTheEquationsIfRowsOfPAreRead(long seed) {
+    String text = "Ncells = 45, Ne = 23, K = 4, learn_every = 1 ms, PCompute = rows, FloatPrecision = float64, PPrecision = float64, LX = ";
+    CaseParameters parameters = RandomInputs.parameters(2, text + (seed - 1));
+    CaseReport report = compare(parameters, new RandomInputs(seed).draw(parameters), 2, 1);
+    assertThat(report.passed()).as("%s", report).isTrue();
   }
 
   /** The seeds of {@code -Dentrain.seeds=1-500}, or a few. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the backend says about networks that it cannot simulate. */
 class NetworksOnGpusTest {
-  private static final String LARGE = "seed = 1, Ncells = 20000, K = 0, L = 50\n";
+  private static final String LARGE = "seed = 1, Ncells = 20000, K = 0, L = 50, PCompute = fast\n";
 
   private static final DeviceFacts FACTS = new DeviceFacts("Test", 1 << 30, 4, 227 << 10, 90);
 

@@ -142,7 +142,7 @@ public final class ParameterCatalog {
     choice("FloatPrecision", names(Precision.class), Map.of("float16", FEW_DIGITS, "bfloat16", FEW_DIGITS));
     choice("PPrecision", names(CovarianceFormat.class), Map.of("bfloat16", COARSE, "int8", COARSE));
     choice("PType", List.of("symmetric", "array", "packed"), Map.of());
-    choice("PCompute", List.of("fast", "small"), Map.of());
+    choice("PCompute", List.of("fast", "rows", "small"), Map.of());
   }
 
   private ParameterCatalog() {}

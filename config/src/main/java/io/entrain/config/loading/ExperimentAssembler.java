@@ -67,7 +67,7 @@ final class ExperimentAssembler {
         time(),
         new PopulationConfig(neurons, integer("Ne"), integer("LX")),
         new Dynamics(cell.cell(), synapses(), new NoiseConfig(evaluator.choice("noise_model", NoiseModel.class), sig.value()), learning()),
-        new NumericsConfig(evaluator.choice("FloatPrecision", Precision.class), covariance()),
+        new NumericsConfig(evaluator.choice("FloatPrecision", Precision.class), covariance(), evaluator.text("PCompute").equals("rows")),
         new Generators(staticWiring.value(), plasticWiring.value(), stimulus.value(), targets.value(), feedForwardRates.value()),
         new Samples(Math.min(integer("u0_ncells"), neurons), Math.min(integer("example_neurons"), neurons)),
         seed,

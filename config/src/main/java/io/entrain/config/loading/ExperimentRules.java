@@ -5,6 +5,7 @@ import io.entrain.config.CovarianceConfig;
 import io.entrain.config.CovarianceFormat;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NeuronValues;
+import io.entrain.config.NumericsConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.config.catalog.Limit;
 import io.entrain.config.catalog.ParameterCatalog;
@@ -42,6 +43,7 @@ final class ExperimentRules {
     choices();
     new PerNeuronRules(requirements).check(experiment);
     covariance(experiment.numerics().covariance(), experiment.dynamics().learning().bounds());
+    rows(experiment.numerics());
     new TimeRules(requirements).check(experiment.time(), experiment.dynamics().cell().refracMs());
     new NetworkRules(requirements).check(experiment);
   }
@@ -94,13 +96,23 @@ final class ExperimentRules {
     }
   }
 
+  /** Traces in another precision than P would not decay by exactly one factor, and 16-bit formats are meant to save memory. */
+  private void rows(NumericsConfig numerics) {
+    String precision = evaluator.text("FloatPrecision");
+    require(
+        !numerics.byRows() || !evaluator.valid("FloatPrecision", "PPrecision") || evaluator.text("PPrecision").equals(precision),
+        "PCompute",
+        "needs P in the precision of the state: set PPrecision = " + precision + ", or PCompute = fast");
+  }
+
   /** Rules for the covariances P, which begin with at most 1/penlambda or 1/penlamFF and never grow. */
   private void covariance(CovarianceConfig covariance, BoundsConfig bounds) {
     switch (covariance) {
       case CovarianceConfig.FromHistory(int updates) -> {
         require(updates >= 1, "PHistory", "must be at least learn_every = " + ValueText.plain(value("learn_every")) + " ms");
         String cause = bounds.sign() == WeightSign.DALE ? ParameterCatalog.SIGN + " is dale" : "weight_bound is set";
-        require(!bounds.exist(), "PCompute", "must be fast if " + cause + ": weights are kept within their bounds with the stored P");
+        require(
+            !bounds.exist(), "PCompute", "must be fast or rows if " + cause + ": weights are kept within their bounds with the stored P");
       }
       case CovarianceConfig.Stored(CovarianceFormat format, double scale) -> {
         double largest = switch (format) {

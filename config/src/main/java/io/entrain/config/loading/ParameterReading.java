@@ -35,7 +35,7 @@ final class ParameterReading {
   ParameterReading(Config written, Path directory) {
     this.written = written;
     Config user = KeyCheck.usable(written, problems);
-    Config config = ParameterFile.overDefaults(user);
+    Config config = CovarianceDefault.choose(user, ParameterFile.overDefaults(user));
     evaluator = new Evaluator(config, problems);
     evaluator.evaluateAll();
     givenSeed = user.hasPath(Seed.KEY) ? Optional.of(seed()) : Optional.empty();

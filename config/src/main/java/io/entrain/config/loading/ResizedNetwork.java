@@ -54,6 +54,9 @@ final class ResizedNetwork {
     original.parameters().stream()
         .filter(parameter -> NUMBERS_OF_INPUTS.contains(parameter.key()))
         .forEach(parameter -> changes.put(parameter.key(), Double.valueOf(parameter.value())));
+    original.parameters().stream()
+        .filter(parameter -> parameter.key().equals("PCompute")) // whose default depends on the number of neurons
+        .forEach(parameter -> changes.put(parameter.key(), parameter.value()));
     changes.put("Ncells", neurons);
     changes.put("Ne", Math.round((double) experiment.population().excitatory() * neurons / experiment.population().neurons()));
     changes.put("u0_ncells", Math.min(experiment.samples().initialPass(), neurons));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks where values come from: the file and line where they are written, and the parameters from which they are computed. */
 public final class Provenance {
   /** Origin of values that the user did not set. */
-  static final String DEFAULT = "default";
+  public static final String DEFAULT = "default";
 
   private static final Pattern LINE = Pattern.compile("(?:merge of )?([^,]*): (\\d+)(?:-\\d+)?(?:,.*)?");
 

@@ -16,9 +16,6 @@ import io.entrain.simulation.NetworkSize;
  * assumes that static synapses have few different weights, as they have unless users generate them.
  */
 public final class MemoryPlan {
-  /** Updates of P that can be pending. */
-  private static final int PENDING = 4;
-
   /** Unknowns of the linear system that replaces P, besides one for each update. */
   private static final int SIGNS = 2;
 
@@ -150,7 +147,8 @@ public final class MemoryPlan {
       case CovarianceConfig.Stored stored -> switch (stored.format()) {
         case FLOAT32, FLOAT64 -> {
           long number = stored.format().bytes();
-          yield inputs * number * (number == real ? PENDING : PENDING + 2);
+          int products = config.numerics().byRows() ? 1 : 0;
+          yield inputs * number * (PlasticLayout.pendingUpdates(config.numerics()) + products + (number == real ? 0 : 2));
         }
         case FLOAT16, INT32, INT16 -> 0;
       };

@@ -35,10 +35,11 @@ final class CovarianceColumns {
     this.kernel = device.kernel(kernel);
   }
 
-  /** As {@link DeviceGain#copyColumns}. {@code steps}: number of pending updates. */
-  void copy(int first, int steps, DeviceBuffer columns) {
+  /** As {@link DeviceGain#copyColumns}. {@code steps}: number of pending updates; {@code depth}: for how many there is room. */
+  void copy(int first, int steps, int depth, DeviceBuffer columns) {
     if (layout.batches() > 0) {
       arguments.clear().pointer(batches).pointer(covariances).pointer(pending).pointer(columns).float64(scale).int32(steps).int32(first);
+      arguments.int32(depth);
       kernel.launch(Launch.of(layout.batches(), THREADS, 0), arguments);
     }
   }

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.config.NumericsConfig;
 import io.entrain.config.Precision;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
@@ -7,13 +8,11 @@ import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
+import org.jspecify.annotations.Nullable;
 
-/** Covariances P in single or double precision, one for each list of inputs. As on processors, four updates of P can be pending. */
+/** Covariances P in single or double precision, one for each list of inputs. As many updates of P can be pending as on processors. */
 final class DeviceCovariances implements DeviceGain {
   private static final int LANES = PlasticLayout.LANES;
-
-  /** Updates that can be pending, as in gain.cuh. */
-  private static final int PENDING = 4;
 
   private final PlasticLayout layout;
   private final GainVectors vectors;
@@ -29,28 +28,41 @@ final class DeviceCovariances implements DeviceGain {
   private final DeviceBuffer wideR;
 
   private final DeviceBuffer wideK;
+
+  /** Number of updates that can be pending. */
+  private final int depth;
+
+  /** With {@code PCompute = rows}, the product of P with the last traces; otherwise null. */
+  private final @Nullable DeviceBuffer products;
+
+  private final double decay;
   private final KernelArguments arguments = new KernelArguments();
   private int steps;
 
   /**
-   * Allocates covariances of zeros.
+   * Allocates covariances of zeros. Their precision may differ from that of the state.
    *
-   * @param precision precision of P, which may differ from that of the state
+   * @param decay factor by which a spike trace decays from one update to the next
    */
-  DeviceCovariances(Device device, PlasticLayout layout, GainVectors vectors, Precision precision) {
+  DeviceCovariances(Device device, PlasticLayout layout, GainVectors vectors, NumericsConfig numerics, double decay) {
+    Precision precision = numerics.covariancePrecision();
+    boolean byRows = numerics.byRows();
+    depth = PlasticLayout.pendingUpdates(numerics);
+    this.decay = decay;
     this.layout = layout;
     this.vectors = vectors;
     Device numbers = device.in(precision);
     batches = device.copyOf(layout.batchTable());
     covariances = numbers.zeros(layout.covariances());
-    pending = numbers.zeros((long) layout.inputsOfLanes() * PENDING);
+    pending = numbers.zeros((long) layout.inputsOfLanes() * depth);
+    products = byRows ? numbers.zeros(layout.inputsOfLanes()) : null;
     rows = new DeviceRows(numbers, layout.range().size(), RowPlaces.ofCovariances(layout), covariances, "copy_covariances");
     int bytes = 2 * layout.maxInputs() * LANES * numbers.realBytes();
     boolean shared = precision == device.precision() && bytes <= device.facts().sharedBytesPerBlock();
     sharedBytes = shared ? bytes : 0;
     wideR = numbers.zeros(shared ? 0 : layout.inputsOfLanes());
     wideK = numbers.zeros(shared ? 0 : layout.inputsOfLanes());
-    kernel = device.kernel(precision != device.precision() ? "gain_other" : shared ? "gain" : "gain_global");
+    kernel = device.kernel(precision != device.precision() ? "gain_other" : (byRows ? "gain_rows" : "gain") + (shared ? "" : "_global"));
     String copy = precision == device.precision() ? "columns" : "columns_other";
     columns = new CovarianceColumns(device, layout, batches, covariances, pending, 1, copy);
   }
@@ -62,7 +74,7 @@ final class DeviceCovariances implements DeviceGain {
   @Override
   public void update(DeviceBuffer spikeTraces) {
     launch(spikeTraces, false);
-    steps = steps == PENDING ? 1 : steps + 1;
+    steps = steps == depth ? 1 : steps + 1;
   }
 
   @Override
@@ -77,12 +89,15 @@ final class DeviceCovariances implements DeviceGain {
     }
     arguments.clear().pointer(batches).pointer(covariances).pointer(pending).pointer(vectors.sources()).pointer(spikeTraces);
     arguments.pointer(vectors.r()).pointer(vectors.k()).pointer(wideR).pointer(wideK).int32(steps).int32(flush ? 1 : 0);
+    if (products != null) {
+      arguments.pointer(products).float64(decay);
+    }
     kernel.launch(Launch.of(layout.batches(), LANES, sharedBytes), arguments);
   }
 
   @Override
   public void copyColumns(int first, DeviceBuffer target) {
-    columns.copy(first, steps, target);
+    columns.copy(first, steps, depth, target);
   }
 
   @Override

@@ -46,8 +46,7 @@ public final class DevicePartitionFactory implements PartitionFactory {
       DeviceGain gain =
           switch (model.numerics().covariance()) {
             case CovarianceConfig.Stored stored ->
-                InitialCovariances.create(
-                    device, inputs, vectors, stored, new InitialCovariance(penalties, model.changePenalty()), model.plasticSynapses());
+                InitialCovariances.create(device, inputs, vectors, stored, new InitialCovariance(penalties, model.changePenalty()), model);
             case CovarianceConfig.FromHistory(int updates) -> new DeviceHistory(device, inputs, vectors, penalties, updates);
           };
       return new DeviceTrainablePartition(device, model, inputs, gain);

@@ -10,6 +10,7 @@ import io.entrain.learning.InitialCovariance;
 import io.entrain.learning.InputPenalties;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
+import io.entrain.simulation.NetworkModel;
 import java.lang.ref.Reference;
 import java.util.Arrays;
 
@@ -20,7 +21,7 @@ final class InitialCovariances {
   /**
    * @param vectors arrays for the gain
    * @param initial their values
-   * @param plastic the initial weights, with a row for each neuron of the range
+   * @param model has the initial weights, with a row for each neuron of the range
    */
   static DeviceGain create(
       Device device,
@@ -28,17 +29,17 @@ final class InitialCovariances {
       GainVectors vectors,
       CovarianceConfig.Stored stored,
       InitialCovariance initial,
-      SynapseTable plastic) {
+      NetworkModel model) {
     DeviceGain gain =
         switch (stored.format()) {
-          case FLOAT32, FLOAT64 -> new DeviceCovariances(device, inputs.layout(), vectors, stored.copyPrecision(device.precision()));
+          case FLOAT32, FLOAT64 -> new DeviceCovariances(device, inputs.layout(), vectors, model.numerics(), model.traceDecay());
           case FLOAT16, INT32, INT16 -> new RoundedCovariances(device, inputs.layout(), vectors, stored);
         };
     boolean onDevice = initial.changes() == null && stored.copyPrecision(device.precision()) == device.precision();
     if (onDevice && gain instanceof DeviceCovariances covariances) {
       computeOnDevice(device, inputs, covariances.buffer(), initial.penalties());
     } else {
-      compute(inputs.layout(), gain.rows(), initial, stored.scale(), plastic);
+      compute(inputs.layout(), gain.rows(), initial, stored.scale(), model.plasticSynapses());
     }
     return gain;
   }

@@ -58,7 +58,7 @@ final class RoundedCovariances implements DeviceGain {
 
   @Override
   public void copyColumns(int first, DeviceBuffer target) {
-    columns.copy(first, 0, target);
+    columns.copy(first, 0, 0, target);
   }
 
   @Override

@@ -2,14 +2,21 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.config.CovarianceConfig;
+import io.entrain.config.CovarianceFormat;
+import io.entrain.config.NumericsConfig;
 import io.entrain.config.Precision;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.learning.DoubleCovariance;
+import io.entrain.learning.DoubleGainSolver;
 import io.entrain.learning.DoublePackedKernel;
+import io.entrain.learning.DoubleRowCovariance;
 import io.entrain.learning.FloatCovariance;
+import io.entrain.learning.FloatGainSolver;
 import io.entrain.learning.FloatPackedKernel;
+import io.entrain.learning.FloatRowCovariance;
 import io.entrain.learning.GainState;
 import io.entrain.learning.LaneLayout;
 import io.entrain.learning.Sharing;
@@ -27,10 +34,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeviceCovariancesIT {
   private static final int NEURONS = 18;
 
-  /** More than two rounds of pending updates; fewer for matrices that take long. */
-  private static final int UPDATES = 10;
+  private static final float DECAY = 0.9f;
 
+  /** Matrices that take long get less than two rounds of pending updates. */
   private static final int UPDATES_OF_LARGE = 5;
+
   private static final int LARGE = 300;
 
   private final SplittableRandom random = new SplittableRandom(1);
@@ -52,7 +60,7 @@ class DeviceCovariancesIT {
     double[] gain = new double[traces.length];
     int[] synapses = IntStream.range(0, traces.length).filter(synapse -> batch(layout, plastic, synapse) == batch).toArray();
     IntUnaryOperator place = synapse -> place(layout, plastic, synapse);
-    if (covariance instanceof FloatCovariance single) {
+    if (covariance instanceof FloatGainSolver single) {
       float[] r = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
       float[] k = r.clone();
       IntStream.of(synapses).forEach(synapse -> r[FloatPackedKernel.BEGIN + place.applyAsInt(synapse)] = (float) traces[synapse]);
@@ -62,7 +70,7 @@ class DeviceCovariancesIT {
       double[] r = new double[DoublePackedKernel.vectorLength(layout.maxInputs())];
       double[] k = r.clone();
       IntStream.of(synapses).forEach(synapse -> r[DoublePackedKernel.BEGIN + place.applyAsInt(synapse)] = traces[synapse]);
-      ((DoubleCovariance) covariance).update(batch, r, k);
+      ((DoubleGainSolver) covariance).update(batch, r, k);
       IntStream.of(synapses).forEach(synapse -> gain[synapse] = k[DoublePackedKernel.BEGIN + place.applyAsInt(synapse)]);
     }
     return gain;
@@ -94,23 +102,30 @@ class DeviceCovariancesIT {
     return IntStream.range(0, row.length()).mapToDouble(row::get).toArray();
   }
 
-  /** Sizes around the blocks of 8 rows; the last one does not fit into the shared memory of a block. */
+  private static GainState onProcessors(LaneLayout lanes, Precision precision, boolean byRows) {
+    if (precision == Precision.FLOAT32) {
+      return byRows ? new FloatRowCovariance(lanes, DECAY) : new FloatCovariance(lanes, FloatPackedKernel.create());
+    }
+    return byRows ? new DoubleRowCovariance(lanes, DECAY) : new DoubleCovariance(lanes, DoublePackedKernel.create());
+  }
+
+  /** Sizes around the blocks of 8 rows; the largest does not fit into the shared memory of a block. */
   @ParameterizedTest
   @CsvSource({
-    "1, FLOAT32", "2, FLOAT64", "7, FLOAT32", "8, FLOAT64", "9, FLOAT32", "16, FLOAT32", "58, FLOAT64", "100, FLOAT32", "207, FLOAT32",
-    "455, FLOAT64"
+    "1, FLOAT32, false", "2, FLOAT64, false", "7, FLOAT32, false", "8, FLOAT64, false", "9, FLOAT32, false", "16, FLOAT32, false",
+    "58, FLOAT64, false", "100, FLOAT32, false", "207, FLOAT32, false", "455, FLOAT64, false", "1, FLOAT64, true", "19, FLOAT64, true",
+    "41, FLOAT32, true", "455, FLOAT64, true"
   })
-  void shouldHaveTheBitsOfProcessors(int inputs, Precision precision) {
+  void shouldHaveTheBitsOfProcessors(int inputs, Precision precision, boolean byRows) {
     SynapseTable plastic = synapses(precision, inputs);
     LaneLayout lanes = new LaneLayout(plastic, plastic.rows());
-    GainState processors =
-        precision == Precision.FLOAT32
-            ? new FloatCovariance(lanes, FloatPackedKernel.create())
-            : new DoubleCovariance(lanes, DoublePackedKernel.create());
+    GainState processors = onProcessors(lanes, precision, byRows);
+    NumericsConfig numerics =
+        new NumericsConfig(precision, new CovarianceConfig.Stored(CovarianceFormat.valueOf(precision.name()), 1), byRows);
     Device device = new Device(TestBackend.device(0, new PtxDriver(1), Device.ptx()), precision);
     PlasticLayout layout = new PlasticLayout(plastic, plastic.rows(), Sharing.NONE);
     int[] sources = layout.sources(plastic, IntUnaryOperator.identity(), plastic.synapses());
-    DeviceCovariances covariances = new DeviceCovariances(device, layout, GainVectors.allocate(device, sources), precision);
+    DeviceCovariances covariances = new DeviceCovariances(device, layout, GainVectors.allocate(device, sources), numerics, DECAY);
     for (int neuron = 1; neuron < NEURONS; neuron++) {
       double[] triangle = random.doubles(processors.length(neuron), 0, 0.01).toArray();
       for (int i = 0; i < plastic.end(neuron) - plastic.begin(neuron); i++) {
@@ -121,9 +136,12 @@ class DeviceCovariancesIT {
       covariances.rows().set(neuron, row, 0, row.length());
     }
     covariances.rows().synchronise();
-    for (int update = 0; update < (inputs < LARGE ? UPDATES : UPDATES_OF_LARGE); update++) {
-      RealArray traces = RealArray.copyOf(precision, random.doubles(plastic.synapses() + 1, 0, 0.1).toArray(), plastic.synapses() + 1);
-      traces.set(plastic.synapses(), 0);
+    RealArray traces = RealArray.allocate(precision, plastic.synapses() + 1);
+    int updates = inputs < LARGE ? 2 * PlasticLayout.pendingUpdates(numerics) + 2 : UPDATES_OF_LARGE;
+    for (int update = 0; update < updates; update++) {
+      for (int synapse = 0; synapse < plastic.synapses(); synapse++) {
+        traces.set(synapse, DECAY * traces.get(synapse) + (random.nextInt(3) == 0 ? random.nextDouble(0.1) : 0));
+      }
       DeviceBuffer onDevice = device.reals(traces.length(), traces::get);
       covariances.update(onDevice);
       double[] ofSynapses = IntStream.range(0, plastic.synapses()).mapToDouble(traces::get).toArray();

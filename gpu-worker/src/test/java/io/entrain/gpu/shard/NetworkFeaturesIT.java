@@ -71,7 +71,8 @@ class NetworkFeaturesIT {
         "plastic_wiring.sign = dale, PPrecision = float32, PScale = 1",
         "weight_bound = 0.5 ms, PPrecision = float64, PScale = 1, sweep_parts = 1",
         "plastic_wiring.sign = dale, PPrecision = float16, PScale = 1", "plastic_wiring.sign = dale, PPrecision = int16, PScale = 16384",
-        "plastic_wiring.sign = dale, PPrecision = int32, PScale = 1e6, sweep_parts = 1"
+        "plastic_wiring.sign = dale, PPrecision = int32, PScale = 1e6, sweep_parts = 1",
+        "plastic_wiring.sign = dale, PCompute = rows, PPrecision = float32, PScale = 1, learn_every = 2.5 ms, sweep_parts = 2"
       })
   void shouldKeepWeightsWithinBounds(String bounds) {
     RandomNetwork network = network("PCompute = fast, LX = 2, " + bounds);
