@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The case files among the test resources of the engine. They were written in double precision by an independent program; its static
- * network agrees with Brian2 spike for spike.
+ * network agrees with Brian2 spike for spike. The cases {@code rows-*} expect the results of two others with {@code PCompute = rows}.
  */
 final class GoldenCases {
   private GoldenCases() {}
@@ -35,6 +35,8 @@ final class GoldenCases {
         "ragged-plastic",
         "refrac-2ms-hetero",
         "ricciardi",
+        "rows-ragged-plastic",
+        "rows-two-tasks",
         "small-compute",
         "tau-plas-vector",
         "test-trial",
