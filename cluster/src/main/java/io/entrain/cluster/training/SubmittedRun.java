@@ -87,7 +87,7 @@ public final class SubmittedRun implements SupervisedRun {
   private void load(EpochClaim current) {
     RunRecord found = store.load(entry.id(), warnings).orElse(record);
     if (found.state().active()) {
-      Failure loss = lossBefore(current.previousNode().orElse(node));
+      Failure loss = current.previousNode().map(this::lossBefore).orElse(Failure.loss("its supervisor was lost"));
       found = found.after(RunCommand.RECOVER, loss.message(), Instant.now());
       store.save(found, current);
       lossBefore = loss;
@@ -99,7 +99,7 @@ public final class SubmittedRun implements SupervisedRun {
   /** Why a run that was active needs another supervisor. {@code before}: the node that led it. */
   private Failure lossBefore(String before) {
     if (before.equals(node)) {
-      return Failure.loss("its supervisor was lost");
+      return Failure.loss("its supervisor on " + node + " was lost");
     }
     return lock != null && lock.wasReleased()
         ? new Failure(FailureKind.HANDED_OVER, before + " was shut down, which led the run", null)

@@ -57,10 +57,10 @@ class SubmittedRunTest {
     after.close();
   }
 
-  /** Lets n1 lead the run, and returns why this node takes over. {@code dead}: the process of n1 has died and not closed its files. */
-  private Failure takeOver(boolean dead) throws IOException {
+  /** Lets a node lead the run, and returns why this node takes over. {@code dead}: its process has died and not closed its files. */
+  private Failure takeOver(String leader, boolean dead) throws IOException {
     byte[] lock;
-    try (SubmittedRun before = new SubmittedRun(directory, SampleRun.entry(8, 0), "n1", _ -> {})) {
+    try (SubmittedRun before = new SubmittedRun(directory, SampleRun.entry(8, 0), leader, _ -> {})) {
       before.beginEpoch();
       assertThat(before.takeLossBefore()).isEmpty();
       before.begin(StartingPoint.beginning(1), TaskChoice.inTurn(1));
@@ -77,14 +77,19 @@ class SubmittedRunTest {
 
   @Test
   void shouldNameTheLostNodeThatLedTheRunBefore() throws IOException {
-    Failure loss = takeOver(true);
+    Failure loss = takeOver("n1", true);
     assertThat(loss.message()).isEqualTo("n1 is lost, which led the run");
     assertThat(loss.kind().cause()).isEqualTo(Cause.NODE_LOST);
   }
 
   @Test
+  void shouldNameThisNodeIfItLedTheRunBeforeItWasRestarted() throws IOException {
+    assertThat(takeOver("here", true).message()).isEqualTo("its supervisor on here was lost");
+  }
+
+  @Test
   void shouldNotCallANodeLostThatWasShutDown() throws IOException {
-    Failure change = takeOver(false);
+    Failure change = takeOver("n1", false);
     assertThat(change.message()).isEqualTo("n1 was shut down, which led the run");
     assertThat(change.kind().cause()).isEqualTo(Cause.PREEMPTED);
   }
