@@ -3,6 +3,7 @@ package io.entrain.cluster.link;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 /** The links of one epoch that nodes with a lower number open to this node. Checks who may connect and hands the links over. */
 final class ExpectedLinks implements Closeable {
   private final LinkEpoch epoch;
+  private final List<Integer> connecting;
   private final Set<Integer> reserved = new HashSet<>();
   /** Links that have arrived or are still expected, by node; removed when fetched. */
   private final Map<Integer, CompletableFuture<Wire>> wires = new TreeMap<>();
@@ -24,7 +26,8 @@ final class ExpectedLinks implements Closeable {
 
   ExpectedLinks(LinkEpoch epoch) {
     this.epoch = epoch;
-    epoch.peers().stream().filter(peer -> peer < epoch.self()).forEach(peer -> wires.put(peer, new CompletableFuture<>()));
+    connecting = epoch.plan().linked().stream().filter(peer -> peer < epoch.self()).toList();
+    connecting.forEach(peer -> wires.put(peer, new CompletableFuture<>()));
   }
 
   /**
@@ -41,7 +44,7 @@ final class ExpectedLinks implements Closeable {
     if (hello.epoch() != epoch.number()) {
       return hello.epoch() < epoch.number() ? HandshakeReply.STALE : HandshakeReply.NOT_YET;
     }
-    if (hello.to() != epoch.self() || hello.from() >= epoch.self() || !epoch.nodes().containsKey(hello.from())) {
+    if (hello.to() != epoch.self() || !connecting.contains(hello.from())) {
       return HandshakeReply.NODE;
     }
     if (hello.neurons() != epoch.neurons()) {

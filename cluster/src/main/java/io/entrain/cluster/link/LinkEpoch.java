@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Description of an epoch, which must be the same at both ends of a link.
@@ -40,6 +41,11 @@ public record LinkEpoch(
     return names.getOrDefault(node, "node " + node);
   }
 
+  /** Names of nodes, separated by commas. */
+  String names(List<Integer> some) {
+    return some.stream().map(this::name).collect(Collectors.joining(", "));
+  }
+
   /** The neurons of a node of this epoch. */
   public NeuronRange neuronsOf(int node) {
     return Objects.requireNonNull(nodes.get(node));
@@ -48,6 +54,11 @@ public record LinkEpoch(
   /** The other nodes, ascending. */
   public List<Integer> peers() {
     return nodes.keySet().stream().filter(node -> node != self).toList();
+  }
+
+  /** The frames that this node sends and receives in each exchange. */
+  ExchangePlan plan() {
+    return ExchangePlan.of(List.copyOf(nodes.keySet()), self);
   }
 
   @Override

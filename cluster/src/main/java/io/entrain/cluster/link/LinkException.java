@@ -38,7 +38,7 @@ public final class LinkException extends RuntimeException {
     return kind;
   }
 
-  /** Number of the node at the other end; null if the failure does not concern a single node. */
+  /** Number of the node at fault: the peer, or the one that it has named; null if the failure does not concern a single node. */
   public @Nullable Integer peer() {
     return peer;
   }

@@ -9,13 +9,20 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The link to one peer in one epoch. No method blocks; {@link LinkMesh} waits. The peer can be at most one frame ahead, because it needs
- * the spikes of this node, so at most two frames are unread. Must be used by one thread at a time, except {@link #close}.
+ * the spikes of this node, so at most two frames with spikes are unread. Must be used by one thread at a time, except {@link #close}.
  */
 final class PeerLink implements Closeable {
+  /** Between two frames with spikes, the peer can wait in two exchanges, and then end. */
+  private static final int MOST_NOTICES = 2 * Notice.PER_EXCHANGE + 1;
+  /** A peer that has not repeated its notice while this node has sent so many is no longer believed to wait. */
+  private static final int NOTICE_LIFE = 8;
+
   private final LinkEpoch epoch;
   private final int peer;
   private final Wire wire;
@@ -25,25 +32,35 @@ final class PeerLink implements Closeable {
   private final ByteBuffer out;
   /** Bytes received but not decoded yet; ready to be read. */
   private final ByteBuffer in;
-  private final SpikeBatch[] batches;
+  private final SpikeBatch[][] batches;
+  /** Whether the pending output includes spikes. */
+  private boolean sending;
   private int received;
   /** The last spikes of this node, which name the current steps. */
   private @Nullable SpikeBatch own;
+  /** The last notice since the last spikes, the number of these notices, and the calls of {@link #ageNotice} since the last one. */
+  private @Nullable Notice notice;
+  private int notices;
+  private int noticeAge;
   private long stale;
   private boolean ended;
   private @Nullable SelectionKey key;
   private volatile boolean closed;
 
   /** Creates the link over {@code wire}, after its handshake. */
-  PeerLink(LinkEpoch epoch, int peer, Wire wire) {
+  PeerLink(LinkEpoch epoch, ExchangePlan plan, int peer, Wire wire) {
     this.epoch = epoch;
     this.peer = peer;
     this.wire = wire;
-    outgoing = new FrameCodec(epoch.self(), epoch.neuronsOf(epoch.self()), epoch.delay());
-    incoming = new FrameCodec(peer, epoch.neuronsOf(peer), epoch.delay());
+    outgoing = codec(epoch, epoch.self(), plan.sends(), peer);
+    incoming = codec(epoch, peer, plan.receipts(), peer);
     out = ByteBuffer.allocateDirect(2 * outgoing.maxFrameBytes()).limit(0);
-    in = ByteBuffer.allocateDirect(2 * incoming.maxFrameBytes() + 1).limit(0);
-    batches = new SpikeBatch[] {incoming.newBatch(), incoming.newBatch()};
+    in = ByteBuffer.allocateDirect(2 * incoming.maxFrameBytes() + FrameCodec.HEADER_BYTES).limit(0);
+    batches = new SpikeBatch[][] {incoming.newBatches(), incoming.newBatches()};
+  }
+
+  private static FrameCodec codec(LinkEpoch epoch, int sender, Map<Integer, List<Integer>> origins, int peer) {
+    return new FrameCodec(sender, origins.getOrDefault(peer, List.of()).stream().map(epoch::neuronsOf).toList(), epoch.delay());
   }
 
   int peer() {
@@ -55,9 +72,13 @@ final class PeerLink implements Closeable {
     return stale;
   }
 
-  /** Sends spikes of this node. Bytes that the system does not accept at once are kept until {@link #flush}. */
-  void send(SpikeBatch spikes) {
-    own = spikes;
+  /**
+   * Sends a frame. Bytes that the system does not accept at once are kept until {@link #flush}.
+   *
+   * @param spikes of each origin of the frame
+   */
+  void send(SpikeBatch[] spikes) {
+    own = spikes[0];
     out.compact();
     try {
       if (out.remaining() < outgoing.maxFrameBytes()) {
@@ -67,15 +88,49 @@ final class PeerLink implements Closeable {
     } finally {
       out.flip();
     }
+    sending = true;
     flush();
   }
 
-  /** Passes pending output to the system; true when nothing is pending any more. */
+  /** Sends a notice, unless the peer is the culprit, does not read, or is gone. */
+  void tell(Notice reason) {
+    if (reason.culprit() != peer && !holdsOutput()) {
+      outgoing.encode(epoch.number(), reason, out.clear());
+      try {
+        wire.write(out.flip());
+      } catch (IOException e) {
+        // The notice stays pending, so the next flush reports the failure.
+      }
+    }
+  }
+
+  /**
+   * Passes pending output to the system; true when it has all spikes. A notice may still be pending: the peer need not read it in this
+   * exchange, so nobody may wait for that.
+   */
   boolean flush() {
     try {
-      return !holdsOutput() || wire.write(out);
+      boolean all = !holdsOutput() || wire.write(out);
+      sending &= !all;
+      return !sending;
     } catch (IOException e) {
+      readLastNotice();
       throw lost(e);
+    }
+  }
+
+  /** Throws the failure that the peer has announced before it closed the link, if there is one. Discards all other input. */
+  private void readLastNotice() {
+    try {
+      while (hasFrame() || read() > 0) {
+        if (hasFrame() && incoming.isNotice(in)) {
+          readNotice();
+        } else if (hasFrame()) {
+          in.position(in.position() + incoming.frameBytes(in));
+        }
+      }
+    } catch (IOException e) {
+      // The caller reports that the link has failed.
     }
   }
 
@@ -85,29 +140,65 @@ final class PeerLink implements Closeable {
   }
 
   /**
-   * Returns the spikes of the peer in the steps of {@code spikes}, those of this node, if they have arrived.
+   * Returns the frame of the peer for the steps of {@code spikes}, those of this node, if it has arrived.
    *
-   * @return null if they have not arrived; else a batch that stays unchanged until the one after the next is returned
+   * @return null if it has not arrived; else the spikes of each origin, unchanged until the frame after the next is returned
    */
-  @Nullable
-  SpikeBatch poll(SpikeBatch spikes) {
+  SpikeBatch @Nullable [] poll(SpikeBatch spikes) {
     own = spikes;
     while (true) {
-      int bytes = incoming.frameBytes(in);
-      if (bytes > 0 && bytes <= in.remaining()) {
-        SpikeBatch batch = batches[received & 1];
-        if (!incoming.decode(in, epoch.number(), batch)) {
-          stale++;
-          continue;
+      if (!hasFrame()) {
+        if (!fill()) {
+          return null;
         }
-        requireExpected(batch, spikes);
-        received++;
-        return batch;
-      }
-      if (!fill()) {
-        return null;
+      } else if (incoming.isNotice(in)) {
+        readNotice();
+      } else if (incoming.decode(in, epoch.number(), batches[received & 1])) {
+        requireExpected(batches[received & 1][0], spikes);
+        notice = null;
+        notices = 0;
+        return batches[received++ & 1];
+      } else {
+        stale++;
       }
     }
+  }
+
+  private boolean hasFrame() {
+    int bytes = incoming.frameBytes(in);
+    return bytes > 0 && bytes <= in.remaining();
+  }
+
+  private void readNotice() {
+    Notice latest = incoming.decodeNotice(in, epoch.number());
+    if (latest == null) {
+      stale++;
+      return;
+    }
+    int culprit = latest.culprit();
+    if (!epoch.nodes().containsKey(culprit)) {
+      throw new LinkException(
+          Kind.PROTOCOL, peer, epoch.name(peer) + " sent a notice about node " + culprit + ", which is not in " + epoch);
+    }
+    if (++notices > MOST_NOTICES) {
+      throw new LinkException(Kind.PROTOCOL, peer, epoch.name(peer) + " sent more than " + MOST_NOTICES + " notices before " + place());
+    }
+    if (latest.ended()) {
+      throw new LinkException(
+          Kind.LOST, culprit, epoch.name(peer) + " closed its link at " + place() + " because of " + epoch.name(culprit));
+    }
+    notice = latest;
+    noticeAge = 0;
+  }
+
+  /** The node because of which the next frame has not arrived: the one for which the peer says it waits, or else the peer. */
+  int culprit() {
+    return notice == null || noticeAge >= NOTICE_LIFE ? peer : notice.culprit();
+  }
+
+  /** Must be called whenever this node sends notices itself, which its peers do equally often. */
+  void ageNotice() {
+    noticeAge++;
   }
 
   /** Reads the bytes that have arrived; false if there are none. */
@@ -115,13 +206,19 @@ final class PeerLink implements Closeable {
     if (ended) {
       throw new LinkException(Kind.LOST, peer, epoch.name(peer) + " closed its link before it sent " + place());
     }
-    in.compact();
     try {
-      int count = wire.read(in);
+      int count = read();
       ended = count < 0;
       return count != 0;
     } catch (IOException e) {
       throw lost(e);
+    }
+  }
+
+  private int read() throws IOException {
+    in.compact();
+    try {
+      return wire.read(in);
     } finally {
       in.flip();
     }
@@ -129,12 +226,11 @@ final class PeerLink implements Closeable {
 
   private void requireExpected(SpikeBatch batch, SpikeBatch expected) {
     if (!batch.hasStepsOf(expected)) {
-      boolean again = received > 0 && batch.hasStepsOf(batches[(received + 1) & 1]);
+      boolean again = received > 0 && batch.hasStepsOf(batches[(received + 1) & 1][0]);
       throw new LinkException(
           Kind.PROTOCOL, peer, epoch.name(peer) + " sent " + batch + " in " + epoch + (again ? " twice" : "") + "; expected " + expected);
     }
-    int next = incoming.frameBytes(in);
-    if (next > 0 && next < in.remaining()) {
+    if (incoming.countSpikeFrames(in) > 1) {
       throw new LinkException(
           Kind.PROTOCOL, peer, epoch.name(peer) + " sent two frames after " + place() + ", before it had the spikes of this node");
     }

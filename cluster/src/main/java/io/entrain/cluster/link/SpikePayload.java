@@ -11,9 +11,9 @@ import java.nio.ByteBuffer;
  * set if more bytes follow. Allocates nothing. Not thread-safe.
  */
 final class SpikePayload {
-  /** Forms of a payload, as coded in the header. */
-  static final short LIST = 1;
-  static final short BITS = 2;
+  /** Forms of a payload, as coded in one bit of a frame. */
+  static final int LIST = 0;
+  static final int BITS = 1;
 
   private final int node;
   private final NeuronRange neurons;
@@ -24,9 +24,9 @@ final class SpikePayload {
   private SpikeList row = new SpikeList(0);
 
   /**
-   * Creates a codec for the spikes of {@code node}.
+   * Creates a codec for spikes that {@code node} sends.
    *
-   * @param neurons neurons of the node
+   * @param neurons neurons of the node that has fired them, which may be another one
    * @param delay maximum number of steps
    */
   SpikePayload(int node, NeuronRange neurons, int delay) {
@@ -45,7 +45,7 @@ final class SpikePayload {
    *
    * @return form of the payload, {@link #LIST} or {@link #BITS}
    */
-  short write(SpikeBatch spikes, ByteBuffer out) {
+  int write(SpikeBatch spikes, ByteBuffer out) {
     requireOwn(spikes);
     int begin = out.position();
     int end = begin + Math.ceilDiv(bits(spikes), Byte.SIZE);
@@ -95,14 +95,14 @@ final class SpikePayload {
    *
    * @param into receives the spikes; must be empty and have the steps of the payload
    */
-  void read(short form, ByteBuffer in, SpikeBatch into) {
+  void read(int form, ByteBuffer in, SpikeBatch into) {
     step = into.firstStep();
     rowEnd = neurons.size();
     row = into.spikes(step);
-    switch (form) {
-      case LIST -> readList(in, into);
-      case BITS -> readBits(in, into);
-      default -> throw protocolError("a payload in the unknown form " + form);
+    if (form == LIST) {
+      readList(in, into);
+    } else {
+      readBits(in, into);
     }
   }
 

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
 /** A non-blocking connection, with or without encryption. For one thread, except {@link #close}. */
-sealed interface Wire extends Closeable permits Wire.Plain, TlsWire {
+interface Wire extends Closeable {
   /**
    * Continues the TLS handshake with the bytes that have arrived; true when it is complete. Must be repeated until then, before any other
    * call.

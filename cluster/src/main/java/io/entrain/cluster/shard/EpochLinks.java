@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The links from this node to all other nodes of an epoch. A node that is alone has none. */
+/** The links from this node to other nodes of an epoch. A node that is alone has none. */
 final class EpochLinks implements AutoCloseable {
   private final @Nullable LinkMesh mesh;
 
@@ -31,7 +31,7 @@ final class EpochLinks implements AutoCloseable {
   }
 
   /**
-   * Opens the links. Blocks until all other nodes have done the same.
+   * Opens the links. Blocks until the nodes at their other ends have done the same.
    *
    * @param acceptor accepts links from other nodes; null if this is the only node
    */
@@ -82,7 +82,7 @@ final class EpochLinks implements AutoCloseable {
     return mesh == null ? Map.of() : mesh.takeWaits();
   }
 
-  /** The same failure with the message of the broken link and the name of the node at its other end. */
+  /** The same failure with the message of the broken link and the name of the node that is at fault. */
   NetworkPartLostException named(NetworkPartLostException loss) {
     for (Throwable cause = loss; cause != null; cause = cause.getCause()) {
       if (cause instanceof LinkException link && link.peer() != null && mesh != null) {

@@ -9,6 +9,7 @@ import io.entrain.network.NeuronRange;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FrameCodecTest {
   private static final int NODE = 3;
   private static final long EPOCH = 7;
+  /** Position of the payload of the first origin. */
+  private static final int PAYLOAD = FrameCodec.HEADER_BYTES + 4;
 
   @ParameterizedTest
   @CsvSource({
@@ -30,7 +33,7 @@ final class FrameCodecTest {
   void shouldDecodeWhatItEncoded(int size, double density, int steps) {
     NeuronRange range = new NeuronRange(1001, 1001 + size);
     int[][] neurons = draw(range, density, steps);
-    FrameCodec codec = new FrameCodec(NODE, range, 10);
+    FrameCodec codec = new FrameCodec(NODE, List.of(range), 10);
     ByteBuffer bytes = encoded(codec, neurons);
     assertThat(codec.frameBytes(bytes)).isEqualTo(bytes.remaining());
     SpikeBatch spikes = decode(codec, bytes);
@@ -42,26 +45,26 @@ final class FrameCodecTest {
 
   @Test
   void shouldEncodeANodeWithoutNeurons() {
-    FrameCodec codec = new FrameCodec(NODE, new NeuronRange(5, 5), 2);
+    FrameCodec codec = new FrameCodec(NODE, List.of(new NeuronRange(5, 5)), 2);
     assertThat(decode(codec, encoded(codec, new int[2][0])).spikes(701).size()).isZero();
   }
 
   @Test
   void shouldUseAByteForEachOfFewSpikesAndABitForEachOfMany() {
     FrameCodec codec = codec(0, 1000);
-    assertThat(encoded(codec, new int[] {10, 11, 130}).remaining()).isEqualTo(FrameCodec.HEADER_BYTES + 3);
-    assertThat(encoded(codec, new int[] {10}, new int[] {}, new int[] {11, 130}).remaining()).isEqualTo(FrameCodec.HEADER_BYTES + 4);
+    assertThat(encoded(codec, new int[] {10, 11, 130}).remaining()).isEqualTo(PAYLOAD + 3);
+    assertThat(encoded(codec, new int[] {10}, new int[] {}, new int[] {11, 130}).remaining()).isEqualTo(PAYLOAD + 4);
     int[] many = IntStream.range(200, 500).toArray();
-    assertThat(encoded(codec, many).remaining()).isEqualTo(FrameCodec.HEADER_BYTES + 125);
-    assertThat(encoded(codec, many, many).remaining()).isEqualTo(FrameCodec.HEADER_BYTES + 250);
+    assertThat(encoded(codec, many).remaining()).isEqualTo(PAYLOAD + 125);
+    assertThat(encoded(codec, many, many).remaining()).isEqualTo(PAYLOAD + 250);
   }
 
   @Test
   void shouldDecodeFramesOneByOne() {
     FrameCodec codec = codec(0, 50);
     ByteBuffer bytes = ByteBuffer.allocate(1000);
-    codec.encode(EPOCH, TestNodes.spikes(1, 1, 4, 9), bytes);
-    codec.encode(EPOCH, TestNodes.spikes(1, 2, 49), bytes);
+    codec.encode(EPOCH, spikes(new int[] {4, 9}), bytes);
+    codec.encode(EPOCH, spikes(new int[] {49}), bytes);
     bytes.flip();
     assertThat(TestNodes.neurons(decode(codec, bytes))).containsExactly(4, 9);
     assertThat(TestNodes.neurons(decode(codec, bytes))).containsExactly(49);
@@ -69,10 +72,22 @@ final class FrameCodecTest {
   }
 
   @Test
+  void shouldKeepTheSpikesOfSeveralOriginsApart() {
+    List<NeuronRange> origins = List.of(new NeuronRange(90, 130), new NeuronRange(0, 0), new NeuronRange(0, 50));
+    FrameCodec codec = new FrameCodec(NODE, origins, 1);
+    int[] all = IntStream.range(90, 130).toArray();
+    ByteBuffer bytes = ByteBuffer.allocate(codec.maxFrameBytes());
+    codec.encode(EPOCH, new SpikeBatch[] {TestNodes.spikes(1, 1, all), TestNodes.spikes(1, 1), TestNodes.spikes(1, 1, 7)}, bytes);
+    SpikeBatch[] received = codec.newBatches();
+    codec.decode(bytes.flip(), EPOCH, received);
+    assertThat(received).extracting(TestNodes::neurons).containsExactly(all, new int[0], new int[] {7});
+  }
+
+  @Test
   void shouldDropAFrameOfAnEarlierEpoch() {
     FrameCodec codec = codec(0, 50);
     ByteBuffer bytes = encoded(codec, new int[] {1, 2});
-    assertThat(codec.decode(bytes, EPOCH + 1, codec.newBatch())).isFalse();
+    assertThat(codec.decode(bytes, EPOCH + 1, codec.newBatches())).isFalse();
     assertThat(bytes.hasRemaining()).isFalse();
   }
 
@@ -104,17 +119,22 @@ final class FrameCodecTest {
   void shouldNameTheSenderOfARefusedFrame() {
     FrameCodec codec = codec(0, 50);
     assertRefused(() -> codec.frameBytes(frame(codec).putInt(0, 17)), "node 3 sent data that is not a frame");
-    assertRefused(() -> codec.frameBytes(frame(codec).putShort(4, (short) 9)), "node 3 sent a frame of version 9, not 2");
-    assertRefused(() -> codec.frameBytes(frame(codec).putInt(28, 1 << 30)), "1073741824 bytes; the maximum is 19");
+    assertRefused(() -> codec.frameBytes(frame(codec).putShort(4, (short) 9)), "node 3 sent a frame of version 9, not 3");
+    assertRefused(() -> codec.frameBytes(frame(codec).putInt(28, 1 << 30)), "1073741824 bytes; the maximum is 23");
     assertRefused(() -> codec.frameBytes(frame(codec).putInt(28, -1)), "-1 bytes");
-    assertRefused(() -> decode(codec, frame(codec).put(36, (byte) 2)), "damaged");
+    assertRefused(() -> decode(codec, frame(codec).put(PAYLOAD, (byte) 2)), "damaged");
     assertRefused(() -> decode(codec, withChecksum(frame(codec).putInt(24, 703))), "steps 700 to 703; the delay is 3 steps");
     assertRefused(() -> decode(codec, withChecksum(frame(codec).putInt(24, 699))), "steps 700 to 699");
     assertRefused(() -> decode(codec, withChecksum(frame(codec).putLong(8, 8))), "a frame of epoch 8 in epoch 7");
-    assertRefused(() -> decode(codec, withChecksum(frame(codec).putShort(6, (short) 5))), "form 5");
-    assertRefused(() -> decode(codec, withChecksum(frame(codec).put(36, (byte) 0x80))), "incomplete or too large number");
-    assertRefused(() -> decode(codec, withChecksum(frame(codec).put(36, (byte) 50))), "a spike after those of its last neuron in step 700");
-    assertRefused(() -> decode(codec, withChecksum(frame(codec).putShort(6, (short) 2))), "a bit set of 1 bytes instead of 7");
+    assertRefused(() -> decode(codec, withChecksum(frame(codec).putShort(6, (short) 5))), "unknown kind 5");
+    assertRefused(() -> decode(codec, withChecksum(frame(codec).put(PAYLOAD, (byte) 0x80))), "incomplete or too large number");
+    assertRefused(
+        () -> decode(codec, withChecksum(frame(codec).put(PAYLOAD, (byte) 50))), "a spike after those of its last neuron in step 700");
+    assertRefused(() -> decode(codec, withChecksum(frame(codec).putInt(36, 3))), "a bit set of 1 bytes instead of 7");
+    assertRefused(() -> decode(codec, withChecksum(frame(codec).putInt(36, 4))), "ends within the spikes of a node");
+    assertRefused(() -> decode(codec, withChecksum(frame(codec).putInt(36, -2))), "ends within the spikes of a node");
+    assertRefused(() -> decode(codec, withChecksum(frame(codec).putInt(36, 0))), "goes on after the spikes of its last node");
+    assertRefused(() -> codec.frameBytes(frame(codec).putShort(6, (short) 2)), "a notice of 5 bytes");
   }
 
   @Test
@@ -129,7 +149,7 @@ final class FrameCodecTest {
   void shouldRefuseAListThatOverflows() {
     FrameCodec codec = codec(0, 64);
     ByteBuffer bytes = encoded(codec, new int[] {1, 2, 3, 4, 5, 6});
-    bytes.position(36).put(new byte[] {3, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x7f}).position(0);
+    bytes.position(PAYLOAD).put(new byte[] {3, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x7f}).position(0);
     assertRefused(() -> decode(codec, withChecksum(bytes)), "after those of its last neuron");
   }
 
@@ -145,10 +165,10 @@ final class FrameCodecTest {
   @Test
   void shouldAllocateNothing() {
     FrameCodec codec = codec(0, 500);
-    SpikeBatch received = codec.newBatch();
+    SpikeBatch[] received = codec.newBatches();
     ByteBuffer bytes = ByteBuffer.allocateDirect(codec.maxFrameBytes());
-    SpikeBatch few = spikes(draw(new NeuronRange(0, 500), 0.02, 3));
-    SpikeBatch many = spikes(draw(new NeuronRange(0, 500), 0.5, 3));
+    SpikeBatch[] few = spikes(draw(new NeuronRange(0, 500), 0.02, 3));
+    SpikeBatch[] many = spikes(draw(new NeuronRange(0, 500), 0.5, 3));
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = 0;
     for (int pass = 0; pass < 2000; pass++) {
@@ -163,7 +183,7 @@ final class FrameCodecTest {
 
   /** Creates a codec for the neurons {@code from .. to-1} and a delay of three steps. */
   private static FrameCodec codec(int from, int to) {
-    return new FrameCodec(NODE, new NeuronRange(from, to), 3);
+    return new FrameCodec(NODE, List.of(new NeuronRange(from, to)), 3);
   }
 
   /** Draws the neurons that fire in each step. */
@@ -175,7 +195,7 @@ final class FrameCodecTest {
   }
 
   /** Creates the spikes of successive steps, from step 700 of trial 5. */
-  private static SpikeBatch spikes(int[]... neurons) {
+  private static SpikeBatch[] spikes(int[]... neurons) {
     int capacity = Arrays.stream(neurons).mapToInt(fired -> fired.length).max().orElseThrow();
     SpikeBatch spikes = new SpikeBatch(new NeuronRange(0, capacity), neurons.length);
     spikes.begin(5, 700, 699 + neurons.length);
@@ -184,7 +204,7 @@ final class FrameCodecTest {
         spikes.spikes(700 + step).add(neuron);
       }
     }
-    return spikes;
+    return new SpikeBatch[] {spikes};
   }
 
   private static ByteBuffer encoded(FrameCodec codec, int[]... neurons) {
@@ -199,9 +219,9 @@ final class FrameCodecTest {
   }
 
   private static SpikeBatch decode(FrameCodec codec, ByteBuffer bytes) {
-    SpikeBatch spikes = codec.newBatch();
+    SpikeBatch[] spikes = codec.newBatches();
     assertThat(codec.decode(bytes, EPOCH, spikes)).isTrue();
-    return spikes;
+    return spikes[0];
   }
 
   private static boolean isRefusedOrIncomplete(FrameCodec codec, ByteBuffer bytes) {
@@ -209,7 +229,7 @@ final class FrameCodecTest {
       if (codec.frameBytes(bytes) > bytes.remaining()) {
         return true;
       }
-      codec.decode(bytes, EPOCH, codec.newBatch());
+      codec.decode(bytes, EPOCH, codec.newBatches());
       return false;
     } catch (LinkException e) {
       return e.kind() == LinkException.Kind.PROTOCOL && e.peer() == NODE;

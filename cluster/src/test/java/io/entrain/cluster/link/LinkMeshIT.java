@@ -43,8 +43,25 @@ final class LinkMeshIT {
     List<int[]> first = runs.getFirst().join();
     assertThat(first).hasSize(1000);
     for (CompletableFuture<List<int[]>> run : runs) {
-      assertThat(run.join()).usingRecursiveComparison().isEqualTo(first);
+      assertThat(run.join()).containsExactlyElementsOf(first);
     }
+  }
+
+  @Test
+  void shouldDeliverTheSameSpikesThroughRelays() {
+    List<LinkMesh> meshes = open(11, TestNodes.SETTINGS.withSpin(Duration.ZERO));
+    List<CompletableFuture<List<int[]>>> runs =
+        IntStream.range(0, 11).mapToObj(node -> TestNodes.inThread(() -> run(meshes.get(node), node, 20))).toList();
+    assertThat(runs).allSatisfy(run -> assertThat(run.join()).containsExactlyElementsOf(runs.getFirst().join()));
+  }
+
+  @Test
+  void shouldNameTheNodeThatHasClosedOnAllOthersThroughRelays() {
+    List<LinkMesh> meshes = open(12, TestNodes.SETTINGS.withSpin(Duration.ZERO));
+    List<CompletableFuture<LinkException>> waiting =
+        IntStream.range(0, 11).mapToObj(node -> failure(() -> TestNodes.exchange(meshes.get(node), 1, 1))).toList();
+    meshes.get(11).close();
+    assertThat(waiting).allSatisfy(each -> assertThat(each.join().peer()).as(each.join().getMessage()).isEqualTo(11));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.entrain.network.NeuronRange;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ final class PeerLinkTest {
 
   private final SocketPair sockets = SocketPair.open();
   /** The link of node 1 to node 0. */
-  private final PeerLink link = new PeerLink(TestNodes.epoch(1, EPOCH, 2), 0, new Wire.Plain(sockets.near()));
-  private final FrameCodec peer = new FrameCodec(0, new NeuronRange(0, TestNodes.NEURONS), 1);
+  private final PeerLink link = link(TestNodes.epoch(1, EPOCH, 3), 0, sockets.near());
+  private final FrameCodec peer = new FrameCodec(0, List.of(new NeuronRange(0, TestNodes.NEURONS)), 1);
 
   @AfterEach
   void close() throws IOException {
@@ -99,6 +100,38 @@ final class PeerLinkTest {
   }
 
   @Test
+  void shouldBlameTheNodeForWhichThePeerWaitsUntilSpikesArrive() throws IOException {
+    send(notice(2, false));
+    await().until(() -> link.poll(TestNodes.spikes(1, 1)) == null && link.culprit() == 2);
+    send(frame(EPOCH, 1, 1, 5), notice(2, false), notice(2, false), frame(EPOCH, 1, 2, 6));
+    assertThat(TestNodes.neurons(receive(1, 1))).containsExactly(5);
+    assertThat(link.culprit()).isZero();
+    assertThat(TestNodes.neurons(receive(1, 2))).containsExactly(6);
+  }
+
+  @Test
+  void shouldBlameTheNodeThatThePeerHasNamedIfSendingFails() throws IOException {
+    send(frame(EPOCH, 1, 1, 5), notice(2, true));
+    sockets.far().close();
+    assertThatExceptionOfType(LinkException.class).isThrownBy(() -> await().until(() -> {
+      link.send(new SpikeBatch[] {TestNodes.spikes(1, 1)});
+      return false;
+    })).withMessage("node 0 closed its link at step 1 of trial 1 in epoch 4 of run a run because of node 2");
+  }
+
+  @Test
+  void shouldRefuseANoticeAboutAnUnknownNode() throws IOException {
+    send(notice(3, false));
+    assertFails(1, 1, Kind.PROTOCOL, "node 0 sent a notice about node 3, which is not in epoch 4");
+  }
+
+  @Test
+  void shouldRefuseEndlessNotices() throws IOException {
+    send(IntStream.range(0, 130).mapToObj(_ -> notice(2, false)).toArray(ByteBuffer[]::new));
+    assertFails(1, 1, Kind.PROTOCOL, "node 0 sent more than 129 notices before step 1");
+  }
+
+  @Test
   void shouldRefuseGarbage() throws IOException {
     send(ByteBuffer.wrap("GET / HTTP/1.1\r\nHost: somewhere\r\n\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
     assertFails(1, 1, Kind.PROTOCOL, "node 0 sent data that is not a frame");
@@ -126,12 +159,12 @@ final class PeerLinkTest {
 
   @Test
   void shouldSendPendingOutputLater() {
-    PeerLink sender = new PeerLink(large(1), 0, new Wire.Plain(sockets.near()));
-    PeerLink receiver = new PeerLink(large(0), 1, new Wire.Plain(sockets.far()));
+    PeerLink sender = link(large(1), 0, sockets.near());
+    PeerLink receiver = link(large(0), 1, sockets.far());
     int[] neurons = IntStream.range(0, MANY).filter(neuron -> neuron % 3 != 1).toArray();
-    sender.send(TestNodes.spikes(1, 1, neurons));
+    sender.send(new SpikeBatch[] {TestNodes.spikes(1, 1, neurons)});
     assertThat(sender.flush()).isFalse();
-    sender.send(TestNodes.spikes(1, 2, 0));
+    sender.send(new SpikeBatch[] {TestNodes.spikes(1, 2, 0)});
     SpikeBatch first = pass(sender, receiver, 1);
     assertThat(TestNodes.neurons(first)).isEqualTo(neurons);
     SpikeBatch second = pass(sender, receiver, 2);
@@ -141,12 +174,22 @@ final class PeerLinkTest {
 
   private static SpikeBatch pass(PeerLink sender, PeerLink receiver, int step) {
     SpikeBatch own = TestNodes.spikes(1, step);
-    SpikeBatch frame = null;
+    SpikeBatch[] frame = null;
     while (frame == null) {
       sender.flush();
       frame = receiver.poll(own);
     }
-    return frame;
+    return frame[0];
+  }
+
+  private static PeerLink link(LinkEpoch epoch, int peer, SocketChannel channel) {
+    return new PeerLink(epoch, epoch.plan(), peer, new Wire.Plain(channel));
+  }
+
+  private ByteBuffer notice(int culprit, boolean ended) {
+    ByteBuffer bytes = ByteBuffer.allocate(FrameCodec.NOTICE_BYTES);
+    peer.encode(EPOCH, new Notice(culprit, ended), bytes);
+    return bytes.flip();
   }
 
   private static LinkEpoch large(int self) {
@@ -156,13 +199,13 @@ final class PeerLinkTest {
 
   private ByteBuffer frame(long epoch, int trial, int step, int... neurons) {
     ByteBuffer bytes = ByteBuffer.allocate(peer.maxFrameBytes());
-    peer.encode(epoch, TestNodes.spikes(trial, step, neurons), bytes);
+    peer.encode(epoch, new SpikeBatch[] {TestNodes.spikes(trial, step, neurons)}, bytes);
     return bytes.flip();
   }
 
   /** Sends all frames in one write, so that they arrive together. */
   private void send(ByteBuffer... frames) throws IOException {
-    ByteBuffer all = ByteBuffer.allocate(4096);
+    ByteBuffer all = ByteBuffer.allocate(8192);
     List.of(frames).forEach(all::put);
     all.flip();
     sockets.far().write(all);
@@ -170,7 +213,7 @@ final class PeerLinkTest {
   }
 
   private SpikeBatch receive(int trial, int step) {
-    return await().until(() -> link.poll(TestNodes.spikes(trial, step)), Objects::nonNull);
+    return await().until(() -> link.poll(TestNodes.spikes(trial, step)), Objects::nonNull)[0];
   }
 
   private void assertFails(int trial, int step, Kind kind, String message) {

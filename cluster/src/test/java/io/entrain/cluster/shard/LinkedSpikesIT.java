@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes that train one network over links on loopback. Each has its own part of the network, links and threads. */
 class LinkedSpikesIT {
-  private static final int NEURONS = 120;
+  private static final int NEURONS = 150;
   private static final int LOOPS = 3;
 
   @TempDir
@@ -69,9 +69,9 @@ class LinkedSpikesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 0.1 ms", "3, 0.1 ms", "2, 0.7 ms", "3, 1 ms"})
+  @CsvSource({"2, 0.1 ms", "3, 0.1 ms", "2, 0.7 ms", "3, 1 ms", "9, 0.7 ms"})
   void shouldMatchASingleProcessForAnyNumberOfNodes(int nodes, String delay) throws Exception {
-    SmallNetwork.init(directory, "synaptic_delay = " + delay);
+    SmallNetwork.init(directory, "Ncells = " + NEURONS + "\nsynaptic_delay = " + delay);
     List<Long> expected = SmallNetwork.digests(SmallNetwork.trainLocally(directory, LOOPS));
     TrainOptions validated = new TrainOptions(LOOPS, 1, false, null, Duration.ofMinutes(5), 0, new ValidationInterval(2, 2), null);
     List<LoopSummary> alone = LocalExperiment.open(directory).train(validated, 1, new TrainingListener() {});
@@ -91,7 +91,7 @@ class LinkedSpikesIT {
 
   @Test
   void shouldEndTheLoopWhenANodeIsLost() throws Exception {
-    SmallNetwork.init(directory);
+    SmallNetwork.init(directory, "Ncells = " + NEURONS);
     List<NetworkTrainer> trainers = trainers(2);
     meshes.getFirst().close();
     Future<PartSummary> left = threads.submit(() -> trainers.get(1).run(0, new PlannedLoop(1, 0, true, 0)));
