@@ -4,7 +4,8 @@
 #   for i in 0 1 2; do kubectl create secret generic entrain-tls-$i --from-file=certs/entrain-$i.entrain; done
 #   kubectl apply -f deploy/k8s/entrain.yaml
 # Clients: kubectl port-forward entrain-0 25580, then entrain nodes --address https://localhost:25580 --ca certs/ca/ca.pem --token token
-# Fewer nodes: kubectl scale statefulset entrain --replicas=2. After 'entrain drain', Kubernetes starts the node again, and it takes part again.
+# Fewer nodes: kubectl scale statefulset entrain --replicas=2
+# After 'entrain drain', the pod stays without a node, and is not ready. To use it again, also before an update: kubectl delete pod NAME
 # To free a machine: kubectl drain MACHINE --ignore-daemonsets --delete-emptydir-data
 apiVersion: v1
 kind: Service
@@ -78,6 +79,7 @@ spec:
       containers:
         - name: node
           image: entrain
+          command: [bash, /opt/entrain/deploy/k8s/run-node.sh, /tmp/drained, entrain]
           args:
             - node
             - --root=/runs
@@ -103,11 +105,14 @@ spec:
             requests: {cpu: "4", memory: 8Gi}
             limits: {memory: 8Gi}
           startupProbe:
-            httpGet: {path: /health/live, port: api, scheme: HTTPS}
+            exec: &live
+              command: [sh, -c, "test -e /tmp/drained || curl --silent --fail --insecure https://localhost:25580/health/live"]
+            timeoutSeconds: 5
             periodSeconds: 5
             failureThreshold: 60
           livenessProbe:
-            httpGet: {path: /health/live, port: api, scheme: HTTPS}
+            exec: *live
+            timeoutSeconds: 5
             periodSeconds: 20
             failureThreshold: 6
           readinessProbe:

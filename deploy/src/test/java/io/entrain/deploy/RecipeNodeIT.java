@@ -114,6 +114,7 @@ class RecipeNodeIT {
             .path("spec").path("template").path("spec");
     start(pod.path("containers").get(0).path("args"), "entrain-0.entrain entrain-1.entrain entrain-2.entrain", "entrain-0.entrain");
     assertThat(await("curl --silent --fail --cacert certs/ca/ca.pem https://localhost:25580/health/ready")).contains("up");
+    assertThat(await(pod.path("containers").get(0).path("livenessProbe").path("exec").path("command").get(2).asText())).contains("status");
     String metrics = "curl --silent --fail --insecure -H \"Authorization: Bearer $(cat token)\" https://" + ADDRESS + ":25580/metrics";
     assertThat(await(metrics)).contains("entrain_scheduler_up 1.0");
   }

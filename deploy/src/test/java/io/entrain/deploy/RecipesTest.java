@@ -69,8 +69,10 @@ class RecipesTest {
     JsonNode node = pod.path("containers").get(0);
     assertThat(set.path("serviceName").asText()).isEqualTo(kind("Service").path("metadata").path("name").asText());
     Set<String> ports = names(node.path("ports"));
-    for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
-      assertThat(ports).contains(node.path(probe).path("httpGet").path("port").asText());
+    assertThat(ports).contains(node.path("readinessProbe").path("httpGet").path("port").asText());
+    assertThat(HERE.resolve(node.path("command").get(1).asText().replace("/opt/entrain/deploy/", ""))).exists();
+    for (String probe : List.of("startupProbe", "livenessProbe")) {
+      assertThat(node.path(probe).path("exec").path("command").get(2).asText()).contains("test -e " + node.path("command").get(2).asText());
     }
     assertThat(names(kind("Service").path("spec").path("ports"))).isEqualTo(ports);
     Set<String> volumes = names(pod.path("volumes"));
