@@ -51,6 +51,13 @@ final class NodeProcess implements AutoCloseable {
     maxFileKilobytes = kilobytes;
   }
 
+  /** Makes a directory read-only for this node alone, after its next start. Needs Linux, and permission to create namespaces. */
+  NodeProcess withReadOnly(Path directory) {
+    String mount = "mount --bind -o ro \"$0\" \"$0\" && exec \"$@\"";
+    command.addAll(0, List.of("unshare", "--map-root-user", "--mount", "sh", "-c", mount, directory.toString()));
+    return this;
+  }
+
   private List<String> commandLine() {
     if (maxFileKilobytes == 0) {
       return command;

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token
- * or too little memory try to join. Run it manually with
+ * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token,
+ * a read-only directory or too little memory try to join. Run it manually with
  * {@code mvn verify -Dtest=none -Dit.test=RandomFaultsIT -Dentrain.soak.minutes=30}.
  */
 @EnabledIfSystemProperty(named = "entrain.soak.minutes", matches = "\\d+")
@@ -64,7 +64,7 @@ class RandomFaultsIT {
 
   private static void injectFault(ProcessCluster cluster, RandomGenerator random, Path folder) {
     NodeProcess target = cluster.node(random.nextInt(1, 4));
-    switch (random.nextInt(9)) {
+    switch (random.nextInt(10)) {
       case 0, 1 -> {
         print("kill " + target.name());
         target.kill();
@@ -96,20 +96,34 @@ class RandomFaultsIT {
           target.resume();
         }
       }
-      case 7 -> {
-        print("a node with another token");
-        try (NodeProcess stranger = cluster.guest("stranger", List.of(), folder.resolve("other-token")).start()) {
-          Patience.await("the refusal").until(() -> stranger.log().matches("(?s).*(copy the file|same --token file).*"));
-        }
-      }
-      default -> {
-        print("a node with little memory");
-        try (NodeProcess small = cluster.guest("small", List.of("-Xmx40m"), ProcessCluster.TOKEN).start().awaitUp()) {
-          LockSupport.parkNanos(Duration.ofSeconds(random.nextInt(15)).toNanos());
-          small.terminate();
-          small.awaitExit();
-        }
-      }
+      case 7 -> joinWithAnotherToken(cluster, folder.resolve("other-token"));
+      case 8 -> joinWithAReadOnlyDirectory(cluster);
+      default -> joinWithLittleMemory(cluster, Duration.ofSeconds(random.nextInt(15)));
+    }
+  }
+
+  private static void joinWithAnotherToken(ProcessCluster cluster, Path token) {
+    print("a node with another token");
+    try (NodeProcess stranger = cluster.guest("stranger", List.of(), token).start()) {
+      Patience.await("the refusal").until(() -> stranger.sinceStart().matches("(?s).*(copy the file|same --token file).*"));
+    }
+  }
+
+  private static void joinWithAReadOnlyDirectory(ProcessCluster cluster) {
+    print("a node with a read-only directory");
+    try (NodeProcess reader = cluster.guest("reader", List.of(), ProcessCluster.TOKEN).withReadOnly(cluster.root()).start().awaitUp()) {
+      Patience.await("the exclusion").until(() -> cluster.api().get("/api/v1/nodes").body().toString().contains("reader is left out"));
+      reader.terminate();
+      reader.awaitExit();
+    }
+  }
+
+  private static void joinWithLittleMemory(ProcessCluster cluster, Duration stay) {
+    print("a node with little memory");
+    try (NodeProcess small = cluster.guest("small", List.of("-Xmx40m"), ProcessCluster.TOKEN).start().awaitUp()) {
+      LockSupport.parkNanos(stay.toNanos());
+      small.terminate();
+      small.awaitExit();
     }
   }
 
