@@ -89,6 +89,7 @@ class ClusterPageIT {
       page.awaitText("paused");
       page.click("resume");
       page.awaitText("running");
+      page.await("/(seconds?|minutes|hours) left/.test(document.body.innerText)");
       assertThat(page.problems()).isEmpty();
     }
   }
@@ -151,6 +152,15 @@ class ClusterPageIT {
       page.await("[...document.querySelectorAll('#events tr')].some(row => /recovering\\s+node lost\\s.*n2/.test(row.innerText))");
       page.awaitText("running");
       assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldLinkToOtherNodesWhenItsOwnDoesNotAnswer() throws IOException, InterruptedException {
+    try (Cable cable = new Cable(URI.create(address).getPort()); Browser page = open("http://127.0.0.1:" + cable.port(), "n1 (leads)")) {
+      cable.close();
+      page.awaitText("Other nodes show this page, too: n1");
+      assertThat(page.evaluate("document.querySelector('p a').href")).isEqualTo(address + "/");
     }
   }
 

@@ -21,6 +21,11 @@ const Runs = ({ runs, ...rest }) => {
       <summary>${counted(ended.length, "run")} that ended</summary><${RunTable} runs=${ended} ...${rest} /></details>`}`;
 };
 
+/** Estimated from the last loop. */
+const timeLeft = ({ state, last_loop, completed_loop, last_loop_result }) => state === "running" && last_loop_result
+  && completed_loop < last_loop
+  && html`<br /><span class="soft">${duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds)} left</span>`;
+
 const RunTable = ({ runs, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
     columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true },
     { name: "loops" }, { name: "correlation", number: true }, { name: "recoveries", number: true }, { name: "", plain: true }]}
@@ -28,7 +33,7 @@ const RunTable = ({ runs, chosen, choose, command }) => html`<${Table} chosen=${
       html`<button onClick=${() => choose(run.id)}>${run.directory}</button>`,
       html`${run.state}${run.reason && html`<br /><span class="soft">${run.reason}</span>`}`,
       html`${run.last_loop ? html`<progress max=${run.last_loop} value=${run.completed_loop}></progress> ` : ""}
-        ${run.completed_loop}${run.last_loop ? " of " + run.last_loop : ""}`,
+        ${run.completed_loop}${run.last_loop ? " of " + run.last_loop : ""}${timeLeft(run)}`,
       fixed(run.last_loop_result?.correlation, 3), run.recoveries,
       (COMMANDS[run.state] ?? []).map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
     ])} />`;
@@ -37,6 +42,13 @@ const RunTable = ({ runs, chosen, choose, command }) => html`<${Table} chosen=${
 const Warnings = ({ nodes, problems }) => html`${problems.map(problem => html`<p class="problem">${problem}</p>`)}
   ${nodes.filter(node => node.waited_for >= .5).map(node => html`<p class="problem">The other nodes wait for <strong>${node.name}</strong>
     in ${percent(node.waited_for)} of the time.</p>`)}`;
+
+/** Links to the pages of the other nodes, for when this one does not answer. */
+const OtherNodes = ({ nodes }) => {
+  const others = nodes.filter(node => /^https?:/.test(node.api) && node.api !== location.origin);
+  return others.length > 0 && html`<p>Other nodes show this page, too: ${others.map(node =>
+    html`<a href=${node.api}>${node.name}</a> `)}</p>`;
+};
 
 const Nodes = ({ nodes, drain }) => {
   const gpus = nodes.some(node => node.used_gpus);
@@ -158,6 +170,7 @@ const Overview = ({ close }) => {
   };
   const command = (run, name) => post(`/api/v1/runs/${encodeURIComponent(run.id)}`, run.directory, name);
   const drain = node => post(`/api/v1/nodes/${encodeURIComponent(node.name)}`, node.name, "drain");
-  return html`<${Problem} text=${problem || answer} /><${Warnings} nodes=${nodes} problems=${problems} /><${Runs} runs=${runs} chosen=${chosen} choose=${choose} command=${command} />
+  return html`<${Problem} text=${problem || answer} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
+    <${Warnings} nodes=${nodes} problems=${problems} /><${Runs} runs=${runs} chosen=${chosen} choose=${choose} command=${command} />
     <${Nodes} nodes=${nodes} drain=${drain} /><${Logs} />${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
 };
