@@ -176,11 +176,8 @@ final class RunLeader {
       }
       case JournalActor.Initialised(InitReport report) -> report(new TrainingEvent.Initialised(report));
       case JournalActor.StoppedEarly(String why) -> report(new TrainingEvent.StoppedEarly(why));
-      case JournalActor.Held _ -> {
-        if (phase instanceof InEpoch) {
-          onHeld();
-        }
-      }
+      case JournalActor.Held _ when phase instanceof InEpoch -> onHeld();
+      case JournalActor.Held _ -> {}
       case JournalActor.Warning(String message) -> report(new TrainingEvent.Warned(message, Cause.DISK));
       case JournalActor.Changed changed -> onChanged(changed);
       case JournalActor.ChangeRefused(String operation, String message) -> requests.refuse(operation, message);
@@ -417,6 +414,8 @@ final class RunLeader {
       recoverAfter(OCCUPIED_WAIT);
     } else if (phase instanceof RunPhase.TestingNodes) {
       warn(cause);
+    } else if (cause.kind() == FailureKind.STORAGE_REFUSED && handingOver) {
+      leave(); // the next leading node finds out who can write
     } else if (cause.kind() == FailureKind.STORAGE_REFUSED) {
       closeEpoch(cause.message());
       phase = new RunPhase.TestingNodes(cause);

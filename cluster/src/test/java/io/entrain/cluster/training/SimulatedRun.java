@@ -174,6 +174,7 @@ final class SimulatedRun {
       case Effect.ReportWaits _ -> {}
       case Effect.TestWriting(Failure failure) -> {
         require(epoch == null || epoch.closed, "nothing may be written while the nodes are tested");
+        require(!handedOver, "a node that hands over must not wait for others, which may wait for its end");
         fromNodes.clear();
         answerOfNodes(chance(0.9) ? new NodeProtocol.LeftOut("b cannot write") : new NodeProtocol.Unusable(failure));
       }
