@@ -38,11 +38,11 @@ record NodeComponents(
     CompletableFuture<NodeFacts> started,
     CompletableFuture<Void> stopped) {
   /** Settings for the scheduler of runs on this node, which is {@code self} in the cluster. */
-  SchedulerSettings scheduling(Member self) {
+  SchedulerSettings scheduling(Member self, DownedNodes downed) {
     NodeSettings.Runs runs = settings.runs();
     return new SchedulerSettings(
         runs.root(), MemberName.of(self), runs.retries(), runs.placement(), runs.ended(), runs.notification(),
-        settings.simulation().plugins());
+        settings.simulation().plugins(), downed::contains);
   }
 
   /** Describes the node, which is {@code self} in the cluster and whose API server listens on {@code api}. */

@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.ClusterEvent.MemberJoined;
+import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -46,6 +47,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final NodeComponents components;
   private final ActorRef<WireMessage> scheduler;
   private final ActorRef<CurrentClusterState> states;
+  private final DownedNodes downed = new DownedNodes();
   private @Nullable ActorRef<ShardProtocol.Order> manager;
   private @Nullable NodeFacts facts;
   private boolean nameAccepted;
@@ -59,6 +61,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     Cluster cluster = Cluster.get(context.getSystem());
     cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(SelfUp.class, _ -> CheckMembers.CHECK_MEMBERS), SelfUp.class));
     cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(MemberJoined.class, MemberAdded::new), MemberJoined.class));
+    cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(MemberRemoved.class, MemberGone::new), MemberRemoved.class));
     if (components.settings().membership().join().isEmpty()) {
       cluster.manager().tell(Join.create(cluster.selfMember().address()));
     } else {
@@ -68,7 +71,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     scheduler =
         ClusterSingleton.get(context.getSystem())
             .init(
-                SingletonActor.of(SchedulerSingleton.create(components.scheduling(cluster.selfMember())), "scheduler")
+                SingletonActor.of(SchedulerSingleton.create(components.scheduling(cluster.selfMember(), downed)), "scheduler")
                     .withStopMessage(ControlProtocol.HandOver.HAND_OVER)
                     .withSettings(ClusterSingletonSettings.create(context.getSystem()).withRole(NodeFacts.CONTROLLER)));
     context.pipeToSelf(
@@ -91,6 +94,8 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private record MemberAdded(MemberJoined event) implements Command {}
+
+  private record MemberGone(MemberRemoved event) implements Command {}
 
   private enum CheckMembers implements Command {
     CHECK_MEMBERS
@@ -125,6 +130,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
           getContext().getSelf().tell(CheckMembers.CHECK_MEMBERS); // before it is up, so that it can be refused in time
         }
       }
+      case MemberGone(MemberRemoved event) -> downed.on(event);
       case CheckMembers _ -> Cluster.get(getContext().getSystem()).subscriptions().tell(GetCurrentState.apply(states));
       case MembersReceived(CurrentClusterState state) -> onMembers(state);
       case ServerOpened(InetSocketAddress address) -> {

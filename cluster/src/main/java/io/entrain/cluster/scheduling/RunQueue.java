@@ -238,7 +238,7 @@ final class RunQueue {
         loaded,
         CheckpointStore.shared(directory, loaded.experiment().digest()),
         settings.retries(),
-        warnings -> new SubmittedRun(directory, entry, settings.node(), warnings),
+        warnings -> new SubmittedRun(directory, entry, settings.node(), settings.downed(), warnings),
         PluginLoader.ofSourcesIn(settings.plugins()),
         () -> EventLog.digests(directory, entry.id().value()));
   }
@@ -250,7 +250,7 @@ final class RunQueue {
    */
   RunRecord change(RunEntry entry, RunCommand command, String why) {
     registry.requirePossible(entry, command);
-    try (SubmittedRun run = new SubmittedRun(directory(entry), bind(entry), settings.node(), LOG::warn)) {
+    try (SubmittedRun run = new SubmittedRun(directory(entry), bind(entry), settings.node(), settings.downed(), LOG::warn)) {
       run.beginEpoch();
       run.change(command, why);
       registry.recordChange(run.record());

@@ -4,6 +4,7 @@ import io.entrain.cluster.placement.PlacementSettings;
 import io.entrain.cluster.run.RetryPolicy;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Settings of the scheduler.
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param endedRuns number of ended runs that are kept in the index
  * @param notification command for the shell that is run when a run ends or waits; empty: none
  * @param plugins folder with the source files of plugins that may be compiled; empty: none
+ * @param downed whether the cluster has removed the node with a name because it could not be reached
  */
 public record SchedulerSettings(
     Path root,
@@ -22,4 +24,5 @@ public record SchedulerSettings(
     PlacementSettings placement,
     int endedRuns,
     String notification,
-    Optional<Path> plugins) {}
+    Optional<Path> plugins,
+    Predicate<String> downed) {}

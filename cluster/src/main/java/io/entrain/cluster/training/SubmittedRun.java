@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Record of a submitted run. It is on disk under a claim, so that another node can continue the run at any time. */
@@ -30,6 +31,7 @@ public final class SubmittedRun implements SupervisedRun {
   private final Path directory;
   private final RunEntry entry;
   private final String node;
+  private final Predicate<String> downed;
   private final Consumer<String> warnings;
   private final RunRecordStore store;
   private final LivenessDeadline liveness = new LivenessDeadline();
@@ -45,12 +47,14 @@ public final class SubmittedRun implements SupervisedRun {
    *
    * @param directory data directory of the run
    * @param node name of this node, for messages on other nodes
+   * @param downed whether the cluster has removed the node with a name because it could not be reached
    * @param warnings receives problems that do not stop the run, one line each
    */
-  public SubmittedRun(Path directory, RunEntry entry, String node, Consumer<String> warnings) {
+  public SubmittedRun(Path directory, RunEntry entry, String node, Predicate<String> downed, Consumer<String> warnings) {
     this.directory = directory;
     this.entry = entry;
     this.node = node;
+    this.downed = downed;
     this.warnings = warnings;
     store = new RunRecordStore(directory);
     record = entry.queued();
@@ -101,7 +105,7 @@ public final class SubmittedRun implements SupervisedRun {
     if (before.equals(node)) {
       return Failure.loss("its supervisor on " + node + " was lost");
     }
-    return lock != null && lock.wasReleased()
+    return lock != null && lock.wasReleased() && !downed.test(before)
         ? new Failure(FailureKind.HANDED_OVER, before + " was shut down, which led the run", null)
         : Failure.loss(before + " is lost, which led the run");
   }

@@ -34,7 +34,7 @@ class RunQueueTest {
     RunEntry first = QueuedRuns.submit(root, "1");
     QueuedRuns.submit(root, "2");
     RunQueue queue = QueuedRuns.queue(root);
-    try (SubmittedRun run = new SubmittedRun(queue.directory(first), first, "here", _ -> {})) {
+    try (SubmittedRun run = new SubmittedRun(queue.directory(first), first, "here", _ -> false, _ -> {})) {
       run.beginEpoch();
       run.begin(StartingPoint.beginning(1), TaskChoice.inTurn(1));
     }

@@ -30,7 +30,7 @@ class SubmittedRunTest {
   Path directory;
 
   private SubmittedRun open() {
-    return new SubmittedRun(directory, SampleRun.entry(8, 0), "here", _ -> {});
+    return new SubmittedRun(directory, SampleRun.entry(8, 0), "here", "cut off"::equals, _ -> {});
   }
 
   /** For example, when a shared file system has lost its server for a short time. */
@@ -60,7 +60,7 @@ class SubmittedRunTest {
   /** Lets a node lead the run, and returns why this node takes over. {@code dead}: its process has died and not closed its files. */
   private Failure takeOver(String leader, boolean dead) throws IOException {
     byte[] lock;
-    try (SubmittedRun before = new SubmittedRun(directory, SampleRun.entry(8, 0), leader, _ -> {})) {
+    try (SubmittedRun before = new SubmittedRun(directory, SampleRun.entry(8, 0), leader, _ -> false, _ -> {})) {
       before.beginEpoch();
       assertThat(before.takeLossBefore()).isEmpty();
       before.begin(StartingPoint.beginning(1), TaskChoice.inTurn(1));
@@ -85,6 +85,11 @@ class SubmittedRunTest {
   @Test
   void shouldNameThisNodeIfItLedTheRunBeforeItWasRestarted() throws IOException {
     assertThat(takeOver("here", true).message()).isEqualTo("its supervisor on here was lost");
+  }
+
+  @Test
+  void shouldCallANodeLostThatWasCutOffAndHasClosedItsFiles() throws IOException {
+    assertThat(takeOver("cut off", false).kind().cause()).isEqualTo(Cause.NODE_LOST);
   }
 
   @Test
@@ -125,7 +130,7 @@ class SubmittedRunTest {
   @Test
   void shouldWriteNothingIntoADirectoryThatHoldsAnotherExperiment() throws IOException {
     RunEntry entry = SampleRun.entry(8, 0, ExperimentIdentity.create(directory));
-    try (SubmittedRun run = new SubmittedRun(directory, entry, "here", _ -> {})) {
+    try (SubmittedRun run = new SubmittedRun(directory, entry, "here", _ -> false, _ -> {})) {
       run.beginEpoch();
       run.begin(StartingPoint.beginning(1), TaskChoice.inTurn(1));
       Map<Path, byte[]> before = records();

@@ -383,7 +383,7 @@ class TrainingSupervisorIT {
   }
 
   private ActorRef<TrainingSupervisor.Command> beginWithInit(int tasks, ShardOpener opener) {
-    return begin(5, opener, warnings -> new SubmittedRun(directory, SampleRun.entry(LOOPS, tasks), "here", warnings));
+    return begin(5, opener, warnings -> new SubmittedRun(directory, SampleRun.entry(LOOPS, tasks), "here", _ -> false, warnings));
   }
 
   private List<Long> digestsToTheEnd() {
@@ -477,7 +477,7 @@ class TrainingSupervisorIT {
     RunEntry entry = SampleRun.entry(LOOPS, 0);
     try (RunLock _ = RunLock.acquire(directory, LockOwner.here("other", Instant.now()), _ -> {})) {
       ActorRef<TrainingSupervisor.Command> supervisor =
-          begin(0, this::open, warnings -> new SubmittedRun(directory, entry, "here", warnings));
+          begin(0, this::open, warnings -> new SubmittedRun(directory, entry, "here", _ -> false, warnings));
       assertThat(next()).isInstanceOfSatisfying(
           TrainingEvent.Waiting.class, waiting -> assertThat(waiting.reason()).contains("is in use by process", "on other"));
       assertThat(next()).isInstanceOf(TrainingEvent.Waiting.class);
