@@ -25,6 +25,8 @@ class RecordingNotesTest {
   @TempDir
   Path directory;
 
+  private AttributeTable units = AttributeTable.ofRows(UNITS).with("id", IntStream.range(0, UNITS).mapToDouble(unit -> unit).toArray());
+
   private List<String> notes(double inFirstHalf, Window window) {
     return notes(TRIALS, 1, inFirstHalf, window);
   }
@@ -40,7 +42,6 @@ class RecordingNotesTest {
     double[] starts = IntStream.range(0, count).mapToDouble(trial -> seconds * trial).toArray();
     AttributeTable trials = AttributeTable.ofRows(count).with(Trials.START, starts)
         .with(Trials.STOP, DoubleStream.of(starts).map(start -> start + seconds).toArray());
-    AttributeTable units = AttributeTable.ofRows(UNITS).with("id", IntStream.range(0, UNITS).mapToDouble(unit -> unit).toArray());
     int[] offsets = IntStream.rangeClosed(0, UNITS).map(unit -> unit * count * SPIKES).toArray();
     ConversionSettings settings =
         new ConversionSettings(
@@ -62,6 +63,12 @@ class RecordingNotesTest {
   @Test
   void shouldSayNothingOfARecordingWithClearResponses() {
     assertThat(notes(0.8, new Window(0, 1))).isEmpty();
+  }
+
+  @Test
+  void shouldSayThatUnitsAreLabelledAsNoise() {
+    units = units.with("quality", IntStream.range(0, UNITS).mapToObj(unit -> unit < 6 ? "noise" : "good").toArray(String[]::new));
+    assertThat(notes(0.8, new Window(0, 1))).singleElement().asString().startsWith("6 of the units are labelled as noise");
   }
 
   @Test
