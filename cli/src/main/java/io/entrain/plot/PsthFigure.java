@@ -110,7 +110,8 @@ final class PsthFigure {
 
   static Legend legend(TestResults results, TrialData.TimeAxis time) {
     String model = results.trials() == 1 ? "model, 1 trial" : "model, mean of " + results.trials() + " trials \u00b1 s.e.m.";
-    List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(source(results), Theme.LINE, Theme.BLACK)));
+    String target = source(results) + (results.overview().recorded().isPresent() ? " in the fitted trials, smoothed" : "");
+    List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(target, Theme.LINE, Theme.BLACK)));
     if (RateOfCurrent.isKnown(results)) {
       entries.add(Legend.Entry.line(REACHED, Theme.DASHED_LINE, Theme.BLACK));
     }
