@@ -51,7 +51,7 @@ final class DeterminedWeightsTest {
   @Test
   void shouldSayWhyThereIsNoScore() {
     DeterminedWeights.unknown("it is a test").write(directory);
-    assertThat(DeterminedWeights.warning(directory, 50)).hasValueSatisfying(warning -> assertThat(warning).endsWith(": it is a test."));
+    assertThat(DeterminedWeights.warning(directory, 50)).get().asString().endsWith(": it is a test. Do not rely on such effects.");
   }
 
   @Test
