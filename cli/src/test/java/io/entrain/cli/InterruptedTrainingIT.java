@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
-@Timeout(120)
+@Timeout(300)
 class InterruptedTrainingIT {
   private static final int LOOPS = 1_000_000;
   private static final String TABLE_ROW = " +\\d+ +1 .*[0-9a-f]{16}";
@@ -51,10 +52,22 @@ class InterruptedTrainingIT {
     assertThat(next.out().lines().toList().getLast()).matches(" +" + (last + 1) + " .*");
   }
 
+  /** Writes a recording in the place of that of the quickstart, which takes minutes without the second compiler of the JVM. */
+  private void writeSmallSession(Path directory) throws IOException {
+    StringBuilder spikes = new StringBuilder("unit,time\n");
+    SplittableRandom random = new SplittableRandom(1);
+    for (int spike = 0; spike < 120; spike++) {
+      spikes.append(random.nextInt(20)).append(',').append(random.nextDouble(0.3)).append('\n');
+    }
+    Path table = Files.writeString(temporary.resolve("spikes.csv"), spikes);
+    assertThat(CommandRun.of("convert", table, Files.createDirectory(directory).resolve("session.h5")).code()).isZero();
+  }
+
   /** "train" would neither test nor compare. */
   @Test
   void shouldContinueAFitWithTheSameCommand() throws IOException, InterruptedException {
     Path directory = temporary.resolve("first try");
+    writeSmallSession(directory);
     try (ChildJvm fit = new ChildJvm(List.of(), "quickstart", directory, "--recording", "-n", LOOPS)) {
       fit.awaitLine(TABLE_ROW);
       fit.send("TERM");
