@@ -48,6 +48,7 @@ step() {
   name=$1
   left=$((end - $(date +%s)))
   limit=$((left < $2 ? left : $2))
+  [ -z "$small" ] || limit=600 # the time on a GPU is limited; a trial may run on a slow and busy machine
   shift 2
   printf '\n== %s\n' "$name" >&2
   if [ "$limit" -le 0 ]; then
