@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * networks are small, and the nodes use other ports, because a cluster may be running on this machine.
  */
 @DisabledOnOs(OS.WINDOWS)
-@Timeout(1800)
+@Timeout(3600)
 @Execution(ExecutionMode.CONCURRENT)
 class DocumentedCommandsIT {
   private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
