@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Writes a synthetic recording: python3 make_session.py FOLDER
 
-The folder is like that of Kilosort and Phy: 240 units of two areas, of which 200 are good. The table trials.csv has 80 trials, in which a cue
-says 'left' or 'right'. After the cue, the rate of each unit follows a course of its own for each side. Only Python itself is needed.
+The folder is like that of Kilosort and Phy: 240 units of two areas, of which 200 are good. The table trials.csv has 80 trials, in which a
+cue says 'left' or 'right'. After the cue, the rate of each unit follows a course of its own for each side. Only Python itself is needed.
 """
 import array
 import math

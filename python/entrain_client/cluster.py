@@ -29,7 +29,9 @@ def connect(url=None, token=None, ca=None):
     url = url or os.environ.get("ENTRAIN_ADDRESS") or "http://127.0.0.1:25580"
     token = token or Path(os.environ.get("ENTRAIN_TOKEN") or Path.home() / ".entrain" / "token")
     ca = ca or os.environ.get("ENTRAIN_CA")
-    cluster = Cluster(url.split(",") if isinstance(url, str) else url, _secret(token), ssl.create_default_context(cafile=ca) if ca else None)
+    cluster = Cluster(
+        url.split(",") if isinstance(url, str) else url, _secret(token), ssl.create_default_context(cafile=ca) if ca else None
+    )
     cluster.nodes()  # reports a wrong address or token here
     return cluster
 
@@ -174,7 +176,9 @@ class Run:
     def _require_success(self):
         status = self.status()
         if status["state"] in ("failed", "lost"):
-            raise EntrainError(f"run {self.name} has {'failed' if status['state'] == 'failed' else 'lost its directory'}: {status['reason']}")
+            raise EntrainError(
+                f"run {self.name} has {'failed' if status['state'] == 'failed' else 'lost its directory'}: {status['reason']}"
+            )
         return status
 
     def pause(self):

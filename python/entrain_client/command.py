@@ -86,8 +86,8 @@ def run(*words):
 def lines(*words):
     """Runs a command and yields its results as they are printed.
 
-    If the caller stops early or is interrupted, the command is asked to end: training then finishes the current loop and saves a checkpoint.
-    This waits for it. A second interrupt ends the command at once.
+    If the caller stops early or is interrupted, the command is asked to end: training then finishes the current loop and saves a
+    checkpoint. This waits for it. A second interrupt ends the command at once.
     """
     with tempfile.TemporaryFile("w+", encoding="utf-8", errors="replace") as messages:
         process = subprocess.Popen(

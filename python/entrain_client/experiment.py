@@ -26,8 +26,8 @@ _WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open(
 def open(directory, **parameters):  # noqa: A001
     """Opens a data directory.
 
-    ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that of
-    the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
+    ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
+    of the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
     creates one with default parameters if there is none.
     """
     directory = Path(directory)
@@ -97,8 +97,8 @@ class Experiment:
         """Trains the network. Yields the result of each loop: ``for loop in net.train(100): print(loop.correlation)``.
 
         Leaving the iteration early, or interrupting it, stops training after the current loop. A checkpoint is saved in any case.
-        ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights. Other options are
-        those of ``entrain train``, such as ``save_best=True``.
+        ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights. Other options
+        are those of ``entrain train``, such as ``save_best=True``.
         """
         words = command.options({"nloops": loops, "restore": restore, **options})
         return command.lines("train", self.directory, *words)
@@ -106,8 +106,8 @@ class Experiment:
     def test(self, trials=None, neurons=None, **options):
         """Simulates trials without learning (by default, one of each task) and returns the results.
 
-        ``neurons``: the neurons to record; by default, the first ``example_neurons``, and some that figures show. Other options are those of
-        ``entrain test``. With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
+        ``neurons``: the neurons to record; by default, the first ``example_neurons``, and some that figures show. Other options are those
+        of ``entrain test``. With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
         """
         if options.keys() & {"silence", "drive", "cut", "shift", "strength", "mix"}:
             return self.perturb(trials, **options)
@@ -130,10 +130,10 @@ class Experiment:
     ) -> PerturbationResults:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
 
-        ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that have no
-        effect. Neurons are a condition such as ``"area == 'ALM'"`` or ``"10%"``, or an array of their numbers; synapses are a condition such as
-        ``"from.area == 'TH' and to.area == 'ALM'"``. ``during``: begin and end of the perturbation, ms after the end of the stimulus; by
-        default, it lasts for the whole trial.
+        ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that
+        have no effect. Neurons are a condition such as ``"area == 'ALM'"`` or ``"10%"``, or an array of their numbers; synapses are a
+        condition such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during``: begin and end of the perturbation, ms after the end of
+        the stimulus; by default, it lasts for the whole trial.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
@@ -154,10 +154,10 @@ class Experiment:
         """Trains networks that differ in seeds and parameters, several side by side, and compares them.
 
         ``net.sweep(seeds=10, penlambda=[0.01, 0.04])`` trains 20 networks. A list gives the values of a parameter; a list in a list is one
-        value. Write ``**{"stimulus.args.mu": [0, 0.1]}`` for names with dots. Returns a record with an array for each column, with one entry
-        for each network: ``network`` (its data directory, for :func:`open`), ``seed``, the parameters, ``state``, ``rate_hz``,
-        ``correlation``, ``explained`` and others. A network that has failed has NaN, and a ``reason``. If the sweep is interrupted, the same
-        call continues it.
+        value. Write ``**{"stimulus.args.mu": [0, 0.1]}`` for names with dots. Returns a record with an array for each column, with one
+        entry for each network: ``network`` (its data directory, for :func:`open`), ``seed``, the parameters, ``state``, ``rate_hz``,
+        ``correlation``, ``explained`` and others. A network that has failed has NaN, and a ``reason``. If the sweep is interrupted, the
+        same call continues it.
         """
         values = [f"{name} = {_values(given)}" for name, given in parameters.items()]
         words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "set": values})
@@ -183,9 +183,9 @@ class Experiment:
         return Record((name, read_table(self.directory / f"analysis-{name}.csv")) for name in names)
 
     def export(self, to: str, **options: object) -> Path:
-        """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``. Returns the path of a script that runs it.
+        """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``.
 
-        Other options are those of ``entrain export``.
+        Returns the path of a script that runs it. Other options are those of ``entrain export``.
         """
         (exported,) = command.run("export", self.directory, *command.options({"to": to, **options}))
         return Path(exported.script)

@@ -17,7 +17,9 @@ if TYPE_CHECKING:
 
 def neurons(results: "TestResults", chosen: np.ndarray, task: int) -> Figure:
     """For each neuron, its current and its firing rate beside their targets."""
-    figure, axes = plt.subplots(2, len(chosen), figsize=(2.8 * len(chosen), 4.6), sharex=True, sharey="row", squeeze=False, layout="constrained")
+    figure, axes = plt.subplots(
+        2, len(chosen), figsize=(2.8 * len(chosen), 4.6), sharex=True, sharey="row", squeeze=False, layout="constrained"
+    )
     times = results.times_ms
     for neuron, current, rate in zip(chosen, *axes):
         m = results.position(neuron)

@@ -19,8 +19,8 @@ from .sessions import Session, Trials, session_file, trials_file
 class Recording:
     """A recording that was cut into trials by :func:`convert`.
 
-    ``rates_hz`` (tasks, time, neurons): mean rates of the trials of each task. ``times_s`` (time): the beginning of each bin, after the event.
-    ``tasks``: what the trials of each task have in common. ``neurons`` and ``trials``: records with an array for each column.
+    ``rates_hz`` (tasks, time, neurons): mean rates of the trials of each task. ``times_s`` (time): the beginning of each bin, after the
+    event. ``tasks``: what the trials of each task have in common. ``neurons`` and ``trials``: records with an array for each column.
     """
 
     def __init__(self, file: Union[str, "os.PathLike[str]"]) -> None:
@@ -90,8 +90,8 @@ class FittedNetwork(Experiment):
 def inspect(session: Session, **options: object) -> Record:
     """Says what a recording contains, and what each part of it is read as.
 
-    ``session`` is a file or folder; or spike times in s as a mapping ``{unit: times}``, a list of arrays, a TsGroup of pynapple or an NWBFile.
-    Options are those of ``entrain inspect``, such as ``time_unit="ms"``.
+    ``session`` is a file or folder; or spike times in s as a mapping ``{unit: times}``, a list of arrays, a TsGroup of pynapple or an
+    NWBFile. Options are those of ``entrain inspect``, such as ``time_unit="ms"``.
 
     >>> entrain.inspect("session.nwb").trials.columns
     ['cue', 'id', 'side', 'start_time', 'stop_time']
@@ -106,8 +106,8 @@ def convert(
 ) -> Recording:
     """Cuts a recording into trials, and computes mean rates for each task. Writes them to the file ``target``.
 
-    ``session`` is as for :func:`inspect`. ``trials``, for recordings without them: a file, a DataFrame, a mapping of columns or an IntervalSet,
-    with ``start_time`` and perhaps ``stop_time``, events and conditions. Options are those of ``entrain convert``.
+    ``session`` is as for :func:`inspect`. ``trials``, for recordings without them: a file, a DataFrame, a mapping of columns or an
+    IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. Options are those of ``entrain convert``.
 
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window="-0.5s:2s", by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)

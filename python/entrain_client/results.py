@@ -12,10 +12,10 @@ from .command import EntrainError
 class TestResults:
     """The content of ``test.h5``. Arguments and axes called ``neuron`` take the number of a tested neuron in the network.
 
-    ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms after the end of the stimulus. ``currents`` (tasks, trials,
-    time, M) and ``targets`` (tasks, time, M): synaptic currents in units of the threshold. ``rates_hz`` (tasks, time, M): recorded rates, or
-    rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (tasks, N): correlation of the
-    current of every neuron of the network with its target, in single trials and for the mean over trials.
+    ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms after the end of the stimulus. ``currents`` (tasks,
+    trials, time, M) and ``targets`` (tasks, time, M): synaptic currents in units of the threshold. ``rates_hz`` (tasks, time, M): recorded
+    rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (tasks, N): correlation
+    of the current of every neuron of the network with its target, in single trials and for the mean over trials.
     """
 
     __test__ = False  # pytest would take this class for a test
@@ -87,17 +87,17 @@ class PerturbationResults:
 
     ``name``: the name of its files. ``neurons``: the perturbed neurons. ``times_ms`` (time): centres of bins, ms after the end of the
     stimulus. ``rates_hz``, ``change_hz`` and ``change_error_hz`` (tasks, time, neurons): rate of each neuron of the network without the
-    perturbation, its change, and the standard error of the change. ``mean_rate_hz``, ``mean_change_hz`` and ``mean_change_error_hz`` (tasks,
-    time): the same on average over the other neurons, those that are not perturbed. ``beyond`` (tasks, sets, time): share of them whose rate
-    changed by more than three standard errors; sets are the perturbation, a sham that differs only in noise, and the controls.
+    perturbation, its change, and the standard error of the change. ``mean_rate_hz``, ``mean_change_hz`` and ``mean_change_error_hz``
+    (tasks, time): the same on average over the other neurons, those that are not perturbed. ``beyond`` (tasks, sets, time): share of them
+    whose rate changed by more than three standard errors; sets are the perturbation, a sham that differs only in noise, and the controls.
     ``period_beyond`` (tasks, sets, 3): the same before, during and after the perturbation; likewise ``period_change_hz``,
     ``correlation_alone`` and ``correlation_changed``. ``half_time_ms`` (tasks): time until half of the effect is gone; infinite if it is
     longer than the trial, NaN if there is none.
 
-    With several tasks, ``position`` (tasks, sets, time) is where the activity lies between the nearest other task (0) and where it is without
-    the perturbation (1), ``position_error`` its standard error, ``period_position`` the same before, during and after, and ``other_task``
-    (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that end nearer to
-    another task.
+    With several tasks, ``position`` (tasks, sets, time) is where the activity lies between the nearest other task (0) and where it is
+    without the perturbation (1), ``position_error`` its standard error, ``period_position`` the same before, during and after, and
+    ``other_task`` (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that
+    end nearer to another task.
     """
 
     def __init__(self, file: str) -> None:

@@ -9,8 +9,8 @@ class Synapses:
     Row ``i`` has the partners ``indices[indptr[i]:indptr[i + 1]]`` with the weights ``data[indptr[i]:indptr[i + 1]]``, in ms. These are the
     names of SciPy: ``scipy.sparse.csr_matrix((s.data, s.indices, s.indptr), s.shape)`` makes a sparse matrix.
 
-    In plastic synapses, a row belongs to the postsynaptic neuron, and the partners are its presynaptic neurons; those from ``neurons`` on are
-    feed-forward neurons. In static synapses, a row belongs to the presynaptic neuron.
+    In plastic synapses, a row belongs to the postsynaptic neuron, and the partners are its presynaptic neurons; those from ``neurons`` on
+    are feed-forward neurons. In static synapses, a row belongs to the presynaptic neuron.
     """
 
     def __init__(self, indptr, indices, data, partners):

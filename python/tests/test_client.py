@@ -11,7 +11,8 @@ import numpy as np
 import entrain_client as entrain
 
 PARAMETERS = {
-    "seed": 11, "Ncells": 64, "K": 8, "L": 4, "train_duration": "100 ms", "stim_on": 30, "stim_off": "40 ms", "u0_skip_time": 50, "sig": 0.6,
+    "seed": 11, "Ncells": 64, "K": 8, "L": 4,
+    "train_duration": "100 ms", "stim_on": 30, "stim_off": "40 ms", "u0_skip_time": 50, "sig": 0.6,
 }  # fmt: skip
 
 

@@ -228,7 +228,8 @@ def matlab():
                 else:
                     number(group, field, value)
     with open("session-v73.mat", "r+b") as f:
-        f.write(b"MATLAB 7.3 MAT-file, Platform: GLNXA64, Created on: Mon May  6 12:00:00 2024 HDF5 schema 1.00 .".ljust(124) + b"\x00\x02IM")
+        f.write(b"MATLAB 7.3 MAT-file, Platform: GLNXA64, Created on: Mon May  6 12:00:00 2024 HDF5 schema 1.00 .".ljust(124)
+                + b"\x00\x02IM")
 
 
 def attributes(file, **tables):
@@ -275,7 +276,8 @@ def nwb():
 
     with h5py.File("session.nwb", "w") as f:
         typed(f, "NWBFile", "core", nwb_version="2.7.0")
-        for name, value in {"identifier": "synthetic", "session_description": "synthetic", "session_start_time": "2024-05-06T12:00:00+02:00",
+        for name, value in {"identifier": "synthetic", "session_description": "synthetic",
+                            "session_start_time": "2024-05-06T12:00:00+02:00",
                             "timestamps_reference_time": "2024-05-06T12:00:00+02:00"}.items():
             f.create_dataset(name, data=value, dtype=text_type)
         f.create_dataset("file_create_date", data=["2024-05-06T13:00:00+02:00"], maxshape=(None,), dtype=text_type)
@@ -307,7 +309,8 @@ def nwb():
             group.attrs["colnames"] = np.append(group.attrs["colnames"], name).astype(object)
 
         device = typed(f.create_group("general/devices/probe"), "Device", "core", description="Neuropixels 1.0")
-        shank = typed(f.create_group("general/extracellular_ephys/shank0"), "ElectrodeGroup", "core", description="shank", location="cortex")
+        shank = typed(f.create_group("general/extracellular_ephys/shank0"), "ElectrodeGroup", "core",
+                      description="shank", location="cortex")
         shank["device"] = h5py.SoftLink(device.name)
         electrodes = dynamic("general/extracellular_ephys/electrodes",
                              {"location": area, "group_name": np.array(["shank0"] * UNITS), "x": np.zeros(UNITS), "y": depth,

@@ -52,8 +52,8 @@ def matlab() -> None:
         "spike_times": trains, "units": {"area": cells(["ALM", "", "M1", "V1"]), "layer": np.array(["L2/3", "L5  ", "L5  ", "L6  "])},
         "trials": TRIALS | {"side": cells(["l", np.zeros((0, 0)), "r"]), "score": cells([1.0, np.zeros((0, 0)), 3.0])},
         "trial_duration": 5.0, "mask": scipy.sparse.csc_matrix(np.eye(5, dtype=bool))}, oned_as="column")
-    by_trial = cells([np.array([[0.1], [0.2]]), np.array([[1.1]]), np.array([[2.1]]), np.array([[0.3]]), np.zeros((0, 0)), np.array([[2.2]])],
-                     (2, 3))
+    by_trial = cells([np.array([[0.1], [0.2]]), np.array([[1.1]]), np.array([[2.1]]), np.array([[0.3]]), np.zeros((0, 0)),
+                      np.array([[2.2]])], (2, 3))
     scipy.io.savemat("units-by-trials.mat", {"spike_times": by_trial, "trials": TRIALS}, oned_as="column")
     scipy.io.savemat("trials-by-units.mat", {"spike_times": by_trial.T, "trials": TRIALS}, oned_as="column")
     spike = {"label": cells(["u1", "u2"], (1, 2)), "time": cells([np.array([[-0.5, 1.5, 2.5]]), np.array([[2.5, 3.0]])], (1, 2)),
@@ -114,7 +114,8 @@ def matlab73() -> None:
         for name, numbers in {"data": np.ones(5, np.uint8), "ir": np.arange(5), "jc": np.arange(6)}.items():
             mask[name] = numbers
     with open("struct-array.mat", "r+b") as f:
-        f.write(b"MATLAB 7.3 MAT-file, Platform: GLNXA64, Created on: Mon May  6 12:00:00 2024 HDF5 schema 1.00 .".ljust(124) + b"\x00\x02IM")
+        f.write(b"MATLAB 7.3 MAT-file, Platform: GLNXA64, Created on: Mon May  6 12:00:00 2024 HDF5 schema 1.00 .".ljust(124)
+                + b"\x00\x02IM")
 
 
 def hdf5() -> None:
@@ -176,7 +177,8 @@ def nwb_files() -> None:
 
     nwb("peak-channel.nwb", {"peak_channel_id": np.array([852, 853, 851, 850])}, more=groups)
     nwb("location.nwb", {"location": ["CA1", "V1", "M1", "ALM"]}, {"stimuli": START}, "processing/ecephys/sorted")
-    observed = {"obs_intervals": np.array([[0.0, 15.0], [5.0, 10.0], [10.0, 15.0], [0.0, 5.0]]), "obs_intervals_index": np.array([1, 2, 2, 4])}
+    observed = {"obs_intervals": np.array([[0.0, 15.0], [5.0, 10.0], [10.0, 15.0], [0.0, 5.0]]),
+                "obs_intervals_index": np.array([1, 2, 2, 4])}
     nwb("observed.nwb", observed, {"epochs": START, "stimuli": START + 0.25})
     with h5py.File("version1.nwb", "w") as f:
         f["nwb_version"] = "NWB-1.0.6"
@@ -263,8 +265,8 @@ def links() -> None:
         f.create_dataset(f"{electrodes}/group", data=np.array([shanks[i].ref for i in (0, 0, 1, 1)], object), dtype=h5py.ref_dtype)
         table("units", {"id": [10, 11, 12, 13], "spike_times": np.concatenate(TRAINS), "spike_times_index": [3, 5, 5, 9],
                         "electrodes": [3, 2, 1, 0], "shank_index": [1, 1, 0, 0]})
-        table("scratch/all", {"id": range(3), "start_time": START[:, None], "stop_time": STOP[:, None], "outcome": np.array([2, 0, 1], np.uint8),
-                              "outcome_elements": ["hit", "miss", "early"]})
+        table("scratch/all", {"id": range(3), "start_time": START[:, None], "stop_time": STOP[:, None],
+                              "outcome": np.array([2, 0, 1], np.uint8), "outcome_elements": ["hit", "miss", "early"]})
         f["scratch/all/cue_time"] = h5py.ExternalLink("linked-events.h5", "/cue")
         f["scratch/all/lost"] = h5py.ExternalLink("nowhere.h5", "/lost")
         f["intervals/trials"] = h5py.SoftLink("/scratch/all")

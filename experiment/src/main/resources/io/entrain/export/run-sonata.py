@@ -36,7 +36,9 @@ def read() -> dict[str, np.ndarray]:
     net.update(threshold=cells["V_th"], external=cells["I_e"], reset=cells["V_reset"])
     tau = cells["tau_syn"]
     net.update(tau_e=tau[0, 0], tau_i=tau[0, 1], tau_plastic=tau[:, 2], refractory_steps=round(cells["t_ref"][0] / run["dt"]))
-    edges: dict[str, list[np.ndarray]] = {f"{kind}_{column}": [] for kind in ("static", "plastic") for column in ("source", "target", "weight")}
+    edges: dict[str, list[np.ndarray]] = {
+        f"{kind}_{column}": [] for kind in ("static", "plastic") for column in ("source", "target", "weight")
+    }
     for name, first in (("network", 0), ("feedforward", len(node_type))):
         if (folder / "network" / f"{name}_edges.h5").exists():
             kinds = types(f"{name}_edge_types.csv", "edge_type_id")

@@ -1,4 +1,7 @@
-"""Writes the HDF5 files that the tests of io.entrain.hdf5 read: forms that other programs produce, and hostile ones. Needs h5py and numpy."""
+"""Writes the HDF5 files that the tests of io.entrain.hdf5 read: forms that other programs produce, and hostile ones.
+
+Needs h5py and numpy.
+"""
 import h5py
 import numpy as np
 
