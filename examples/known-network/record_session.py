@@ -56,7 +56,7 @@ def main(teacher: Path, session: Path) -> None:
         file["units/area"], file["units/type"] = (texts([unit[column] for unit in units]) for column in ("area", "type"))
         file["trials/start_time"], file["trials/stop_time"] = starts, starts + duration - PAUSE_S
         file["trials/cue"] = starts + (SETTLE_MS + CUE_MS) / 1000
-        file["trials/side"], file["trials/light"] = (texts([trial[column] for trial in recorded]) for column in (0, 1))
+        file["trials/side"], file["trials/light"] = texts([trial[0] for trial in recorded]), texts([trial[1] for trial in recorded])
     rows = []
     for row in driven(teacher):
         numbers = row["drive"].split(":")[:-1]  # '49:60: 0.2' are neurons 49 to 60, '3,8: 0.4' are neurons 3 and 8

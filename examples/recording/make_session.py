@@ -15,7 +15,7 @@ SAMPLING_RATE = 30000
 TRIAL_S, PAUSE_S, CUE_S, DELAY_S = 2.5, 0.5, 0.5, 2.0
 
 
-def save(path, code, values):
+def save(path: str, code: str, values: "array.array[int]") -> None:
     """Writes a one-dimensional array in NumPy's format."""
     header = f"{{'descr': '{code}', 'fortran_order': False, 'shape': ({len(values)},), }}"
     header += " " * (-(len(header) + 11) % 64) + "\n"
@@ -24,7 +24,7 @@ def save(path, code, values):
         values.tofile(file)
 
 
-def main(folder):
+def main(folder: str) -> None:
     os.makedirs(folder)
     rng = random.Random(1)
     starts = [1 + trial * (TRIAL_S + PAUSE_S) for trial in range(TRIALS)]

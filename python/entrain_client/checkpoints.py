@@ -1,14 +1,22 @@
 """Finds and reads the checkpoints of a data directory."""
 
 import json
+from pathlib import Path
+from typing import Any, Dict, Optional, Union
 
 import h5py
 import numpy as np
 
 from .command import EntrainError
 
+# "latest", "best" or a loop.
+Checkpoint = Union[str, int]
 
-def find(directory, checkpoint):
+# The content of the JSON file that lists the files of a checkpoint.
+Manifest = Dict[str, Any]
+
+
+def find(directory: Path, checkpoint: Checkpoint) -> Optional[Manifest]:
     """The manifest of a checkpoint: ``"latest"``, ``"best"`` or a loop. None if ``"latest"`` is asked for and there is none."""
     manifests = [json.loads(file.read_text()) for file in directory.glob("ckpt[0-9]*.json")]
     manifests.sort(key=lambda manifest: (manifest["rank"], manifest["sequence"], manifest["revision"]))
@@ -27,7 +35,7 @@ def find(directory, checkpoint):
     return found[-1]
 
 
-def weights(directory, manifest):
+def weights(directory: Path, manifest: Manifest) -> np.ndarray:
     """All plastic weights, in the order of ``wpIndexIn.h5``."""
     parts = []
     for part in sorted(manifest["weights"], key=lambda each: each["first_neuron"]):
@@ -36,7 +44,7 @@ def weights(directory, manifest):
     return np.concatenate(parts)
 
 
-def covariance(directory, manifest, neuron):
+def covariance(directory: Path, manifest: Manifest, neuron: int) -> np.ndarray:
     """P of a neuron as a full matrix."""
     for part in manifest["covariance"]:
         row = neuron - part["first_neuron"]
@@ -46,7 +54,7 @@ def covariance(directory, manifest, neuron):
     raise EntrainError(f"neuron {neuron}: must be from 0 to {manifest['neurons'] - 1}")
 
 
-def _matrix(file, row):
+def _matrix(file: h5py.File, row: int) -> np.ndarray:
     if "P" not in file:
         raise EntrainError("this network stores no covariances (PCompute = small)")
     if "P/stored_row" in file:  # neurons with the same inputs share one P

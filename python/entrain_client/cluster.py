@@ -9,6 +9,7 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
+from typing import Iterable, Iterator, List, Mapping, Optional, Union
 
 from .command import EntrainError
 from .record import Record
@@ -19,7 +20,7 @@ _WAIT_S = 15
 _RETRY_S = 60
 
 
-def connect(url=None, token=None, ca=None):
+def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, None] = None, ca: Union[str, Path, None] = None) -> "Cluster":
     """Connects to a cluster.
 
     ``url``: the API address of a node, such as ``http://127.0.0.1:25580``, or several, which are tried in this order (default:
@@ -36,7 +37,7 @@ def connect(url=None, token=None, ca=None):
     return cluster
 
 
-def _secret(token):
+def _secret(token: Union[str, Path]) -> str:
     path = Path(token)
     if isinstance(token, Path) or os.sep in str(token) or path.is_file():
         try:
@@ -49,37 +50,38 @@ def _secret(token):
 class Cluster:
     """A cluster of nodes. Created by :func:`connect`."""
 
-    def __init__(self, addresses, token, context):
+    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext]) -> None:
         self._addresses = [address.strip().rstrip("/") for address in addresses]
         self._token = token
         self._context = context
 
-    def __repr__(self):
+    def __repr__(self) -> str:
         return f"cluster at {self._addresses[0]}"
 
-    def nodes(self):
+    def nodes(self) -> List[Record]:
         """The nodes of the cluster."""
         return self.request("GET", "nodes")["nodes"]
 
-    def submit(self, directory, loops, key=None, **settings):
+    def submit(self, directory: Union[str, Path], loops: int, key: Optional[str] = None, **settings: object) -> "Run":
         """Submits a run and returns it.
 
         ``directory``: data directory, relative to the root of the cluster. ``key``: submissions with the same key create only one run.
         ``settings``: as in the control API, such as ``checkpoint_loops=10`` or ``restore="latest"``.
         """
-        body = {"directory": str(directory), "settings": {"loops": loops, **settings}}
+        settings = {"loops": loops, **settings}
+        body = {"directory": str(directory), "settings": settings}
         return Run(self, self.request("POST", "runs", body, key)["id"])
 
-    def run(self, name):
+    def run(self, name: str) -> "Run":
         """The run with this name."""
         return Run(self, self.request("GET", "runs/" + urllib.parse.quote(name, safe=""))["id"])
 
-    def runs(self, directory=None):
+    def runs(self, directory: Union[str, Path, None] = None) -> List["Run"]:
         """All runs, in the order of the queue; or those of one data directory."""
         query = "" if directory is None else "?" + urllib.parse.urlencode({"directory": str(directory)})
         return [Run(self, run["id"]) for run in self.request("GET", "runs" + query)["runs"]]
 
-    def request(self, method, path, body=None, key=None):
+    def request(self, method: str, path: str, body: Optional[Mapping[str, object]] = None, key: Optional[str] = None) -> Record:
         """Sends a request to the first node that answers. ``path`` is relative to /api/v1. Returns the response as records and lists.
 
         Requests that change something carry a key, so that they take effect once even if they are sent to several nodes.
@@ -111,7 +113,7 @@ class NoNodeAnswersError(EntrainError):
     """No node of the cluster can be reached at the moment."""
 
 
-def _detail(error):
+def _detail(error: urllib.error.HTTPError) -> str:
     text = error.read().decode(errors="replace")
     try:
         return json.loads(text)["detail"]
@@ -122,19 +124,19 @@ def _detail(error):
 class Run:
     """A run on a cluster. It does not depend on this process: it continues if Python ends."""
 
-    def __init__(self, cluster, name):
+    def __init__(self, cluster: Cluster, name: str) -> None:
         self.name = name
         self._cluster = cluster
         self._path = "runs/" + urllib.parse.quote(name, safe="")
 
-    def __repr__(self):
+    def __repr__(self) -> str:
         return f"run {self.name}"
 
-    def status(self):
+    def status(self) -> Record:
         """State and progress of the run."""
         return self._cluster.request("GET", self._path)
 
-    def events(self):
+    def events(self) -> Iterator[Record]:
         """Yields all events of the run, from the first one, until the run ends. Continues with other nodes if a node is lost."""
         last, ended, failing_since = 0, False, None
         while True:
@@ -157,7 +159,7 @@ class Run:
                 ended = event["state"] in _ENDED
                 yield event
 
-    def loops(self):
+    def loops(self) -> Iterator[Record]:
         """Yields the result of each loop, like ``Experiment.train``, until the run ends. Loops are repeated after the loss of a node.
 
         Raises an error if the run fails.
@@ -167,13 +169,13 @@ class Run:
                 yield event["loop"]
         self._require_success()
 
-    def wait(self):
+    def wait(self) -> Record:
         """Waits until the run ends and returns its final state. Raises an error if it has failed."""
         for _ in self.events():
             pass
         return self._require_success()
 
-    def _require_success(self):
+    def _require_success(self) -> Record:
         status = self.status()
         if status["state"] in ("failed", "lost"):
             raise EntrainError(
@@ -181,27 +183,27 @@ class Run:
             )
         return status
 
-    def pause(self):
+    def pause(self) -> Record:
         """Pauses after the current loop, with a checkpoint."""
         return self._operation("pause")
 
-    def resume(self):
+    def resume(self) -> Record:
         """Continues a run that was paused or stopped, or that has failed."""
         return self._operation("resume")
 
-    def checkpoint(self):
+    def checkpoint(self) -> Record:
         """Saves a checkpoint and continues."""
         return self._operation("checkpoint")
 
-    def stop(self):
+    def stop(self) -> Record:
         """Saves a checkpoint and ends the run."""
         return self._operation("stop")
 
-    def cancel(self):
+    def cancel(self) -> Record:
         """Ends the run at once, without saving."""
         return self._operation("cancel")
 
-    def _operation(self, kind):
+    def _operation(self, kind: str) -> Record:
         """Requests an operation and waits until it is finished."""
         operation = self._cluster.request("POST", f"{self._path}/{kind}")
         while operation["state"] == "pending":

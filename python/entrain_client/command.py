@@ -8,13 +8,13 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
-from typing import List, Mapping
+from typing import Generator, List, Mapping, Set
 
 from .progress import Progress
 from .record import Record
 
 _WINDOWS = os.name == "nt"
-_ready = set()
+_ready: Set[str] = set()
 # Java prints this whenever it uses vector instructions.
 _WARNING = re.compile("(?m)^WARNING: Using incubator modules.*\n?")
 
@@ -23,7 +23,7 @@ class EntrainError(Exception):
     """Entrain has refused something or has failed. The message is that of the command or of the cluster."""
 
 
-def find():
+def find() -> str:
     """The path of the ``entrain`` command: in $ENTRAIN_HOME, in this package, beside it, or on the PATH."""
     name = "entrain.cmd" if _WINDOWS else "entrain"
     home = os.environ.get("ENTRAIN_HOME")
@@ -39,7 +39,7 @@ def find():
     return found
 
 
-def ready():
+def ready() -> str:
     """As ``find``, but the command can be run. In a source tree, the first call builds Entrain and shows the messages of the build."""
     command = find()
     if command not in _ready:
@@ -52,6 +52,7 @@ def ready():
             encoding="utf-8",
             errors="replace",
         ) as process:
+            assert process.stderr is not None
             for line in process.stderr:
                 if not _WARNING.match(line):
                     reason = line.strip()
@@ -78,12 +79,12 @@ def options(given: Mapping[str, object], joined: bool = False) -> List[str]:
     return words
 
 
-def run(*words):
+def run(*words: object) -> List[Record]:
     """Runs a command to its end and returns its results, a list of records."""
     return list(lines(*words))
 
 
-def lines(*words):
+def lines(*words: object) -> Generator[Record, None, None]:
     """Runs a command and yields its results as they are printed.
 
     If the caller stops early or is interrupted, the command is asked to end: training then finishes the current loop and saves a
@@ -97,6 +98,7 @@ def lines(*words):
             stderr=messages,
             encoding="utf-8",
         )
+        assert process.stdout is not None
         completed = False
         try:
             for line in process.stdout:
@@ -147,12 +149,13 @@ def show(*words: object) -> List[str]:
     return [line[len("note: ") :] for line in messages if line.startswith("note: ")]
 
 
-def _stop(process):
+def _stop(process: "subprocess.Popen[str]") -> None:
     """Asks the command to end, and waits until it has.
 
     Ctrl-C has already reached the command, because it belongs to the same process group. So this sends another signal: a second interrupt
     would end the command at once. On Windows, the command ends at once in any case, and the last complete checkpoint is kept.
     """
+    assert process.stdout is not None
     if process.poll() is not None:
         return
     print("entrain: stopping after this loop, with a checkpoint; interrupt again to stop at once", file=sys.stderr)

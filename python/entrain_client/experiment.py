@@ -5,12 +5,13 @@ import json
 import os
 import tempfile
 from pathlib import Path
-from typing import Any, Iterable, Mapping, Optional, Tuple, Union
+from typing import Any, Generator, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
 from . import checkpoints, command
+from .checkpoints import Checkpoint
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults, TestResults
@@ -19,11 +20,14 @@ from .synapses import Synapses
 # A condition, or the numbers of neurons.
 Neurons = Union[str, Iterable[int], None]
 
+# Recorded activity: an array, a file, or several files.
+Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
+
 _PARAMETERS = "entrain.conf"
 _WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
 
 
-def open(directory, **parameters):  # noqa: A001
+def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> "Experiment":  # noqa: A001
     """Opens a data directory.
 
     ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
@@ -44,7 +48,7 @@ def perturb(directory: "Union[str, os.PathLike[str]]", trials: Optional[int] = N
     return Experiment(directory).perturb(trials, **options)
 
 
-def _write_parameters(file, parameters):
+def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
     if file.exists() and not file.read_text(encoding="utf-8").startswith(_WRITTEN_HERE):
         raise EntrainError(f"{file}: was not written by Python; change the parameters there, or give another directory")
     command.ready()  # nothing is created if it cannot be used
@@ -53,7 +57,7 @@ def _write_parameters(file, parameters):
     file.write_text(_WRITTEN_HERE + "".join(lines), encoding="utf-8")
 
 
-def _plain(value):
+def _plain(value: object) -> object:
     return value.tolist() if isinstance(value, (np.ndarray, np.generic)) else value
 
 
@@ -69,12 +73,12 @@ class Experiment:
     # --- commands ---
 
     @property
-    def param(self):
+    def param(self) -> Record:
         """All parameters with their values, in ms, mV and Hz: ``net.param.dt`` or ``net.param["stimulus.args.mu"]``."""
         (shown,) = command.run("param", self.directory)
         return Record((name, parameter["value"]) for name, parameter in shown.items())
 
-    def init(self, rates=None, targets=None, **options):
+    def init(self, rates: Activity = None, targets: Activity = None, **options: object) -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
         ``rates`` (Hz) or ``targets`` (currents) are recorded activity to learn: files, or arrays with the shape (time, neurons) or (tasks,
@@ -93,7 +97,7 @@ class Experiment:
             (report,) = command.run("init", self.directory, *command.options(options))
         return report
 
-    def train(self, loops=1, restore=None, **options):
+    def train(self, loops: int = 1, restore: Optional[Checkpoint] = None, **options: object) -> Generator[Record, None, None]:
         """Trains the network. Yields the result of each loop: ``for loop in net.train(100): print(loop.correlation)``.
 
         Leaving the iteration early, or interrupting it, stops training after the current loop. A checkpoint is saved in any case.
@@ -103,7 +107,9 @@ class Experiment:
         words = command.options({"nloops": loops, "restore": restore, **options})
         return command.lines("train", self.directory, *words)
 
-    def test(self, trials=None, neurons=None, **options):
+    def test(
+        self, trials: Optional[int] = None, neurons: Optional[Iterable[int]] = None, **options: Any
+    ) -> Union[TestResults, PerturbationResults]:
         """Simulates trials without learning (by default, one of each task) and returns the results.
 
         ``neurons``: the neurons to record; by default, the first ``example_neurons``, and some that figures show. Other options are those
@@ -161,7 +167,7 @@ class Experiment:
         """
         values = [f"{name} = {_values(given)}" for name, given in parameters.items()]
         words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "set": values})
-        networks = []
+        networks: List[Record] = []
         try:
             networks.extend(command.lines("sweep", self.directory, *words))
         except EntrainError:
@@ -196,13 +202,13 @@ class Experiment:
         """Results of the last test."""
         return TestResults(self._file("test.h5", "run test() first"))
 
-    def learning_curve(self):
+    def learning_curve(self) -> Record:
         """The learning curve: a record with an array for each column of ``learning-curve.csv``."""
         with self._file("learning-curve.csv", "run train() first").open(encoding="ascii", newline="") as file:
             header, *rows = csv.reader(file)
         return Record((name, _column(name, [row[i] for row in rows])) for i, name in enumerate(header))
 
-    def plastic_synapses(self, checkpoint="latest"):
+    def plastic_synapses(self, checkpoint: Checkpoint = "latest") -> Synapses:
         """The synapses that learn, by postsynaptic neuron.
 
         ``checkpoint``: ``"latest"`` (the initial weights if there is none), ``"best"``, a loop, or 0 for the initial weights.
@@ -213,43 +219,43 @@ class Experiment:
             synapses.data = checkpoints.weights(self.directory, manifest)
         return synapses
 
-    def static_synapses(self):
+    def static_synapses(self) -> Synapses:
         """The synapses that do not learn, by presynaptic neuron."""
         return self._synapses("w0Index", "w0Weights")
 
-    def covariance(self, neuron, checkpoint="latest"):
+    def covariance(self, neuron: int, checkpoint: Checkpoint = "latest") -> np.ndarray:
         """The covariance P of a neuron, a matrix over its plastic inputs in the order of :meth:`plastic_synapses`."""
         manifest = checkpoints.find(self.directory, checkpoint)
         if manifest is None:
             raise EntrainError(f"{self.directory}: there is no checkpoint; run train() first")
         return checkpoints.covariance(self.directory, manifest, neuron)
 
-    def targets(self):
+    def targets(self) -> np.ndarray:
         """Target currents, (tasks, time, neurons), in units of the threshold; NaN for neurons that are not trained."""
         return self._table("utarg")
 
-    def stimulus(self):
+    def stimulus(self) -> np.ndarray:
         """External stimulus, (tasks, steps, neurons), in units of the threshold."""
         return self._table("X_stim")
 
-    def rates(self):
+    def rates(self) -> np.ndarray:
         """Recorded rates that the targets were computed from, (tasks, time, neurons), in Hz."""
         return self._table("rates")
 
-    def _table(self, name):
+    def _table(self, name: str) -> np.ndarray:
         with h5py.File(self._file(name + ".h5", "it does not exist for this network, or init() has not run"), "r") as file:
             if name not in file:
                 raise EntrainError(f"{self.directory}: {name} is not stored, because it is large")
             return file[name][:]
 
-    def _synapses(self, index, weights):
+    def _synapses(self, index: str, weights: str) -> Synapses:
         advice = "it does not exist for this network, or init() has not run"
         with h5py.File(self._file(index + ".h5", advice), "r") as partners, h5py.File(self._file(weights + ".h5", advice), "r") as stored:
             offsets, indices = partners[index + "/offsets"][:], partners[index + "/values"][:]
             neurons = len(offsets) - 1
             return Synapses(offsets, indices, stored[weights + "/values"][:], max(neurons, int(indices.max(initial=-1)) + 1))
 
-    def _file(self, name, advice):
+    def _file(self, name: str, advice: str) -> Path:
         file = self.directory / name
         if not file.exists():
             raise EntrainError(f"{file}: there is no such file; {advice}")
@@ -283,7 +289,7 @@ def _number(text: str) -> object:
         return text
 
 
-def _save(file, table):
+def _save(file: Path, table: np.ndarray) -> Path:
     with h5py.File(file, "w") as target:
         target["table"] = table
     return file
@@ -305,7 +311,7 @@ def read_cells(cells: "Iterable[str]") -> np.ndarray:
         return np.array(cells)
 
 
-def _column(name, texts):
+def _column(name: str, texts: Iterable[str]) -> np.ndarray:
     if name == "digest":
         return np.array(texts)
     if name in ("loop", "task"):

@@ -1,6 +1,6 @@
 """Figures of test results. Needs Matplotlib."""
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Collection
 
 import numpy as np
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from .results import PerturbationResults, TestResults
 
 
-def neurons(results: "TestResults", chosen: np.ndarray, task: int) -> Figure:
+def neurons(results: "TestResults", chosen: Collection[int], task: int) -> Figure:
     """For each neuron, its current and its firing rate beside their targets."""
     figure, axes = plt.subplots(
         2, len(chosen), figsize=(2.8 * len(chosen), 4.6), sharex=True, sharey="row", squeeze=False, layout="constrained"

@@ -1,12 +1,15 @@
 """Results of test trials."""
 
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Collection, Optional, Union
 
 import h5py
 import numpy as np
 
 from .command import EntrainError
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
 
 
 class TestResults:
@@ -20,7 +23,7 @@ class TestResults:
 
     __test__ = False  # pytest would take this class for a test
 
-    def __init__(self, file):
+    def __init__(self, file: Union[str, Path]) -> None:
         with h5py.File(file, "r") as source:
             self.neurons = source["ineurons"][:]
             self.currents = source["u_rollave"][:]
@@ -37,24 +40,24 @@ class TestResults:
         self.tasks, self.trials = self.currents.shape[:2]
         self.times_ms = self.learn_every_ms * np.arange(1, self.targets.shape[1] + 1)
 
-    def __repr__(self):
+    def __repr__(self) -> str:
         return f"{self.trials} trials of {self.tasks} tasks, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
 
-    def position(self, neuron):
+    def position(self, neuron: int) -> int:
         """Position of a neuron on the axes with M elements."""
         (found,) = np.nonzero(self.neurons == neuron)
         if not len(found):
             raise EntrainError(f"neuron {neuron}: not among the tested neurons {self.neurons.tolist()}")
         return int(found[0])
 
-    def spikes(self, trial, neuron, task=0):
+    def spikes(self, trial: int, neuron: int, task: int = 0) -> np.ndarray:
         """Spike times of a neuron in a trial, in ms after the end of the stimulus. Those during the stimulus are negative."""
         if not (0 <= trial < self.trials and 0 <= task < self.tasks):
             raise IndexError(f"trial {trial} of task {task}: there are {self.trials} trials of {self.tasks} tasks")
         row = (task * self.trials + trial) * len(self.neurons) + self.position(neuron)
         return self._steps[self._offsets[row] : self._offsets[row + 1]] * self._dt_ms - self._stim_off_ms
 
-    def psth(self, neuron, task=0):
+    def psth(self, neuron: int, task: int = 0) -> np.ndarray:
         """Peri-stimulus time histogram of a neuron in Hz, one value for each element of ``times_ms``, the end of its bin."""
         learn_every = round(self.learn_every_ms / self._dt_ms)
         first = round(self._stim_off_ms / self._dt_ms) + 1  # a spike of step s belongs to the bin that ends at s or later
@@ -65,17 +68,17 @@ class TestResults:
             counts += np.bincount(bins[(bins >= 0) & (bins < len(counts))], minlength=len(counts))
         return counts * 1000 / (self.learn_every_ms * self.trials)
 
-    def psths(self, task=0):
+    def psths(self, task: int = 0) -> np.ndarray:
         """The histograms of all tested neurons, (time, M)."""
         return np.stack([self.psth(neuron, task) for neuron in self.neurons], axis=1)
 
-    def plot(self, neurons=None, task=0):
+    def plot(self, neurons: Optional[Collection[int]] = None, task: int = 0) -> "Figure":
         """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure."""
         from . import figures
 
         return figures.neurons(self, self.neurons[:4] if neurons is None else neurons, task)
 
-    def plot_raster(self, trial=0, task=0):
+    def plot_raster(self, trial: int = 0, task: int = 0) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""
         from . import figures
 
@@ -132,7 +135,7 @@ class PerturbationResults:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
         return f"{self.perturbation}: {neurons}{self.pairs} pairs of trials"
 
-    def plot(self) -> Any:
+    def plot(self) -> "Figure":
         """Draws the mean rate of the other neurons with and without the perturbation. Needs Matplotlib; returns its figure."""
         from . import figures
 

@@ -17,34 +17,43 @@ PARAMETERS = {
 
 
 class ExperimentTest(unittest.TestCase):
+    folder: "tempfile.TemporaryDirectory[str]"
+    net: entrain.Experiment
+    currents: np.ndarray
+    report: entrain.Record
+    loops: "list[entrain.Record]"
+    results: entrain.TestResults
+
     @classmethod
-    def setUpClass(cls):
+    def setUpClass(cls) -> None:
         cls.folder = tempfile.TemporaryDirectory()
         cls.net = entrain.open(Path(cls.folder.name) / "data", **PARAMETERS)
         cls.currents = 0.5 * np.sin(np.arange(10)[:, None] + np.arange(64))
         cls.report = cls.net.init(targets=cls.currents)
         cls.loops = list(cls.net.train(4, save_best=True))
-        cls.results = cls.net.test(5, neurons=[1, 7, 63])
+        results = cls.net.test(5, neurons=[1, 7, 63])
+        assert isinstance(results, entrain.TestResults)
+        cls.results = results
 
     @classmethod
-    def tearDownClass(cls):
+    def tearDownClass(cls) -> None:
         cls.folder.cleanup()
 
-    def test_yields_the_result_of_each_loop(self):
+    def test_yields_the_result_of_each_loop(self) -> None:
         self.assertEqual([loop.loop for loop in self.loops], [1, 2, 3, 4])
         self.assertEqual(self.net.learning_curve().digest.tolist(), [loop["digest"] for loop in self.loops])
         self.assertGreater(self.report.excitatory_rate_hz, 0)
 
-    def test_learns_the_given_array(self):
+    def test_learns_the_given_array(self) -> None:
         np.testing.assert_array_equal(self.net.targets()[0], self.currents.astype(np.float32))
 
-    def test_shows_parameters(self):
+    def test_shows_parameters(self) -> None:
         param = self.net.param
         self.assertEqual((param.Ncells, param.stim_off, param["stimulus.args.sig"]), (64, 40, 0.2))
         with self.assertRaisesRegex(AttributeError, "there is no 'Ncels'"):
             param.Ncels
 
-    def test_reads_trained_weights(self):
+    def test_reads_trained_weights(self) -> None:
         initial, trained = self.net.plastic_synapses(0), self.net.plastic_synapses()
         self.assertEqual(trained.shape, (64, 64))
         np.testing.assert_array_equal(initial.indices, trained.indices)
@@ -53,24 +62,24 @@ class ExperimentTest(unittest.TestCase):
         np.testing.assert_array_equal(trained.toarray()[5][sources], weights)
         self.assertEqual(len(self.net.static_synapses().data), 64 * 16)
 
-    def test_reads_covariances(self):
+    def test_reads_covariances(self) -> None:
         covariance = self.net.covariance(5, "best")
         self.assertEqual(covariance.shape, (8, 8))
         np.testing.assert_array_equal(covariance, covariance.T)
         self.assertGreater(np.linalg.eigvalsh(covariance).min(), 0)
 
-    def test_analyses_the_network(self):
+    def test_analyses_the_network(self) -> None:
         analysis = self.net.analyse(2)
         self.assertEqual(analysis.neurons.excitation.shape, (64,))
         self.assertGreater(analysis.neurons.excitation.min(), 0)
         self.assertEqual(set(analysis.currents["from"]), {"excitatory", "inhibitory"})
 
-    def test_exports_the_network(self):
+    def test_exports_the_network(self) -> None:
         script = self.net.export("npz")
         with np.load(script.parent / "network.npz") as exported:
             np.testing.assert_array_equal(exported["plastic_weight"], self.net.plastic_synapses().data)
 
-    def test_counts_spikes_in_bins(self):
+    def test_counts_spikes_in_bins(self) -> None:
         results = self.results
         self.assertEqual((results.trials, results.checkpoint_loop, results.psths().shape), (5, 4, (10, 3)))
         for neuron in results.neurons:
@@ -80,22 +89,23 @@ class ExperimentTest(unittest.TestCase):
             np.testing.assert_allclose(results.psth(neuron), np.array(counts) * 1000 / (5 * 10))
         self.assertGreater(results.psths().sum(), 0)
 
-    def test_says_that_figures_need_matplotlib(self):
+    def test_says_that_figures_need_matplotlib(self) -> None:
         with mock.patch.dict(sys.modules, {"matplotlib": None}), self.assertRaisesRegex(ImportError, "pip install matplotlib"):
             self.results.plot()
 
-    def test_shows_what_silenced_neurons_change(self):
+    def test_shows_what_silenced_neurons_change(self) -> None:
         effect = self.net.test(3, silence=range(32), during=(20, 60))
+        assert isinstance(effect, entrain.PerturbationResults)
         self.assertEqual((effect.neurons.tolist(), effect.change_hz.shape), (list(range(32)), (1, 3, 64)))
         np.testing.assert_allclose(effect.change_hz[0, 1, :32], -effect.rates_hz[0, 1, :32], atol=1e-9)
         np.testing.assert_array_equal(effect.change_hz[0, 0], 0)  # before
         self.assertGreater(np.abs(effect.change_hz[0, 1, 32:]).sum(), 0)
         self.assertEqual((effect.other_task.tolist(), effect.position.shape), ([-1], (1, 2, 3)))  # there is one task
 
-    def test_changes_nothing_with_a_current_of_zero(self):
+    def test_changes_nothing_with_a_current_of_zero(self) -> None:
         self.assertEqual(np.abs(self.net.perturb(2, drive=("not excitatory", 0)).change_hz).sum(), 0)
 
-    def test_saves_a_checkpoint_when_the_iteration_is_left(self):
+    def test_saves_a_checkpoint_when_the_iteration_is_left(self) -> None:
         net = entrain.open(Path(self.folder.name) / "left", **PARAMETERS)
         net.init()
         for loop in net.train(1_000_000):
@@ -104,13 +114,13 @@ class ExperimentTest(unittest.TestCase):
         last = int(net.learning_curve().loop[-1])
         self.assertEqual([loop.loop for loop in net.train(1, restore="latest")], [last + 1])
 
-    def test_raises_the_message_of_the_command(self):
+    def test_raises_the_message_of_the_command(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "^.*no checkpoint of loop 9: there are those of loops"):
             self.net.test(restore=9)
         with self.assertRaisesRegex(entrain.EntrainError, "neuron 2: not among the tested neurons"):
             self.results.psth(2)
 
-    def test_compares_networks(self):
+    def test_compares_networks(self) -> None:
         sweep = self.net.sweep(loops=2, trials=2, seeds=2, L=[4, 5])
         self.assertEqual(sweep.L.tolist(), [4, 4, 5, 5])
         self.assertEqual(sweep.seed.tolist(), [1, 2, 1, 2])
@@ -118,7 +128,7 @@ class ExperimentTest(unittest.TestCase):
         best = entrain.open(sweep.network[np.argmax(sweep.explained)])
         np.testing.assert_array_equal(best.targets()[0], self.currents.astype(np.float32))
 
-    def test_keeps_a_parameter_file_of_the_user(self):
+    def test_keeps_a_parameter_file_of_the_user(self) -> None:
         file = Path(self.folder.name) / "own" / "entrain.conf"
         file.parent.mkdir()
         file.write_text("seed = 1\n")

@@ -7,6 +7,7 @@ mean rates (sides, 16 bins of 50 ms from the cue, units), counted with NumPy.
 """
 import os
 import shutil
+from collections.abc import Iterable, Mapping, Sequence
 
 import h5py
 import numpy as np
@@ -54,30 +55,30 @@ for task, name in enumerate(["left", "right"]):
 np.save("expected.npy", expected)
 
 
-def folder(name):
+def folder(name: str) -> str:
     shutil.rmtree(name, ignore_errors=True)
     os.makedirs(name)
     return name
 
 
-def table(path, columns, separator=","):
+def table(path: str, columns: Mapping[str, Iterable[object]], separator: str = ",") -> None:
     with open(path, "w") as f:
         f.write(separator.join(columns) + "\n")
         for row in zip(*columns.values()):
             f.write(separator.join(str(cell) for cell in row) + "\n")
 
 
-def parameters(path, rate):
+def parameters(path: str, rate: str) -> None:
     with open(path, "w") as f:
         f.write(f"dat_path = '/data/session.ap.bin'\nn_channels_dat = 385\ndtype = 'int16'\noffset = 0\nsample_rate = {rate}\n"
                 "hp_filtered = False\n")
 
 
-def phy():
+def phy() -> None:
     """Kilosort 2 and 3 write columns with npy-matlab, which names the order of MATLAB. Phy then adds cluster_group and cluster_info."""
     d = folder("phy")
 
-    def matlab_column(name, values):
+    def matlab_column(name: str, values: np.ndarray) -> None:
         header = f"{{'descr': '{values.dtype.str}', 'fortran_order': True, 'shape': ({values.size}, 1), }}"
         header += " " * (-(len(header) + 11) % 16) + "\n"
         with open(f"{d}/{name}.npy", "wb") as f:
@@ -98,7 +99,7 @@ def phy():
         "n_spikes": spikes, "sh": np.zeros(UNITS, int)}, "\t")
 
 
-def kilosort4():
+def kilosort4() -> None:
     """Kilosort 4 writes plain vectors, and cluster_group.tsv as a copy of its own labels. The folder was not opened in Phy."""
     d = folder("kilosort4")
     np.save(f"{d}/spike_times.npy", spike_samples)
@@ -109,7 +110,7 @@ def kilosort4():
     table(f"{d}/cluster_ContamPct.tsv", {"cluster_id": ids, "ContamPct": 1.5 * ids}, "\t")
 
 
-def text():
+def text() -> None:
     table("trials.csv", {"start_time": start, "stop_time": stop, "go_cue": cue, "side": side, "correct": correct.astype(int)})
     where = np.searchsorted(ids, spike_clusters)
     table("spikes.csv", {"spike_time": spike_times, "unit": spike_clusters, "area": area[where], "quality": quality[where],
@@ -117,7 +118,7 @@ def text():
     table("rates.csv", {"time": (0.05 * np.arange(16)).round(2)} | {f"unit {ids[i]}": expected[0, :, i] for i in range(UNITS)})
 
 
-def counts():
+def counts() -> np.ndarray:
     """Spikes of each trial in 50 ms from the cue, (trials, time, units), as for latent-variable models."""
     result = np.zeros((TRIALS, 16, UNITS), np.int16)
     for trial in range(TRIALS):
@@ -127,20 +128,20 @@ def counts():
     return result
 
 
-def numpy_files():
+def numpy_files() -> None:
     np.savez_compressed("session.npz", spike_times=spike_times, spike_clusters=spike_clusters, unit_area=area, unit_quality=quality,
                         unit_depth=depth, trial_start_time=start, trial_stop_time=stop, trial_go_cue=cue, trial_side=side)
     np.save("counts.npy", np.asfortranarray(counts()))
 
 
-def of_clusters(values, missing):
+def of_clusters(values: np.ndarray, missing: float) -> np.ndarray:
     """A row for each cluster up to the highest number, also for those without spikes."""
     rows = np.full(ids[-1] + 1, missing, np.asarray(values).dtype)
     rows[ids] = values
     return rows
 
 
-def alf():
+def alf() -> None:
     """The folder of one probe, with trials above it, as the International Brain Laboratory shares them. 'side' was added by hand."""
     d = folder("alf")
     p = folder("alf/probe00")
@@ -161,7 +162,7 @@ def alf():
         np.save(f"{d}/_ibl_trials.{name}.npy", values)
 
 
-def alf_2019():
+def alf_2019() -> None:
     """The flat folder of Steinmetz et al. (2019): columns, channels counted from 1, areas in a table."""
     d = folder("alf-2019")
     annotation = of_clusters(np.array([["noise", "mua", "good"].index(q) for q in quality], np.uint8), 3)
@@ -174,13 +175,13 @@ def alf_2019():
     table(f"{d}/channels.brainLocation.tsv", {"ccf_ap": 1000 + depth, "ccf_dv": depth, "ccf_lr": depth, "allen_ontology": area}, "\t")
 
 
-def cells(values):
+def cells(values: Sequence[object]) -> np.ndarray:
     result = np.empty(len(values), object)
     result[:] = values
     return result
 
 
-def matlab():
+def matlab() -> None:
     """Structures with a cell of spike times for each unit; a structure array, uncompressed; and the first again as v7.3."""
     units = {"spike_times": cells([t[:, None] for t in trains]), "area": cells(list(area)), "quality": cells(list(quality)), "depth": depth}
     trials = {"start_time": start, "stop_time": stop, "go_cue": cue, "side": cells(list(side))}
@@ -190,8 +191,8 @@ def matlab():
         array[0, i] = (trains[i][None, :], area[i], quality[i], depth[i])
     scipy.io.savemat("session-v6.mat", {"session": {"date": "2024-05-06", "units": array, "trials": trials}}, oned_as="column")
     for path in ("session-v7.mat", "session-v6.mat"):
-        with open(path, "r+b") as f:
-            f.write(b"MATLAB 5.0 MAT-file, Platform: GLNXA64, Created on: Mon May  6 12:00:00 2024".ljust(116))
+        with open(path, "r+b") as raw:
+            raw.write(b"MATLAB 5.0 MAT-file, Platform: GLNXA64, Created on: Mon May  6 12:00:00 2024".ljust(116))
 
     with h5py.File("session-v73.mat", "w", userblock_size=512) as f:
         refs = f.create_group("#refs#")
@@ -199,12 +200,12 @@ def matlab():
         empty.attrs["MATLAB_class"] = np.bytes_("canonical empty")
         empty.attrs["MATLAB_empty"] = np.uint8(1)
 
-        def number(group, name, value):
+        def number(group: h5py.Group, name: str, value: object) -> h5py.Dataset:
             data = group.create_dataset(name, data=np.asarray(value, float).reshape(1, -1))
             data.attrs["MATLAB_class"] = np.bytes_("double")
             return data
 
-        def cell(group, name, values):
+        def cell(group: h5py.Group, name: str, values: Iterable[object]) -> None:
             links = []
             for value in values:
                 if isinstance(value, str):
@@ -232,13 +233,13 @@ def matlab():
                 + b"\x00\x02IM")
 
 
-def attributes(file, **tables):
+def attributes(file: h5py.File, **tables: Mapping[str, np.ndarray]) -> None:
     for name, columns in tables.items():
         for column, value in columns.items():
             file[f"{name}/{column}"] = value.astype(h5py.string_dtype()) if value.dtype.kind == "U" else value
 
 
-def hdf5():
+def hdf5() -> None:
     with h5py.File("session.h5", "w") as f:
         f.create_dataset("spike_times", data=spike_times, compression="gzip", shuffle=True)
         f.create_dataset("spike_clusters", data=spike_clusters, compression="gzip", shuffle=True)
@@ -246,7 +247,7 @@ def hdf5():
                    trials={"start_time": start, "stop_time": stop, "go_cue": cue, "side": side})
 
 
-def julia():
+def julia() -> None:
     """As JLD2 stores them: a vector of vectors, and rates (time, units, sides), which are (sides, units, time) in HDF5.
 
     The inner vectors have no name in JLD2. HDF5 itself would delete them, so they have one here.
@@ -264,14 +265,14 @@ def julia():
             f.write(b"HDF5-based Julia Data Format, version 0.1.1\x00 (Julia 1.10.4 64-bit linux on x86_64)\x00")
 
 
-def nwb():
+def nwb() -> None:
     """A file of PyNWB, with the types, references and attributes that it writes."""
     text_type = h5py.string_dtype()
     number = iter(range(1, 100))
 
-    def typed(node, kind, namespace="hdmf-common", **more):
+    def typed(node: h5py.HLObject, kind: str, namespace: str = "hdmf-common", **more: object) -> h5py.HLObject:
         identity = f"00000000-0000-4000-8000-{next(number):012d}"
-        node.attrs.update({"namespace": namespace, "neurodata_type": kind, "object_id": identity, **more})
+        node.attrs.update(namespace=namespace, neurodata_type=kind, object_id=identity, **more)
         return node
 
     with h5py.File("session.nwb", "w") as f:
@@ -287,7 +288,7 @@ def nwb():
             f[f"specifications/{name}/namespace"] = "{}"
         f.attrs[".specloc"] = f["specifications"].ref
 
-        def dynamic(path, columns, kind="DynamicTable", namespace="hdmf-common"):
+        def dynamic(path: str, columns: Mapping[str, np.ndarray], kind: str = "DynamicTable", namespace: str = "hdmf-common") -> h5py.Group:
             group = f.create_group(path)
             names = np.array([name for name in columns if name != "id" and not name.endswith("_index")], object)
             typed(group, kind, namespace, description=path, colnames=names)
@@ -303,7 +304,7 @@ def nwb():
                     group[name].attrs["target"] = group[name[:-len("_index")]].ref
             return group
 
-        def references(group, name, targets):
+        def references(group: h5py.Group, name: str, targets: Iterable[h5py.HLObject]) -> None:
             data = group.create_dataset(name, data=np.array([target.ref for target in targets], dtype=object), dtype=h5py.ref_dtype)
             typed(data, "VectorData", description=name)
             group.attrs["colnames"] = np.append(group.attrs["colnames"], name).astype(object)

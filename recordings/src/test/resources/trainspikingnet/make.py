@@ -7,6 +7,7 @@ arrays: as earlier releases and the GPU version save them: arrays padded with ze
 Julia stores the first dimension last, so the shapes here are reversed: (tasks, neurons, time) is time x neurons x tasks in Julia.
 """
 
+from collections.abc import Sequence
 from pathlib import Path
 
 import h5py
@@ -66,7 +67,7 @@ lucky_number = 7
 """
 
 
-def save(file, **datasets):
+def save(file: Path, **datasets: np.ndarray) -> None:
     """Writes a file with the header of JLD2 files."""
     with h5py.File(file, "w", userblock_size=512, libver="latest") as target:
         for name, values in datasets.items():
@@ -75,7 +76,7 @@ def save(file, **datasets):
         target.write(b"HDF5-based Julia Data Format, version 0.1.1\0 (Julia 1.8.5 64-bit linux on x86_64)\0")
 
 
-def save_rows(folder, name, rows, suffix="", dtype=np.float32):
+def save_rows(folder: Path, name: str, rows: Sequence[np.ndarray], suffix: str = "", dtype: type[np.number] = np.float32) -> None:
     """A table with a row for each neuron, in both layouts."""
     offsets = np.cumsum([0] + [len(row) for row in rows])
     flat = {f"{name}__offsets": offsets, f"{name}__values": np.concatenate(rows).astype(float)}
@@ -86,12 +87,12 @@ def save_rows(folder, name, rows, suffix="", dtype=np.float32):
     save(folder / "arrays" / f"{name}{suffix}.jld2", **{name: padded})
 
 
-def save_both(folder, name, values, suffix=""):
+def save_both(folder: Path, name: str, values: np.ndarray, suffix: str = "") -> None:
     for layout in ("exported", "arrays"):
         save(folder / layout / f"{name}{suffix}.jld2", **{name: values.astype(np.float32)})
 
 
-def main():
+def main() -> None:
     folder = Path(__file__).parent
     random = np.random.default_rng(5)
     for layout in ("exported", "arrays"):

@@ -9,6 +9,7 @@ import json
 import os
 import shutil
 from collections.abc import Callable, Mapping, Sequence
+from typing import Optional
 
 import h5py
 import numpy as np
@@ -22,7 +23,7 @@ FLAT = {"spike_times": np.concatenate(TRAINS), "spike_clusters": np.repeat([3, 1
 TRIALS = {"start_time": START, "stop_time": STOP}
 
 
-def cells(values: Sequence[object], shape: tuple[int, ...] | None = None) -> np.ndarray:
+def cells(values: Sequence[object], shape: Optional[tuple[int, ...]] = None) -> np.ndarray:
     result = np.empty(len(values), object)
     result[:] = values
     return result.reshape(shape) if shape else result
@@ -82,7 +83,7 @@ def matlab73() -> None:
 
         def array(group: h5py.Group, name: str, value: object) -> h5py.Dataset:
             if isinstance(value, str):
-                data = typed(group, name, np.array([[ord(c)] for c in value] or [0, 0], np.uint16 if value else np.uint64), "char")
+                data = typed(group, name, np.array([[ord(c)] for c in value], np.uint16) if value else np.zeros(2, np.uint64), "char")
             else:
                 numbers = np.asarray(value, float)
                 data = typed(group, name, numbers.reshape(1, -1) if numbers.size else np.zeros(2, np.uint64), "double")
@@ -98,7 +99,8 @@ def matlab73() -> None:
 
         units = f.create_group("units")
         units.attrs["MATLAB_class"] = np.bytes_("struct")
-        for name, values in {"spike_times": TRAINS, "id": [100, 101, 102, 103], "area": ["ALM", "", "M1", "V1"]}.items():
+        fields: dict[str, Sequence[object]] = {"spike_times": TRAINS, "id": [100, 101, 102, 103], "area": ["ALM", "", "M1", "V1"]}
+        for name, values in fields.items():
             references(units, name, values, (4, 1), False)
         trials = f.create_group("trials")
         trials.attrs["MATLAB_class"] = np.bytes_("struct")

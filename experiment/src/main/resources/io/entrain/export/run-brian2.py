@@ -69,7 +69,9 @@ monitor = SpikeMonitor(neurons)
 network = Network(neurons, monitor)
 
 
-def connect(group, source, target, weight, current: str, tau: str) -> None:
+def connect(
+    group: "NeuronGroup | SpikeGeneratorGroup", source: np.ndarray, target: np.ndarray, weight: np.ndarray, current: str, tau: str
+) -> None:
     """Adds synapses. Spikes act on the potential from the next step on, without a delay in the terms of Brian2."""
     if len(source) > 0:
         synapses = Synapses(group, neurons, "charge : second (constant)", on_pre=f"{current}_post += charge / {tau}")

@@ -4,6 +4,7 @@ import csv
 import json
 import sys
 from pathlib import Path
+from typing import Any
 
 import h5py
 import numpy as np
@@ -19,10 +20,10 @@ def types(name: str, key: str) -> dict[int, dict[str, str]]:
         return {int(row[key]): row for row in csv.DictReader(file, delimiter=" ")}
 
 
-def read() -> dict[str, np.ndarray]:
-    """The arrays that the simulation needs."""
+def read() -> dict[str, Any]:
+    """The arrays and numbers that the simulation needs."""
     run = json.loads((folder / "simulation_config.json").read_text(encoding="utf-8"))["run"]
-    net: dict[str, np.ndarray] = {"dt": run["dt"], "steps": round(run["tstop"] / run["dt"])}
+    net: dict[str, Any] = {"dt": run["dt"], "steps": round(run["tstop"] / run["dt"])}
     with h5py.File(folder / "network" / "nodes.h5") as file:
         nodes = file["nodes/network"]
         node_type = nodes["node_type_id"][:]

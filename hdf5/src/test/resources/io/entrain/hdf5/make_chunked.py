@@ -9,6 +9,8 @@ import random
 import struct
 import sys
 import zlib
+from collections.abc import Callable, Iterable, Sequence
+from typing import Optional
 
 import h5py
 import numpy as np
@@ -16,8 +18,10 @@ import numpy as np
 hdf5 = ctypes.CDLL("libhdf5_serial.so.103")
 TYPES = ["<f8", ">f8", "<f4", ">f4", "<f2", "<i2", ">i4", "<i8", "u1", ">u2"]
 
+Maker = Callable[[h5py.Group], None]  # writes the dataset "stored" into a group
 
-def fletcher32(data):
+
+def fletcher32(data: bytes) -> bytes:
     one = two = 0
     padded = data + b"\0" * (len(data) % 2)
     for i in range(0, len(padded), 2):
@@ -28,7 +32,7 @@ def fletcher32(data):
     return (two << 16 | one).to_bytes(4, "little")
 
 
-def encode(chunk, filters, mask):
+def encode(chunk: np.ndarray, filters: Sequence[int], mask: int) -> bytes:
     """Puts a chunk through those filters that the mask leaves."""
     data = chunk.tobytes()
     for i, name in enumerate(filters):
@@ -43,17 +47,17 @@ def encode(chunk, filters, mask):
     return data
 
 
-def numbers(r, shape, kind):
+def numbers(r: random.Random, shape: Sequence[int], kind: str) -> np.ndarray:
     values = np.array([r.randrange(1, 120) for _ in range(int(np.prod(shape)))]).reshape(shape)
     return (values / 4 if kind[-2] == "f" else values).astype(kind)
 
 
-def box(r, shape):
+def box(r: random.Random, shape: Sequence[int]) -> tuple[slice, ...]:
     starts = [r.randrange(n) for n in shape]
     return tuple(slice(a, r.randint(a + 1, n)) for a, n in zip(starts, shape))
 
 
-def write_chunk(r, dataset, mask):
+def write_chunk(r: random.Random, dataset: h5py.Dataset, mask: int) -> None:
     """Writes a chunk as programs do that filter by themselves."""
     plist = dataset.id.get_create_plist()
     filters = [plist.get_filter(i)[0] for i in range(plist.get_nfilters())]
@@ -66,7 +70,7 @@ def write_chunk(r, dataset, mask):
     dataset.id.write_direct_chunk(position, encode(chunk, filters, mask), filter_mask=mask)
 
 
-def make(r, group, latest):
+def make(r: random.Random, group: h5py.Group, latest: bool) -> None:
     axes = r.randint(1, 4)
     chunk = [r.randint(1, 5) for _ in range(axes)]
     shape = [r.choice([c, r.randint(1, 9)]) for c in chunk]
@@ -108,11 +112,11 @@ def make(r, group, latest):
         elif step < 0.8:
             write_chunk(r, dataset, r.randrange(1 << plist.get_nfilters()))
         else:
-            dataset.resize([r.randint(1, n + 6 if n is not None else 12) if n is None else r.randint(1, n) for n in largest])
+            dataset.resize([r.randint(1, 12 if n is None else n) for n in largest])
         dataset.id.close()
 
 
-def write(name, libver, makers, **options):
+def write(name: str, libver: str, makers: Iterable[Maker], **options: object) -> None:
     with h5py.File(name, "w", libver=libver, **options) as f:
         for i, make_one in enumerate(makers):
             group = f.create_group("%04d" % i)
@@ -131,16 +135,16 @@ def write(name, libver, makers, **options):
                     del f[group.name]
 
 
-def combinations(seed, count, name):
+def combinations(seed: int, count: int, name: str) -> None:
     r = random.Random(seed)
     latest = seed % 3 != 0
     makers = [lambda group: make(r, group, latest)] * count
     write(name, "latest" if latest else "earliest", makers, userblock_size=512 if seed % 5 == 0 else 0)
 
 
-def many_chunks(shape, chunk, largest, some, **options):
+def many_chunks(shape: Sequence[int], chunk: Sequence[int], largest: Sequence[Optional[int]], some: int, **options: object) -> Maker:
     """A dataset whose index has several levels or pages."""
-    def make_one(group):
+    def make_one(group: h5py.Group) -> None:
         r = random.Random(1)
         dataset = group.create_dataset("stored", shape, "u1", chunks=chunk, maxshape=largest, **options)
         if some:
@@ -151,16 +155,16 @@ def many_chunks(shape, chunk, largest, some, **options):
     return make_one
 
 
-def packed(length, kind, number, *settings):
+def packed(length: int, kind: str, number: int, *settings: int) -> Maker:
     """A dataset in one chunk with a filter of a plugin: 32004 is LZ4, 32008 bitshuffle."""
-    def make_one(group):
+    def make_one(group: h5py.Group) -> None:
         data = numbers(random.Random(length), (length,), kind)
         data[length // 2:] = data[0]
         group.create_dataset("stored", data=data, chunks=(length,), compression=number, compression_opts=settings)
     return make_one
 
 
-def first_layout(name):
+def first_layout(name: str) -> None:
     """Layouts as HDF5 1.4 described them, which no library writes today: put in the place of today's."""
     with h5py.File(name, "w", libver="earliest") as f:
         for i, options in enumerate([{"chunks": (6,)}, {}]):
@@ -183,7 +187,7 @@ def first_layout(name):
         assert all((group["stored"][...] == group["expected"][...]).all() for group in f.values())
 
 
-def refused():
+def refused() -> None:
     with h5py.File("refused.h5", "w", libver="latest") as f:
         f.create_dataset("scale-offset", data=np.arange(12), chunks=(12,), scaleoffset=0)
         f.create_dataset("szip", data=np.arange(12), chunks=(12,), compression="szip")
