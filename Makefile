@@ -1,5 +1,5 @@
 # The verbs of this repository.
-.PHONY: test verify format golden bench kernels
+.PHONY: test verify check-python format golden bench kernels
 
 # Compile, and run the quick tests.
 test:
@@ -8,6 +8,10 @@ test:
 # The whole check: all tests, layout, rules.
 verify:
 	mvn verify
+
+# Style and types of all Python files. Needs flake8 and mypy.
+check-python:
+	.ci/check-python
 
 # Lay out all sources.
 format:
