@@ -9,11 +9,10 @@ import java.util.Arrays;
  * Covariances P of a range of neurons: one packed array per batch, and up to {@link FloatPackedKernel#PENDING_STEPS} pending rank-1 updates
  * per batch. Pending updates are applied when there is no room for another one, and at the end of a loop. Not thread-safe.
  */
-public final class FloatCovariance implements FloatGainSolver {
+public final class FloatCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
   private static final int DEPTH = FloatPackedKernel.PENDING_STEPS;
 
-  private final LaneLayout layout;
   private final FloatPackedKernel kernel;
   private final float[][] packed;
   private final float[] pending;
@@ -24,7 +23,7 @@ public final class FloatCovariance implements FloatGainSolver {
   }
 
   private FloatCovariance(LaneLayout layout, FloatPackedKernel kernel, int depth) {
-    this.layout = layout;
+    super(layout);
     this.kernel = kernel;
     packed = new float[layout.batches()][];
     pending = new float[Math.addExact(FloatPackedKernel.BEGIN, Math.multiplyExact(layout.size(), depth))];
@@ -114,16 +113,6 @@ public final class FloatCovariance implements FloatGainSolver {
         values[next++] = triangle[FloatPackedKernel.index(n, row, column) + lane];
       }
     }
-  }
-
-  @Override
-  public int firstEqual(int local) {
-    return layout.firstMember(local);
-  }
-
-  @Override
-  public int length(int local) {
-    return PackedTriangle.size(layout.inDegree(local));
   }
 
   @Override

@@ -13,14 +13,13 @@ import java.util.Arrays;
  * rounded once. An integer stands for P times {@code scale}; what is added to it is rounded to an integer, and the sum saturates. Not
  * thread-safe.
  */
-public final class FloatQuantizedCovariance implements FloatGainSolver {
+public final class FloatQuantizedCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
   private static final int BEGIN = FloatPackedKernel.BEGIN;
 
   /** Added to a small number and subtracted again, it leaves the nearest integer, the even one of two. */
   private static final float ROUNDING = 1.5f / Math.ulp(1f);
 
-  private final LaneLayout layout;
   private final FloatPackedKernel kernel;
   private final CovarianceConfig.Stored stored;
   private final CovarianceFormat format;
@@ -45,7 +44,7 @@ public final class FloatQuantizedCovariance implements FloatGainSolver {
    * @param stored format FLOAT16, INT32 or INT16, and the scale
    */
   public FloatQuantizedCovariance(LaneLayout layout, FloatPackedKernel kernel, CovarianceConfig.Stored stored) {
-    this.layout = layout;
+    super(layout);
     this.kernel = kernel;
     this.stored = stored;
     format = stored.format();
@@ -184,16 +183,6 @@ public final class FloatQuantizedCovariance implements FloatGainSolver {
 
   @Override
   public void flush() {}
-
-  @Override
-  public int firstEqual(int local) {
-    return layout.firstMember(local);
-  }
-
-  @Override
-  public int length(int local) {
-    return PackedTriangle.size(layout.inDegree(local));
-  }
 
   @Override
   public void copy(int local, RealArray target, int at) {

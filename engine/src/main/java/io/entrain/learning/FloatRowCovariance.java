@@ -12,15 +12,16 @@ import java.util.Arrays;
  *
  * <p>The result is right for any traces: one that decays by another factor counts as an input that fired. Not thread-safe.
  */
-public final class FloatRowCovariance implements FloatGainSolver {
+public final class FloatRowCovariance extends StoredCovariance implements FloatGainSolver {
+  /** Number of updates that can be pending. */
+  public static final int DEPTH = FloatRowKernel.PENDING_STEPS;
+
   /** Numbers that are kept for each input besides P: the pending updates, a trace and a product. */
-  public static final int NUMBERS_OF_INPUT = FloatRowKernel.PENDING_STEPS + 2;
+  public static final int NUMBERS_OF_INPUT = DEPTH + 2;
 
   private static final int LANES = LaneLayout.LANES;
   private static final int BEGIN = FloatRowKernel.BEGIN;
-  private static final int DEPTH = FloatRowKernel.PENDING_STEPS;
 
-  private final LaneLayout layout;
   private final float decay;
   private final FloatRowKernel rowKernel;
   private final FloatPackedKernel packedKernel;
@@ -42,7 +43,7 @@ public final class FloatRowCovariance implements FloatGainSolver {
 
   /** {@code learning}: number of batches that can learn; 0 for a copy. */
   FloatRowCovariance(LaneLayout layout, float decay, FloatRowKernel rowKernel, FloatPackedKernel packedKernel, int learning) {
-    this.layout = layout;
+    super(layout);
     this.decay = decay;
     this.rowKernel = rowKernel;
     this.packedKernel = packedKernel;
@@ -121,16 +122,6 @@ public final class FloatRowCovariance implements FloatGainSolver {
         System.arraycopy(squares[batch][lane], 0, other.squares[batch][lane], 0, squares[batch][lane].length);
       }
     }
-  }
-
-  @Override
-  public int firstEqual(int local) {
-    return layout.firstMember(local);
-  }
-
-  @Override
-  public int length(int local) {
-    return PackedTriangle.size(layout.inDegree(local));
   }
 
   @Override

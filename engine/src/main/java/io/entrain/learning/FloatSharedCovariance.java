@@ -12,15 +12,13 @@ import java.util.Arrays;
  *
  * <p>Each row is a separate array: then the compiler uses vector instructions.
  */
-public final class FloatSharedCovariance implements FloatGainSolver {
+public final class FloatSharedCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
   private static final int BEGIN = FloatPackedKernel.BEGIN;
   private static final int DEPTH = FloatPackedKernel.PENDING_STEPS;
 
   /** With more lanes in use, less is computed with all of them side by side. */
   private static final int MOST_LANES = 4;
-
-  private final LaneLayout layout;
 
   /** Rows of P of each lane in use, at index {@code 16 batch + lane}; others are empty. */
   private final float[][][] squares;
@@ -35,7 +33,7 @@ public final class FloatSharedCovariance implements FloatGainSolver {
   }
 
   private FloatSharedCovariance(LaneLayout layout, int depth) {
-    this.layout = layout;
+    super(layout);
     squares = new float[layout.batches() * LANES][][];
     pending = new float[squares.length][][];
     for (int slot = 0; slot < squares.length; slot++) {
@@ -217,16 +215,6 @@ public final class FloatSharedCovariance implements FloatGainSolver {
         System.arraycopy(squares[slot][row], 0, other.squares[slot][row], 0, squares[slot].length);
       }
     }
-  }
-
-  @Override
-  public int firstEqual(int local) {
-    return layout.firstMember(local);
-  }
-
-  @Override
-  public int length(int local) {
-    return PackedTriangle.size(layout.inDegree(local));
   }
 
   @Override
