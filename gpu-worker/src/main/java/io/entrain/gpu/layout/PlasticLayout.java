@@ -1,6 +1,8 @@
 package io.entrain.gpu.layout;
 
 import io.entrain.config.NumericsConfig;
+import io.entrain.learning.FloatPackedKernel;
+import io.entrain.learning.FloatRowCovariance;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.network.NeuronRange;
@@ -147,7 +149,7 @@ public final class PlasticLayout {
 
   /** Number of updates of P in single or double precision that can be pending, as in gain.cuh and rows.cuh. */
   public static int pendingUpdates(NumericsConfig numerics) {
-    return numerics.byRows() ? 16 : 4;
+    return numerics.byRows() ? FloatRowCovariance.DEPTH : FloatPackedKernel.PENDING_STEPS;
   }
 
   /** Number of elements in the lower triangle of a matrix. */

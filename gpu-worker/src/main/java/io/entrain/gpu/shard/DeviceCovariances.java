@@ -64,7 +64,7 @@ final class DeviceCovariances implements DeviceGain {
     wideK = numbers.zeros(shared ? 0 : layout.inputsOfLanes());
     kernel = device.kernel(precision != device.precision() ? "gain_other" : (byRows ? "gain_rows" : "gain") + (shared ? "" : "_global"));
     String copy = precision == device.precision() ? "columns" : "columns_other";
-    columns = new CovarianceColumns(device, layout, batches, covariances, pending, 1, copy);
+    columns = new CovarianceColumns(device, layout, batches, covariances, pending, depth, 1, copy);
   }
 
   DeviceBuffer buffer() {
@@ -97,7 +97,7 @@ final class DeviceCovariances implements DeviceGain {
 
   @Override
   public void copyColumns(int first, DeviceBuffer target) {
-    columns.copy(first, steps, depth, target);
+    columns.copy(first, steps, target);
   }
 
   @Override

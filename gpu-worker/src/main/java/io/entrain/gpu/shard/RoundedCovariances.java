@@ -40,7 +40,7 @@ final class RoundedCovariances implements DeviceGain {
     Device numbers = device.in(stored.copyPrecision(device.precision()));
     rows = new DeviceRows(numbers, layout.range().size(), RowPlaces.ofCovariances(layout), covariances, "copy_" + format);
     kernel = device.kernel("gain_" + format);
-    columns = new CovarianceColumns(device, layout, batches, covariances, device.zeros(0), scale, "columns_" + format);
+    columns = new CovarianceColumns(device, layout, batches, covariances, device.zeros(0), 0, scale, "columns_" + format);
   }
 
   @Override
@@ -58,7 +58,7 @@ final class RoundedCovariances implements DeviceGain {
 
   @Override
   public void copyColumns(int first, DeviceBuffer target) {
-    columns.copy(first, 0, 0, target);
+    columns.copy(first, 0, target);
   }
 
   @Override
