@@ -42,10 +42,13 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
 
   private static float[][][] predict(Experiment experiment, ExperimentFiles files, int[] neurons) {
     ExperimentConfig config = experiment.config();
+    float[][][] hz = new float[experiment.tasks().size()][config.time().targetRows()][neurons.length];
+    if (neurons.length == 0) { // the transfer functions need a pass over all static synapses
+      return hz;
+    }
     RicciardiTransfer[] transfers = Arrays.stream(neurons).mapToObj(transfers(experiment, files)).toArray(RicciardiTransfer[]::new);
     boolean hasFormula = config.dynamics().cell() instanceof LifConfig;
     double[] external = experiment.model().constants().synapses().externalInput();
-    float[][][] hz = new float[experiment.tasks().size()][config.time().targetRows()][neurons.length];
     for (int task = 0; task < hz.length; task++) {
       NeuronTable targets = experiment.tasks().get(task).targets();
       for (int row = 0; row < targets.rows().length; row++) {
