@@ -33,8 +33,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,20 +62,24 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     List<PerturbationChoice> choices = choices(given, recorded);
     int pairs = trials == null ? PerturbationOptions.TRIALS : trials;
     PerturbationOptions options = new PerturbationOptions(pairs, given.controls, restorePoint, threads, spikes);
-    AtomicInteger loop = new AtomicInteger();
+    AtomicReference<PerturbationResults> last = new AtomicReference<>();
+    LocalExperiment local = LocalExperiment.open(directory, backend);
     try (ProgressDisplay progress = new ProgressDisplay(screen)) {
       HardwareChoice.run(backend, hardware -> {
-        PerturbationRunner.run(LocalExperiment.open(directory, hardware), choices, options, progress, results -> {
+        PerturbationRunner.run(new LocalExperiment(local.directory(), hardware), choices, options, progress, results -> {
           show(results, recorded);
           if (spikes != null) {
             screen.line("wrote " + PerturbationResultsFile.folder(directory, results.choice()).resolve(spikes.fileName()));
           }
-          loop.set(results.checkpointLoop());
+          PerturbationNotes.neurons(results, local.config().population()).ifPresent(screen::text);
+          last.set(results);
         });
         return true;
       }, screen);
     }
-    DeterminedWeights.warn(directory, loop.get(), screen);
+    PerturbationResults results = Objects.requireNonNull(last.get());
+    PerturbationNotes.general(results, local.config(), recorded.isPresent()).forEach(screen::text);
+    DeterminedWeights.warn(directory, results.checkpointLoop(), screen);
   }
 
   private static List<PerturbationChoice> choices(PerturbationArguments given, Optional<RecordedTrials> trials) {

@@ -113,7 +113,7 @@ public final class PerturbationFigure {
     List<Entry> entries = new ArrayList<>();
     entries.add(Entry.lineInBand("without perturbation", Theme.LINE, Theme.BLACK, Theme.PALE_GREY));
     entries.add(Entry.lineInBand(changed, Theme.LINE, Theme.BLUE, Theme.PALE_BLUE));
-    entries.add(Entry.line("sham", Theme.LINE, Theme.DARK_GREY));
+    entries.add(Entry.line("sham: other noise", Theme.LINE, Theme.DARK_GREY));
     entries.add(Entry.band("time of the perturbation", SHADE));
     if (!results.controls().isEmpty()) {
       entries.add(Entry.lineInBand(results.controls().size() + " random sets: mean and range", Theme.LINE, Theme.ORANGE, PALE_ORANGE));
@@ -156,7 +156,7 @@ public final class PerturbationFigure {
         List.of(
             new Curve("without", centres, others.aloneHz(), Theme.BLACK, Theme.PALE_GREY),
             new Curve("with", centres, others.changedHz(), Theme.BLUE, Theme.PALE_BLUE)));
-    return new Panel(null, "rate (Hz)", shaded(plot.finish(x, MAX_TICKS)));
+    return new Panel(null, "rate of " + others.size() + " neurons (Hz)", shaded(plot.finish(x, MAX_TICKS)));
   }
 
   private Panel changes(TaskEffects task) {

@@ -35,7 +35,9 @@ class PerturbationReportTest {
         .startsWith("silence 25% from 20 ms to 60 ms: 16 neurons (mean rate ")
         .contains("TASK #1   CHANGE OF RATE (48 NEURONS)", "TASK #2")
         .containsPattern("before    \\+0\\.000 \u00b1 0\\.000 Hz  +0\\.0 % .* % \\(.* to .*\\)")
-        .containsPattern("during  .*\nafter  ");
+        .containsPattern("during  .*\nafter  ")
+        .contains("perturbed neurons, counted from 1: 4, 8, 12, 16, 20, 24, 28, 32, ... (8 excitatory, 8 inhibitory)", "SHAM the share")
+        .doesNotContain("--inputs cues");
     assertThat(test).hasContent("results of an earlier test");
     Path folder = data.resolve("perturbations");
     String name = "silence-25-percent-from-20-ms-to-60-ms";
