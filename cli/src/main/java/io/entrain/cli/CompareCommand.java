@@ -191,6 +191,7 @@ final class CompareCommand extends BaseCommand {
         screen.line(
             "the explained variance is not known: it needs two trials of the network and of a recorded task, with more than noise");
       }
+      screen.detail("DISTANCE is 0 if a measure has the same distribution in network and recording, and 1 if they do not overlap");
     }
 
     private static void add(TextTable table, String name, Comparison comparison, Function<SpikeStatistics, double[]> measure) {

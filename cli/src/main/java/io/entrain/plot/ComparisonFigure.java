@@ -130,13 +130,13 @@ public final class ComparisonFigure {
       addError(plot, ceiling, 100 * share.explainable().error(), row - 0.2);
       addError(plot, explained, ceiling * share.explained().error(), row + 0.2);
       String name = share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons());
-      names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " %" : name);
+      names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " % of signal" : name);
     }
     List<Legend.Entry> entries =
         new ArrayList<>(
             List.of(
-                Legend.Entry.band("signal; a longer blue bar has learned noise", Theme.PALE_GREY),
-                Legend.Entry.band("explained by the network (left: % of the signal)", Theme.BLUE)));
+                Legend.Entry.band("signal: the variance that is not noise", Theme.PALE_GREY),
+                Legend.Entry.band("explained by the network", Theme.BLUE)));
     if (shares.stream().anyMatch(share -> share.explainedByMean().isKnown())) {
       entries.add(Legend.Entry.line("by the " + yardstick, Theme.LINE, Theme.ORANGE));
     }

@@ -35,6 +35,8 @@ import java.util.stream.Collectors;
  * @param recording recorded activity; empty if a plugin generates the targets
  */
 public record TargetPlan(int tasks, Optional<Recording> recording) {
+  private static final String FORMULA = " (this formula gives the current with which a neuron fires at its recorded rate)";
+
   /**
    * Recorded activity, and the files that it was read from.
    *
@@ -163,11 +165,11 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
       case Sigma.Measured() -> {
         if (config.dynamics().synapses().k() == 0) {
           sigma = ConstantsFactory.noiseStrength(config);
-          notes.add("sigma of Ricciardi's formula is the noise parameter sig, because there are no static synapses");
+          notes.add("sigma of Ricciardi's formula is the noise parameter sig, because there are no static synapses" + FORMULA);
         } else {
           double measured = RicciardiTransfer.sigmaOfCurrent(activity.currentSpread(), config.dynamics().synapses().tauBaleMs());
           Arrays.fill(sigma, measured);
-          notes.add(String.format(Locale.ROOT, "sigma of Ricciardi's formula is %.4g, from the initial pass", measured));
+          notes.add(String.format(Locale.ROOT, "sigma of Ricciardi's formula is %.4g, from the initial pass", measured) + FORMULA);
         }
       }
       case Sigma.Given(double value) -> Arrays.fill(sigma, value);

@@ -239,8 +239,8 @@ public final class EstimatedRates implements TargetRates {
   /** Says that neurons know the condition before the first event, as in the delay before a movement, or if the event is a wrong one. */
   private Optional<String> knownBefore() {
     return events().stream().findFirst().filter(first -> differBetweenTasks(first.earliestMs())).map(
-        first -> "note: before %1$s, the neurons already fire differently in the conditions. If nothing can tell them apart by then, "
-            .formatted(first.column()) + "check the times of " + first.column() + ".");
+        first -> ("note: before %1$s, the neurons already fire differently in the conditions. That is usual before a movement or a choice. "
+            + "Only if %1$s is what first tells the condition, check the times of %1$s.").formatted(first.column()));
   }
 
   @Override
