@@ -12,9 +12,13 @@ import java.util.stream.Stream;
  * folder.
  */
 final class LinkRuntime {
-  /** The last ones: plugins are compiled when they are loaded, {@code entrain shell}, and files in Asian character sets. */
+  /**
+   * The last ones: plugins are compiled when they are loaded, {@code entrain shell}, files in Asian character sets, the owner of a token,
+   * and events of Akka. The commands of the manual are tested with this runtime, so a missing module is noticed.
+   */
   private static final String MODULES =
-      "java.se,jdk.incubator.vector,jdk.management,jdk.unsupported,jdk.zipfs,jdk.compiler,jdk.jshell,jdk.charsets";
+      "java.se,jdk.incubator.vector,jdk.management,jdk.unsupported,jdk.zipfs,jdk.compiler,jdk.jshell,jdk.charsets,"
+          + "jdk.security.auth,jdk.jfr";
 
   private LinkRuntime() {}
 
