@@ -84,7 +84,7 @@ await_known() {
 }
 
 start() {
-  local i join=
+  local i join= running=
   mkdir -p "$root"
   root=$(cd "$root" && pwd)
   "$entrain" --version >/dev/null # builds on first use, once
@@ -94,6 +94,7 @@ start() {
   for i in $(seq "$nodes"); do
     if alive "$dir/run/node$i.keeper"; then
       echo "node$i is already running"
+      running=1
       continue
     fi
     : >"$dir/log/node$i.out"
@@ -106,9 +107,12 @@ start() {
       if up "$i"; then
         continue 2
       fi
+      [ "$(grep -c "^node$i ended;" "$dir/log/node$i.out")" -lt 2 ] || break
       sleep 0.2
     done
+    grep '^entrain: ' "$dir/log/node$i.out" | tail -n 1 >&2 || true
     echo "node$i did not start; see $dir/log/node$i.out and $dir/log/node$i.log" >&2
+    [ -n "$running" ] || stop >&2
     exit 1
   done
   await_known || echo "not all nodes have joined yet; see: entrain nodes" >&2
