@@ -27,14 +27,20 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs the commands of the documents, in their order, in an unpacked distribution, and compares the output with the documented one. The
- * networks are small, and the nodes use other ports, because a cluster may be running on this machine.
+ * Runs the commands of the documents, in their order, in the unpacked archive with Java, and compares the output with the documented one.
+ * The nodes use other ports, because a cluster may be running on this machine. The networks are small and learn few loops, except with
+ * {@code -Dentrain.docs.fullSize}.
  */
 @DisabledOnOs(OS.WINDOWS)
-@Timeout(3600)
+@Timeout(7200)
 @Execution(ExecutionMode.CONCURRENT)
 class DocumentedCommandsIT {
   private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
+  private static final Path WITH_JAVA = Path.of("target/with-java/entrain.tar.gz").toAbsolutePath();
+  private static final boolean FULL_SIZE = System.getProperty("entrain.docs.fullSize") != null;
+
+  /** Compiles for minutes, so it runs at full size only. */
+  private static final String BRIAN2 = "python3 my-data/brian2/run.py";
 
   /** Beginnings of commands that the test does not run, with the reason. */
   private static final Map<String, String> NOT_RUN =
@@ -42,11 +48,6 @@ class DocumentedCommandsIT {
           Map.entry("mvn package", "would run this test again"),
           Map.entry("curl -L URL/releases", "needs the address of the repository"),
           Map.entry("docker ", "needs a container runtime"),
-          Map.entry("python3 my-data/brian2/run.py", "needs Brian2"),
-          Map.entry("./entrain convert session.nwb", "needs a recording of the reader"),
-          Map.entry("./entrain fit my-network", "needs the recording"),
-          Map.entry("./entrain test recorded --shift", "needs a recording with this event"),
-          Map.entry("./entrain compare recorded late.h5", "needs the recording"),
           Map.entry("./entrain init alm", "needs recordings from another site"),
           Map.entry("./entrain train alm", "needs the recordings"),
           Map.entry("./entrain test alm", "needs the recordings"),
@@ -54,8 +55,7 @@ class DocumentedCommandsIT {
           Map.entry("deploy/ssh/cluster.sh up", "needs hosts with ssh"),
           Map.entry("ssh n2.lab.org", "needs a host with this name"),
           Map.entry("scp -rp certs/n2.lab.org", "needs a host with this name"),
-          Map.entry("export ENTRAIN_ADDRESS=https://n1.lab.org", "needs a host with this name"),
-          Map.entry("./entrain sweep local-cluster/runs/my-data", "needs a cluster"));
+          Map.entry("export ENTRAIN_ADDRESS=https://n1.lab.org", "needs a host with this name"));
 
   /** Ends the nodes that the following documents need; runs last. */
   private static final String STOP = "deploy/local-cluster.sh stop\n";
@@ -101,6 +101,7 @@ class DocumentedCommandsIT {
       done
       case "$*" in "test teacher "*) exec bin/entrain "$@" ;; esac
       case "$*" in quickstart | "quickstart --recording" | "fit "* | *" teacher/perturbations.csv "*) set -- "$@" -n 100 ;; esac
+      case "$*" in *" -n "*) ;; "test recorded "*) set -- "$@" -n 100 ;; esac
       before=
       for word in "$@"; do
         shift
@@ -127,17 +128,26 @@ class DocumentedCommandsIT {
     try (Stream<Path> files = Files.list(Path.of("target").toAbsolutePath())) {
       archive = files.filter(file -> file.toString().endsWith(".tar.gz")).findFirst().orElseThrow();
     }
-    Process tar = new ProcessBuilder("tar", "-xzf", archive.toString(), "--strip-components=1", WITHOUT_MOST_CASES)
+    Process tar = new ProcessBuilder("tar", "-xzf", WITH_JAVA.toString(), "--strip-components=1", WITHOUT_MOST_CASES)
         .directory(folder.toFile()).start();
     assertThat(tar.waitFor()).isZero();
     Files.copy(archive, Files.createDirectory(folder.resolve("deploy/target")).resolve(archive.getFileName()));
-    Files.writeString(folder.resolve("small.conf"), SMALL_NETWORK);
-    Files.writeString(folder.resolve("entrain"), ENTRAIN);
-    assertThat(folder.resolve("entrain").toFile().setExecutable(true)).isTrue();
     ports = freePorts();
     Path cluster = folder.resolve("deploy/local-cluster.sh");
-    // Two nodes start faster than three.
-    Files.writeString(cluster, PORT.matcher(Files.readString(cluster).replace("nodes=3", "nodes=2")).replaceAll(ports));
+    Files.writeString(cluster, PORT.matcher(Files.readString(cluster)).replaceAll(ports));
+    if (!FULL_SIZE) {
+      Files.writeString(folder.resolve("small.conf"), SMALL_NETWORK);
+      Files.writeString(folder.resolve("entrain"), ENTRAIN);
+      assertThat(folder.resolve("entrain").toFile().setExecutable(true)).isTrue();
+      Files.writeString(cluster, Files.readString(cluster).replace("nodes=3", "nodes=2")); // two nodes start faster than three
+    }
+  }
+
+  /** Writes the file that stands for the recording of the reader. */
+  private void record() throws IOException, InterruptedException {
+    python = Interpreter.with("h5py", "matplotlib");
+    String script = Path.of("src/test/resources/make_nwb.py").toAbsolutePath().toString();
+    assertThat(new ProcessBuilder(python, script).directory(folder.toFile()).inheritIO().start().waitFor()).isZero();
   }
 
   /** The first three digits of ports that are free, below those that the system uses for outgoing connections. */
@@ -167,17 +177,21 @@ class DocumentedCommandsIT {
     String options =
         "-XX:AOTMode=off -XX:+UseSerialGC -Xmx300m -Dentrain.node.links.spin=0s -Dentrain.node.rebalance-after=1s"
             + " -Dentrain.node.recovery.first-wait=1s";
-    return Map.of("HOME", folder.toString(), "JAVA_HOME", System.getProperty("java.home"), "ENTRAIN_JAVA_OPTS", options + moreOptions);
+    return Map.of(
+        "HOME", folder.toString(), "JAVA_HOME", System.getProperty("java.home"), "ENTRAIN_JAVA_OPTS",
+        FULL_SIZE ? "-XX:AOTMode=off" : options + moreOptions);
   }
 
   @Test
-  void shouldRunTheCommandsOfTheReadmeAndForTheInstallation() throws IOException {
+  void shouldRunTheCommandsOfTheReadmeAndForTheInstallation() throws IOException, InterruptedException {
+    record();
     check(QUICK_START, "README.md", "docs/install.md");
   }
 
   /** The later pages use the network that the reader of the first one has trained. */
   @Test
-  void shouldRunSingleStepsAndThenTheCommandsForTheirNetwork() throws IOException {
+  void shouldRunSingleStepsAndThenTheCommandsForTheirNetwork() throws IOException, InterruptedException {
+    python = FULL_SIZE ? Interpreter.with("brian2", "h5py") : python;
     check("", "docs/sinusoids.md");
     check(QUICK_START, "docs/sizes.md", "docs/analysis.md", "docs/export.md");
   }
@@ -189,7 +203,9 @@ class DocumentedCommandsIT {
 
   @Test
   void shouldRunTheCommandsForRecordingsAndPerturbations() throws IOException, InterruptedException {
-    python = Interpreter.with("h5py", "matplotlib");
+    record();
+    MarkdownCode table = blocks("docs/perturbations.md").filter(block -> block.language().equals("csv")).findFirst().orElseThrow();
+    Files.writeString(folder.resolve("stimulations.csv"), table.text());
     check("", "docs/recordings.md", "docs/perturbations.md");
   }
 
@@ -200,12 +216,13 @@ class DocumentedCommandsIT {
 
   @Test
   void shouldRunTheCommandsForSweeps() throws IOException {
-    check(QUICK_START, "docs/sweeps.md");
+    check(QUICK_START, blocks("docs/sweeps.md").filter(block -> !needsCluster(block)).toList());
   }
 
   @Test
   void shouldRunTheCommandsForClusters() throws IOException {
-    check(QUICK_START, "docs/cluster.md", "docs/control-api.md");
+    Stream<MarkdownCode> sweep = blocks("docs/sweeps.md").filter(DocumentedCommandsIT::needsCluster);
+    check(QUICK_START, Stream.concat(blocks("docs/cluster.md", "docs/control-api.md"), sweep).toList());
   }
 
   @Test
@@ -213,11 +230,23 @@ class DocumentedCommandsIT {
     check(QUICK_START, "docs/plugins.md");
   }
 
-  private void check(String javaOptions, String... documents) throws IOException {
+  private static boolean needsCluster(MarkdownCode block) {
+    return block.commands().contains("--submit");
+  }
+
+  private static Stream<MarkdownCode> blocks(String... documents) throws IOException {
     List<MarkdownCode> blocks = new ArrayList<>();
     for (String document : documents) {
       blocks.addAll(MarkdownCode.in(SOURCES.resolve(document)));
     }
+    return blocks.stream();
+  }
+
+  private void check(String javaOptions, String... documents) throws IOException {
+    check(javaOptions, blocks(documents).toList());
+  }
+
+  private void check(String javaOptions, List<MarkdownCode> blocks) throws IOException {
     StringBuilder output = new StringBuilder();
     try (ShellSession shell = new ShellSession(folder, environment(javaOptions))) {
       // The stream of events has no end. The document shows the first loop.
@@ -240,7 +269,7 @@ class DocumentedCommandsIT {
 
   private static String runnable(String commands) {
     return commands.lines()
-        .filter(line -> NOT_RUN.keySet().stream().noneMatch(line::startsWith))
+        .filter(line -> NOT_RUN.keySet().stream().noneMatch(line::startsWith) && (FULL_SIZE || !line.equals(BRIAN2)))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }
@@ -250,7 +279,8 @@ class DocumentedCommandsIT {
    * submits must not end before the last request for it, although its network is small.
    */
   private String ownNames(String commands, CharSequence output) {
-    String result = PORT.matcher(commands).replaceAll(ports).replace("\"loops\": 60", "\"loops\": 100000");
+    String result = PORT.matcher(commands).replaceAll(ports);
+    result = FULL_SIZE ? result : result.replace("\"loops\": 60", "\"loops\": 100000");
     for (Pattern name : List.of(RUN_ID, OPERATION_ID)) {
       List<String> latest = name.matcher(output).results().map(MatchResult::group).toList();
       if (!latest.isEmpty()) {
