@@ -96,8 +96,7 @@ public final class FloatRlsUpdater {
     for (int first = 0; first < layout.batches(); first += BATCHES_PER_GATHER) {
       int last = Math.min(first + BATCHES_PER_GATHER, layout.batches());
       for (int next = first; next < last; next++) {
-        int batch = batchAt(next);
-        kernel.gather(traces, synapses.sources(), layout.offset(batch), layout.inputs(batch), r[next - first]);
+        gather(traces, batchAt(next), r[next - first]);
       }
       for (int next = first; next < last; next++) {
         int batch = batchAt(next);
@@ -124,6 +123,16 @@ public final class FloatRlsUpdater {
           bounds.apply(batch, covariance);
         }
       }
+    }
+  }
+
+  /** Collects the spike traces of the inputs of a batch. Gather instructions are no faster, and on some processors much slower. */
+  private void gather(float[] traces, int batch, float[] vector) {
+    int[] sources = synapses.sources();
+    int at = layout.offset(batch);
+    int length = layout.inputs(batch) * LaneLayout.LANES;
+    for (int i = 0; i < length; i++) {
+      vector[FloatPackedKernel.BEGIN + i] = traces[sources[at + i]];
     }
   }
 

@@ -7,13 +7,6 @@ final class FloatScalarWeightKernel implements FloatWeightKernel {
   private static final int BEGIN = FloatPackedKernel.BEGIN;
 
   @Override
-  public void gather(float[] traces, int[] sources, int at, int n, float[] r) {
-    for (int i = 0; i < n * LANES; i++) {
-      r[BEGIN + i] = traces[sources[at + i]];
-    }
-  }
-
-  @Override
   public void addOutput(float[] weights, int at, int n, float[] r, float[] error) {
     for (int b = 0; b < n * LANES; b += LANES) {
       for (int lane = 0; lane < LANES; lane++) {

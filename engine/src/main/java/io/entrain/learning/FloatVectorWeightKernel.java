@@ -12,13 +12,6 @@ final class FloatVectorWeightKernel implements FloatWeightKernel {
   private static final int BEGIN = FloatPackedKernel.BEGIN;
 
   @Override
-  public void gather(float[] traces, int[] sources, int at, int n, float[] r) {
-    for (int i = 0; i < n * LANES; i += SPECIES.length()) {
-      FloatVector.fromArray(SPECIES, traces, 0, sources, at + i).intoArray(r, BEGIN + i);
-    }
-  }
-
-  @Override
   public void addOutput(float[] weights, int at, int n, float[] r, float[] error) {
     for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
       FloatVector sum = load(error, lane);

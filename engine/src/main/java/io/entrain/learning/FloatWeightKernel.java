@@ -10,17 +10,6 @@ import io.entrain.linalg.VectorSupport;
  */
 public sealed interface FloatWeightKernel permits FloatScalarWeightKernel, FloatVectorWeightKernel {
   /**
-   * Collects the spike traces of the presynaptic neurons of a batch.
-   *
-   * @param traces spike traces of all neurons, 1/ms; not modified
-   * @param sources presynaptic neurons; not modified
-   * @param at index at which the batch begins in {@code sources}
-   * @param n inputs
-   * @param r spike traces of the inputs, a vector; written
-   */
-  void gather(float[] traces, int[] sources, int at, int n, float[] r);
-
-  /**
    * {@code error += w'r} for neurons with one lane each.
    *
    * @param weights plastic weights; not modified

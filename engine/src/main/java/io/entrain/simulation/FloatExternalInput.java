@@ -46,9 +46,10 @@ final class FloatExternalInput {
       return constant;
     }
     float[] row = ((RealArray.Float32) stimulus.row(step - stimOn - 1)).values();
-    int column = stimulus.column();
-    for (int i = 0; i < neurons; i++) {
-      stimulated[BEGIN + i] = constant[BEGIN + i] + row[column + i];
+    // The compiler uses vector instructions only if all arrays have the same index.
+    System.arraycopy(row, stimulus.column(), stimulated, BEGIN, neurons);
+    for (int i = BEGIN; i < BEGIN + neurons; i++) {
+      stimulated[i] += constant[i];
     }
     return stimulated;
   }

@@ -180,17 +180,15 @@ class PackedKernelTest {
   @ValueSource(ints = {1, 9, 58})
   void shouldUpdateWeightsLikeTheScalarKernel(int n) {
     Random random = new Random(n);
-    float[] traces = floats(random, 101);
-    int[] sources = random.ints((long) n * LANES + 3, 0, 101).toArray();
+    float[] traces = floats(random, FloatPackedKernel.vectorLength(n));
     float[] weights = floats(random, n * LANES + 3);
     float[][] results = new float[2][];
     FloatWeightKernel[] kernels = {new FloatScalarWeightKernel(), new FloatVectorWeightKernel()};
     for (int i = 0; i < 2; i++) {
       float[] own = weights.clone();
-      float[] x = new float[FloatPackedKernel.vectorLength(n)];
+      float[] x = traces.clone();
       float[] error = new float[LANES];
       Arrays.fill(error, 0.1f);
-      kernels[i].gather(traces, sources, 3, n, x);
       kernels[i].addOutput(own, 3, n, x, error);
       kernels[i].correct(own, 3, n, x, error);
       results[i] = concat(own, x, error);
