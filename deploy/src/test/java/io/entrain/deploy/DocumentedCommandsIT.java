@@ -185,7 +185,7 @@ class DocumentedCommandsIT {
   @Test
   void shouldRunTheCommandsOfTheReadmeAndForTheInstallation() throws IOException, InterruptedException {
     record();
-    check(QUICK_START, "README.md", "docs/install.md");
+    check("", "README.md", "docs/install.md");
   }
 
   /** The later pages use the network that the reader of the first one has trained. */
