@@ -14,6 +14,11 @@ public sealed interface RealArray {
 
   Precision precision();
 
+  /** The underlying {@code float[]} or {@code double[]}. */
+  default Object array() {
+    return this instanceof Float32(float[] singles) ? singles : ((Float64) this).values();
+  }
+
   static RealArray allocate(Precision precision, int length) {
     return switch (precision) {
       case FLOAT32 -> new Float32(new float[length]);

@@ -85,7 +85,7 @@ public final class CheckpointComparison {
   /** Index of the first number that differs in any bit, or exists in only one row; -1 if the rows are equal. */
   private static int mismatch(RealArray a, RealArray b) {
     long at = memory(a).mismatch(memory(b));
-    return at < 0 ? -1 : (int) (at / (a.precision() == Precision.FLOAT32 ? Float.BYTES : Double.BYTES));
+    return at < 0 ? -1 : (int) (at / a.precision().bytes());
   }
 
   private static MemorySegment memory(RealArray row) {

@@ -1,6 +1,5 @@
 package io.entrain.checkpoint;
 
-import io.entrain.config.Precision;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
@@ -91,12 +90,12 @@ final class CheckpointWriter {
     RowBuffer buffer = new RowBuffer(state.weights().precision());
     Hdf5Writer writer =
         header(loop, range)
-            .ragged(WEIGHTS, type(state.weights().precision()), offsets, i -> row(state.weights(), range.from() + i, buffer))
+            .ragged(WEIGHTS, ElementType.of(state.weights().precision()), offsets, i -> row(state.weights(), range.from() + i, buffer))
             .unit(WEIGHTS + "/values", "ms");
     return boundOffsets[range.size()] == 0
         ? writer
         : writer
-            .ragged(BOUNDS, type(state.weights().precision()), boundOffsets, i -> row(state.bounds(), range.from() + i, buffer))
+            .ragged(BOUNDS, ElementType.of(state.weights().precision()), boundOffsets, i -> row(state.bounds(), range.from() + i, buffer))
             .attribute(BOUNDS, "layout", "one row per neuron: its weights before they are limited, ms, then their multipliers");
   }
 
@@ -117,9 +116,9 @@ final class CheckpointWriter {
         header(loop, range)
             .ragged(
                 name,
-                type(state.gainState().precision()),
+                ElementType.of(state.gainState().precision()),
                 offsets,
-                i -> stored[i] == i ? row(state.gainState(), range.from() + i, buffer) : values(nothing))
+                i -> stored[i] == i ? row(state.gainState(), range.from() + i, buffer) : nothing.array())
             .attribute(name, "layout", layout);
     return IntStream.range(0, stored.length).allMatch(i -> stored[i] == i) ? writer : writer.ints(name + STORED_ROW, stored);
   }
@@ -133,7 +132,7 @@ final class CheckpointWriter {
   }
 
   private int endOfFile(LearnedState state, NeuronRange range) {
-    long maxValues = fileBytes / (state.gainState().precision() == Precision.FLOAT32 ? Float.BYTES : Double.BYTES);
+    long maxValues = fileBytes / state.gainState().precision().bytes();
     Set<Integer> stored = new HashSet<>();
     long used = 0;
     for (int neuron = range.from(); neuron < range.to(); neuron++) {
@@ -169,20 +168,6 @@ final class CheckpointWriter {
   private static Object row(LearnedRows rows, int neuron, RowBuffer buffer) {
     RealArray row = buffer.of(rows.length(neuron));
     rows.copy(neuron, row, 0);
-    return values(row);
-  }
-
-  private static Object values(RealArray array) {
-    return switch (array) {
-      case RealArray.Float32 single -> single.values();
-      case RealArray.Float64 real -> real.values();
-    };
-  }
-
-  private static ElementType type(Precision precision) {
-    return switch (precision) {
-      case FLOAT32 -> ElementType.FLOAT32;
-      case FLOAT64 -> ElementType.FLOAT64;
-    };
+    return row.array();
   }
 }

@@ -9,6 +9,7 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.AtomicFileSet;
 import io.entrain.files.DataFileException;
+import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
@@ -326,8 +327,8 @@ public final class ExperimentFiles {
     Hdf5Writer writer =
         new Hdf5Writer(header)
             .blocks(
-                dataset, RealDatasets.type(config.numerics().state()), shape, tables.size() * rows,
-                i -> RealDatasets.array(tables.get(i / rows).rows()[i % rows]));
+                dataset, ElementType.of(config.numerics().state()), shape, tables.size() * rows,
+                i -> tables.get(i / rows).rows()[i % rows].array());
     if (!unit.isEmpty()) {
       writer.unit(dataset, unit);
     }

@@ -165,7 +165,7 @@ public final class ExperimentGenerator {
   public List<TaskStimulus> stimulus(int tasks, long largest) {
     Stimulus stimulus = plugins.load(Stimulus.class, config.generators().stimulus(), config, config.generators().stimulus());
     int steps = config.time().stimulusRows();
-    long bytes = (long) tasks * steps * range.size() * (precision == Precision.FLOAT32 ? Float.BYTES : Double.BYTES);
+    long bytes = (long) tasks * steps * range.size() * precision.bytes();
     if (stimulus instanceof GradualStimulus gradual && bytes > largest) {
       return IntStream.range(0, tasks)
           .<TaskStimulus>mapToObj(task -> new TaskStimulus.Drawn(gradual, task, range, steps, precision))

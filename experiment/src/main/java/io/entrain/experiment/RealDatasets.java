@@ -1,29 +1,11 @@
 package io.entrain.experiment;
 
-import io.entrain.config.Precision;
-import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.NumericDataset;
 import io.entrain.linalg.RealArray;
 
-/** Reads and writes arrays in the precision of the state. */
+/** Reads and checks arrays in the precision of the state. */
 final class RealDatasets {
   private RealDatasets() {}
-
-  /** The format in which numbers of a precision are stored. */
-  static ElementType type(Precision precision) {
-    return switch (precision) {
-      case FLOAT32 -> ElementType.FLOAT32;
-      case FLOAT64 -> ElementType.FLOAT64;
-    };
-  }
-
-  /** The underlying Java array; not a copy. */
-  static Object array(RealArray values) {
-    return switch (values) {
-      case RealArray.Float32(float[] singles) -> singles;
-      case RealArray.Float64(double[] doubles) -> doubles;
-    };
-  }
 
   /** Index of the first of {@code count} numbers that is NaN or infinite; -1 if there is none. */
   static int notFinite(RealArray values, int count) {

@@ -2,6 +2,7 @@ package io.entrain.experiment;
 
 import io.entrain.config.Precision;
 import io.entrain.files.DataFileException;
+import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
@@ -49,10 +50,10 @@ final class SynapseFiles {
     Hdf5Writer partnerWriter = new Hdf5Writer(header).ints(offsets(index), table.offsets()).ints(values(index), table.partners());
     more.accept(partnerWriter);
     partnerWriter.write(index);
-    Object storedWeights = RealDatasets.array(table.weights());
+    Object storedWeights = table.weights().array();
     new Hdf5Writer(header)
         .ints(offsets(weights), table.offsets())
-        .blocks(values(weights), RealDatasets.type(precision), new long[] {table.synapses()}, 1, _ -> storedWeights)
+        .blocks(values(weights), ElementType.of(precision), new long[] {table.synapses()}, 1, _ -> storedWeights)
         .unit(values(weights), "ms")
         .write(weights);
   }
@@ -170,7 +171,7 @@ final class SynapseFiles {
         }
         if (i > begin) {
           System.arraycopy(block, begin, keptPartners, next, i - begin);
-          System.arraycopy(RealDatasets.array(weightBlock), begin, RealDatasets.array(keptWeights), next, i - begin);
+          System.arraycopy(weightBlock.array(), begin, keptWeights.array(), next, i - begin);
           next += i - begin;
         } else {
           i++;

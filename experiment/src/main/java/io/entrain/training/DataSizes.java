@@ -3,7 +3,6 @@ package io.entrain.training;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NumericsConfig;
-import io.entrain.config.Precision;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.catalog.ArgumentCatalog;
@@ -30,7 +29,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     int neurons = config.population().neurons();
     double unshared = (double) network.inputLists() / neurons;
     TimeConfig time = config.time();
-    long real = bytes(config.numerics().state());
+    long real = config.numerics().state().bytes();
     long plastic = (long) neurons * plasticInputs;
     long stationary = 2L * neurons * config.dynamics().synapses().k();
     long stimulus = real * neurons * tasks * time.stimulusRows();
@@ -55,7 +54,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
             covariances + weights + multipliers);
     long synapseFiles = (Integer.BYTES + real) * (plastic + stationary);
     // Files also contain the weights as the network uses them, within their bounds.
-    long checkpoint = numbers * bytes(config.numerics().covariancePrecision()) + weights + 2 * multipliers;
+    long checkpoint = numbers * config.numerics().covariancePrecision().bytes() + weights + 2 * multipliers;
     int count = stored ? network.inputLists() : 0;
     return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + (drawn ? 0 : stimulus), checkpoint));
   }
@@ -71,11 +70,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
   private static int bytes(NumericsConfig numerics) {
     return switch (numerics.covariance()) {
       case CovarianceConfig.Stored stored -> stored.format().bytes();
-      case CovarianceConfig.FromHistory _ -> bytes(numerics.state());
+      case CovarianceConfig.FromHistory _ -> numerics.state().bytes();
     };
-  }
-
-  private static int bytes(Precision precision) {
-    return precision == Precision.FLOAT64 ? Double.BYTES : Float.BYTES;
   }
 }

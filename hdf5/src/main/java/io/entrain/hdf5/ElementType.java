@@ -1,5 +1,6 @@
 package io.entrain.hdf5;
 
+import io.entrain.config.Precision;
 import io.jhdf.object.datatype.DataType;
 import io.jhdf.object.datatype.FixedPoint;
 import io.jhdf.object.datatype.FloatingPoint;
@@ -15,6 +16,10 @@ public enum ElementType {
 
   ElementType(Class<?> primitive) {
     this.primitive = primitive;
+  }
+
+  public static ElementType of(Precision precision) {
+    return precision == Precision.FLOAT64 ? FLOAT64 : FLOAT32;
   }
 
   static ElementType of(Class<?> primitive) {

@@ -3,7 +3,6 @@ package io.entrain.gpu.layout;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.GlifConfig;
-import io.entrain.config.Precision;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.gpu.driver.DeviceFacts;
@@ -62,7 +61,7 @@ public final class MemoryPlan {
     config = size.config();
     neurons = new NeuronRange(0, config.population().neurons()).split(devices).stream().mapToInt(NeuronRange::size).max().orElseThrow();
     lanes = padded(Math.ceilDiv(size.inputLists(), devices));
-    real = bytes(config.numerics().state());
+    real = config.numerics().state().bytes();
     blocks = Blocks.of((int) neurons, facts.multiprocessors()).count();
   }
 
@@ -98,7 +97,7 @@ public final class MemoryPlan {
     long copy = 0;
     if (size.learns()) {
       covariances = covariances();
-      copied += transferred(covariances(size.plasticInputs()), pieces(), bytes(config.numerics().covariancePrecision()));
+      copied += transferred(covariances(size.plasticInputs()), pieces(), config.numerics().covariancePrecision().bytes());
       learning = vectors();
       copy = weights + covariances + copied;
       if (config.dynamics().learning().bounds().exist()) {
@@ -186,9 +185,5 @@ public final class MemoryPlan {
 
   private static long padded(long count) {
     return Math.ceilDiv(count, PlasticLayout.LANES) * PlasticLayout.LANES;
-  }
-
-  private static int bytes(Precision precision) {
-    return precision == Precision.FLOAT64 ? Double.BYTES : Float.BYTES;
   }
 }
