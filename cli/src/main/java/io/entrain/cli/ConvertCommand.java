@@ -24,7 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -268,8 +267,7 @@ final class ConvertCommand extends BaseCommand {
       screen.line(what + ": " + choice.kept().length + " of " + choice.count() + " are used");
       for (Map.Entry<String, List<Integer>> reason : choice.dropped().entrySet()) {
         List<Integer> dropped = reason.getValue();
-        String names = dropped.stream().limit(MAX_SHOWN).map(name::apply).collect(Collectors.joining(", "));
-        screen.line("  " + dropped.size() + " dropped, " + reason.getKey() + ": " + names + (dropped.size() > MAX_SHOWN ? ", ..." : ""));
+        screen.line("  " + dropped.size() + " dropped, " + reason.getKey() + ": " + SafeText.list(dropped, MAX_SHOWN, name::apply));
       }
     }
   }

@@ -219,10 +219,9 @@ final class InspectCommand extends BaseCommand {
       }
       List<Map.Entry<String, Long>> frequent =
           counts.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed()).toList();
-      String shown = frequent.stream().limit(MAX_VALUES)
-          .map(entry -> (entry.getKey().isEmpty() ? "(empty)" : SafeText.printable(entry.getKey())) + " (" + entry.getValue() + ")")
-          .collect(Collectors.joining(", "));
-      return shown + (frequent.size() > MAX_VALUES ? ", ..." : "");
+      return SafeText.list(
+          frequent, MAX_VALUES,
+          entry -> (entry.getKey().isEmpty() ? "(empty)" : SafeText.printable(entry.getKey())) + " (" + entry.getValue() + ")");
     }
   }
 }

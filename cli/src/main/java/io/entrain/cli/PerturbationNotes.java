@@ -3,12 +3,12 @@ package io.entrain.cli;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.conversion.RecordedNetwork;
+import io.entrain.files.SafeText;
 import io.entrain.perturbation.PerturbationResults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Sentences that say how to read the effects of perturbations. */
 final class PerturbationNotes {
@@ -31,10 +31,10 @@ final class PerturbationNotes {
       return Optional.empty();
     }
     long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
-    String names = Arrays.stream(neurons).limit(MOST_NAMES).mapToObj(i -> String.valueOf(i + 1)).collect(Collectors.joining(", "));
+    String names = SafeText.list(Arrays.stream(neurons).boxed().toList(), MOST_NAMES, neuron -> String.valueOf(neuron + 1));
     return Optional.of(
-        "perturbed neurons, counted from 1: " + names + (neurons.length > MOST_NAMES ? ", ..." : "") + " (" + excitatory + " excitatory, "
-            + (neurons.length - excitatory) + " inhibitory)");
+        "perturbed neurons, counted from 1: " + names + " (" + excitatory + " excitatory, " + (neurons.length - excitatory)
+            + " inhibitory)");
   }
 
   /** What holds for all perturbations of a network. {@code recorded}: whether it has learned recorded trials. */

@@ -5,6 +5,7 @@ import io.entrain.comparison.NeuronVariances;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.files.SafeText;
 import io.entrain.metrics.Quantiles;
 import io.entrain.metrics.RecordedTrials;
 import java.util.Arrays;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -138,8 +138,8 @@ record Verdict(Limit limit, String text) {
   }
 
   private static String names(List<Integer> neurons) {
-    String numbers = neurons.stream().limit(MOST_NAMES).map(neuron -> String.valueOf(neuron + 1)).collect(Collectors.joining(", "));
-    return (neurons.size() == 1 ? "neuron " : neurons.size() + " neurons: ") + numbers + (neurons.size() > MOST_NAMES ? ", ..." : "");
+    String numbers = SafeText.list(neurons, MOST_NAMES, neuron -> String.valueOf(neuron + 1));
+    return (neurons.size() == 1 ? "neuron " : neurons.size() + " neurons: ") + numbers;
   }
 
   private static String advice(Optional<RecordedTrials> trials, Inputs inputs) {

@@ -2,6 +2,7 @@ package io.entrain.plot;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -143,11 +143,9 @@ public final class TestFigures {
   private static String oneBased(int[] neurons) {
     int[] sorted = Arrays.stream(neurons).sorted().distinct().toArray();
     int[] starts = IntStream.range(0, sorted.length).filter(i -> i == 0 || sorted[i] != sorted[i - 1] + 1).toArray();
-    String runs =
-        IntStream.range(0, Math.min(starts.length, MAX_RANGES))
-            .mapToObj(run -> run(sorted[starts[run]] + 1, sorted[(run + 1 < starts.length ? starts[run + 1] : sorted.length) - 1] + 1))
-            .collect(Collectors.joining(", "));
-    return starts.length > MAX_RANGES ? runs + ", ..." : runs;
+    return SafeText.list(
+        IntStream.range(0, starts.length).boxed().toList(), MAX_RANGES,
+        run -> run(sorted[starts[run]] + 1, sorted[(run + 1 < starts.length ? starts[run + 1] : sorted.length) - 1] + 1));
   }
 
   private static String run(int first, int last) {

@@ -2,7 +2,10 @@ package io.entrain.files;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /** Makes text from outside safe for messages, logs and shells. */
 public final class SafeText {
@@ -31,6 +34,11 @@ public final class SafeText {
    */
   public static String printable(String text) {
     return text.isEmpty() ? "\"\"" : escape(text, SafeText::isVisible);
+  }
+
+  /** The first {@code most} items, separated by commas, and three dots if there are more. */
+  public static <T> String list(List<T> items, int most, Function<T, String> text) {
+    return items.stream().limit(most).map(text).collect(Collectors.joining(", ", "", items.size() > most ? ", ..." : ""));
   }
 
   /** A path as one word of a shell command; in single quotes where necessary. */

@@ -1,6 +1,7 @@
 package io.entrain.recording;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,8 +49,7 @@ record RecordedTableCheck(TableKind kind, int rows, int columns, int firstRow, i
     if (constant.isEmpty()) {
       return List.of();
     }
-    String shown = String.join(", ", constant.subList(0, Math.min(MAX_COLUMNS_SHOWN, constant.size())))
-        + (constant.size() > MAX_COLUMNS_SHOWN ? ", ..." : "");
+    String shown = SafeText.list(constant, MAX_COLUMNS_SHOWN, column -> column);
     String count = constant.size() == 1 ? "1 column is constant" : constant.size() + " columns are constant";
     return List.of("task " + (task + 1) + ": " + count + " and will have no correlation: " + shown + " (counted from 0)");
   }
