@@ -2,7 +2,7 @@ package io.entrain.plot;
 
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2DFontTextDrawer;
-import io.entrain.config.ConfigException;
+import io.entrain.config.expression.ValueText;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
@@ -11,7 +11,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import javax.imageio.IIOImage;
@@ -59,10 +58,7 @@ public enum Format {
 
   /** Parses the name of a format, ignoring case. */
   public static Format parse(String name) {
-    return Arrays.stream(values())
-        .filter(format -> format.name().equalsIgnoreCase(name))
-        .findFirst()
-        .orElseThrow(() -> new ConfigException("format = " + name + ": must be pdf, svg or png"));
+    return ValueText.choice("format", name, values());
   }
 
   Encoder encoder() {

@@ -1,7 +1,7 @@
 package io.entrain.export;
 
 import io.entrain.config.ConfigException;
-import java.util.Arrays;
+import io.entrain.config.expression.ValueText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -50,9 +50,6 @@ public enum ExportFormat {
 
   /** Parses the name of a format, ignoring case. */
   public static ExportFormat parse(String name) {
-    return Arrays.stream(values())
-        .filter(format -> format.name().equalsIgnoreCase(name))
-        .findFirst()
-        .orElseThrow(() -> new ConfigException("format of the export = " + name + ": must be sonata, brian2 or npz"));
+    return ValueText.choice("format of the export", name, values());
   }
 }

@@ -1,7 +1,6 @@
 package io.entrain.metrics;
 
-import io.entrain.config.ConfigException;
-import java.util.Arrays;
+import io.entrain.config.expression.ValueText;
 
 /** Formats of a file with the spikes of a test. */
 public enum SpikeFormat {
@@ -25,9 +24,6 @@ public enum SpikeFormat {
 
   /** Parses the name of a format, ignoring case. */
   public static SpikeFormat parse(String name) {
-    return Arrays.stream(values())
-        .filter(format -> format.name().equalsIgnoreCase(name))
-        .findFirst()
-        .orElseThrow(() -> new ConfigException("format of spikes = " + name + ": must be sonata, npz or nwb"));
+    return ValueText.choice("format of spikes", name, values());
   }
 }

@@ -3,6 +3,7 @@ package io.entrain.conversion;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
+import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.coupling.Couplings;
@@ -42,8 +43,7 @@ public final class RecordedNetwork {
 
     /** The kind of inputs with this name. */
     public static Inputs parse(String name) {
-      return Arrays.stream(values()).filter(kind -> kind.name().equalsIgnoreCase(name)).findFirst()
-          .orElseThrow(() -> new ConfigException("inputs = " + name + ": must be tiled, cues or none"));
+      return ValueText.choice("inputs", name, values());
     }
   }
 

@@ -3,7 +3,11 @@ package io.entrain.config.expression;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import io.entrain.config.ConfigException;
+import java.util.Arrays;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Formats configuration values and numbers for display. */
 public final class ValueText {
@@ -26,6 +30,13 @@ public final class ValueText {
   /** Whether a value is a single number, expression or word. */
   public static boolean isSingle(ConfigValue value) {
     return value.valueType() == ConfigValueType.NUMBER || value.valueType() == ConfigValueType.STRING;
+  }
+
+  /** The choice with this name, ignoring case. Otherwise the error names {@code key} and all choices. */
+  public static <E extends Enum<E>> E choice(String key, String name, E[] choices) {
+    String all = Arrays.stream(choices).map(choice -> choice.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", "));
+    return Arrays.stream(choices).filter(choice -> choice.name().equalsIgnoreCase(name)).findFirst()
+        .orElseThrow(() -> new ConfigException(key + " = " + name + ": must be " + all.replaceFirst(", (\\w+)$", " or $1")));
   }
 
   /** Whether a text is a number without unit. */
