@@ -34,12 +34,4 @@ public record LinkSettings(Duration spin, Duration silence, Duration opening, Du
   public LinkSettings withOpening(Duration value) {
     return new LinkSettings(spin, silence, value, handshake, pending);
   }
-
-  public LinkSettings withHandshake(Duration value) {
-    return new LinkSettings(spin, silence, opening, value, pending);
-  }
-
-  public LinkSettings withPending(int value) {
-    return new LinkSettings(spin, silence, opening, handshake, value);
-  }
 }

@@ -4,8 +4,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -86,30 +84,6 @@ public final class ConfinedRoots {
       throw refused(shown, "was replaced by a link after it was checked");
     }
     return resolved;
-  }
-
-  /**
-   * Creates the missing folders of a resolved path one by one, and checks it before and after.
-   *
-   * @param resolved result of {@link #resolve}
-   * @throws PathRefusedException see {@link #recheck}
-   * @throws UncheckedIOException naming the folder, if it cannot be created
-   */
-  public Path create(Path resolved) {
-    recheck(resolved);
-    Path root = roots.stream().filter(resolved::startsWith).findFirst().orElseThrow();
-    Path folder = root;
-    for (Path name : root.relativize(resolved)) {
-      folder = folder.resolve(name);
-      try {
-        Files.createDirectory(folder);
-      } catch (FileAlreadyExistsException _) {
-        recheck(folder);
-      } catch (IOException e) {
-        throw new UncheckedIOException(folder + ": cannot be created: " + IoFailures.reason(e), e);
-      }
-    }
-    return recheck(resolved);
   }
 
   private Path confined(Path path, String shown) {

@@ -7,25 +7,10 @@ import io.entrain.simulation.NetworkPartLostException;
 import io.entrain.training.PlannedLoop;
 
 /** Shards of an epoch for the initial pass, which is their loop 0. */
-final class InitialPassShards implements EpochShards {
-  private final InitialPassRunner shards;
-  private final boolean onGpus;
-  private final EpochLinks links;
-
-  InitialPassShards(InitialPassRunner shards, boolean onGpus, EpochLinks links) {
-    this.shards = shards;
-    this.onGpus = onGpus;
-    this.links = links;
-  }
-
+record InitialPassShards(InitialPassRunner runner, boolean onGpus, EpochLinks links) implements EpochShards {
   @Override
   public int shards() {
-    return shards.ranges().size();
-  }
-
-  @Override
-  public boolean onGpus() {
-    return onGpus;
+    return runner.ranges().size();
   }
 
   @Override
@@ -46,7 +31,7 @@ final class InitialPassShards implements EpochShards {
   @Override
   public PartSummary run(int shard, PlannedLoop loop) {
     try {
-      return shards.run(shard);
+      return runner.run(shard);
     } catch (NetworkPartLostException e) {
       throw links.named(e);
     }
@@ -54,18 +39,18 @@ final class InitialPassShards implements EpochShards {
 
   @Override
   public StateCopy prepareSave() {
-    return new StateCopy(false, shards::writePart);
+    return new StateCopy(false, runner::writePart);
   }
 
   @Override
   public void abort(String reason) {
-    shards.abort(reason);
+    runner.abort(reason);
     close();
   }
 
   @Override
   public void release(int shard) {
-    shards.release(shard);
+    runner.release(shard);
   }
 
   @Override

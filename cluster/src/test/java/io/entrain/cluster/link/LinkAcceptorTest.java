@@ -33,7 +33,7 @@ final class LinkAcceptorTest {
 
   private final List<AutoCloseable> opened = new ArrayList<>();
   /** Acceptor of node 1, to which node 0 connects. */
-  private final LinkAcceptor acceptor = keep(TestNodes.listen(SECURITY, TestNodes.SETTINGS.withPending(3)));
+  private final LinkAcceptor acceptor = keep(TestNodes.listen(SECURITY, settings(TestNodes.SETTINGS.handshake(), 3)));
 
   @AfterEach
   void close() {
@@ -169,7 +169,7 @@ final class LinkAcceptorTest {
 
   @Test
   void shouldCloseSilentAndSlowConnections() throws IOException {
-    LinkAcceptor strict = keep(TestNodes.listen(SECURITY, TestNodes.SETTINGS.withHandshake(Duration.ofMillis(100))));
+    LinkAcceptor strict = keep(TestNodes.listen(SECURITY, settings(Duration.ofMillis(100), TestNodes.SETTINGS.pending())));
     try (Socket silent = new Socket(strict.address().getAddress(), strict.address().getPort());
         Socket slow = new Socket(strict.address().getAddress(), strict.address().getPort())) {
       slow.getOutputStream().write(hello(), 0, 50);
@@ -286,5 +286,9 @@ final class LinkAcceptorTest {
   private synchronized <T extends AutoCloseable> T keep(T resource) {
     opened.add(resource);
     return resource;
+  }
+
+  private static LinkSettings settings(Duration handshake, int pending) {
+    return new LinkSettings(TestNodes.SETTINGS.spin(), TestNodes.SETTINGS.silence(), TestNodes.SETTINGS.opening(), handshake, pending);
   }
 }

@@ -195,7 +195,6 @@ final class ConfinedRootsTest {
     Files.createSymbolicLink(run, Path.of("/etc"));
 
     assertThatThrownBy(() -> roots.recheck(run)).isInstanceOf(PathRefusedException.class).hasMessageContaining("is outside the roots");
-    assertThatThrownBy(() -> roots.create(run)).isInstanceOf(PathRefusedException.class);
     Files.delete(run);
   }
 
@@ -209,7 +208,6 @@ final class ConfinedRootsTest {
     Files.createSymbolicLink(first.resolve("a"), outside);
 
     assertThatThrownBy(() -> roots.recheck(resolved)).hasMessageContaining("is outside the roots");
-    assertThatThrownBy(() -> roots.create(resolved)).hasMessageContaining("is outside the roots");
   }
 
   @Test
@@ -234,14 +232,6 @@ final class ConfinedRootsTest {
   void shouldRecheckOnlyResolvedPaths() {
     assertThatThrownBy(() -> roots.recheck(Path.of("run"))).isInstanceOf(PathRefusedException.class);
     assertThatThrownBy(() -> roots.recheck(first.resolve("../outside"))).isInstanceOf(PathRefusedException.class);
-  }
-
-  @Test
-  void shouldCreateMissingFolders() {
-    Path run = roots.create(roots.resolve("a/b/run"));
-
-    assertThat(run).isEqualTo(first.resolve("a/b/run")).isDirectory();
-    assertThat(roots.create(run)).isEqualTo(run);
   }
 
   @Test
