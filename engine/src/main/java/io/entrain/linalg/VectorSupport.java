@@ -8,17 +8,26 @@ public final class VectorSupport {
   private VectorSupport() {}
 
   public static boolean available() {
-    return !isDisabled() && ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
+    return !isDisabled() && isOptimised() && ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
   }
 
   private static boolean isDisabled() {
     return "scalar".equals(System.getProperty(KERNELS_PROPERTY));
   }
 
+  /** Without the optimising compiler, every vector is an object, and kernels in plain Java are many times faster. */
+  private static boolean isOptimised() {
+    String mode = System.getProperty("java.vm.info", "");
+    return !mode.contains("emulated-client") && !mode.contains("interpreted mode");
+  }
+
   /** The width of vectors, or the reason why none are used. */
   public static String description() {
     if (available()) {
       return "vectors of " + FloatLanes.SPECIES.vectorBitSize() + " bits";
+    }
+    if (!isOptimised()) {
+      return "without vectors, because Java was started without its optimising compiler";
     }
     return isDisabled()
         ? "without vectors, because of the system property " + KERNELS_PROPERTY
