@@ -29,7 +29,7 @@ final class AuditLog {
     log.accept(remote + " " + (name.isEmpty() ? "" : name + " ") + SafeText.ascii(request) + ": " + status);
   }
 
-  /** Logs a request that was refused because of its host or token. */
+  /** Logs a request that was refused because of its host or token. {@code remote}: the address, and the person if known. */
   void refused(String remote, String request, int status) {
     line(remote, request, status).ifPresent(log);
   }

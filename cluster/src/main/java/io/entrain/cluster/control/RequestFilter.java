@@ -76,7 +76,7 @@ final class RequestFilter {
     Caller caller = open ? ANYBODY : caller(request);
     Route.Match match = Route.find(routes, request.method(), path);
     if (match.route().changes() && caller.level() != Level.COMMAND) {
-      audit.refused(remote(request), description(request), FORBIDDEN);
+      audit.refused(remote(request) + " " + caller.name(), description(request), FORBIDDEN);
       throw Problem.of(FORBIDDEN, caller.name() + " may read, but not change anything");
     }
     Map<String, String> query = ApiRequest.query(request, match.route());

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,14 +41,14 @@ class RequestFilterTest {
   private final List<String> handled = new ArrayList<>();
   private final List<String> audit = new ArrayList<>();
   private final Sessions sessions = new Sessions(() -> 0);
-  private final RequestFilter filter = filter();
+  private final RequestFilter filter = filter(AccessList.of(token));
 
   @AfterAll
   static void shutDown() {
     KIT.shutdownTestKit();
   }
 
-  private RequestFilter filter() {
+  private RequestFilter filter(AccessList access) {
     List<Route> routes =
         List.of(
             Route.get("/read", this::handle),
@@ -57,9 +58,9 @@ class RequestFilterTest {
             Route.open("/health", this::handle));
     Duration second = Duration.ofSeconds(1);
     Limits limits = new Limits(second, second, second, second, second, MAX_BODY, 1, 1);
-    Authentication authentication = new Authentication(AccessList.of(token), sessions, false);
+    Authentication authentication = new Authentication(access, sessions, false);
     ApiServerSetup setup =
-        new ApiServerSetup("127.0.0.1", 0, AccessList.of(token), new HostCheck("hosts", List.of()), Optional.empty(), ROOTS, limits);
+        new ApiServerSetup("127.0.0.1", 0, access, new HostCheck("hosts", List.of()), Optional.empty(), ROOTS, limits);
     return new RequestFilter(KIT.system(), routes, setup, authentication, new AuditLog(audit::add, () -> 0));
   }
 
@@ -184,5 +185,17 @@ class RequestFilterTest {
     send(authenticated(HttpRequest.POST("/change")));
     send(HttpRequest.GET("/read").addHeader(RawHeader.create("Host", "localhost")));
     assertThat(audit).containsExactly("unknown POST /change: 200", "unknown GET /read: refused with 401");
+  }
+
+  @Test
+  void shouldLogWhoMayNotChangeAnything(@TempDir Path folder) {
+    AccessToken reading = AccessToken.random();
+    AccessList.admit(folder.resolve("token"), "anna", Level.READ, reading);
+    HttpRequest request =
+        HttpRequest.POST("/change").addHeader(RawHeader.create("Host", "localhost")).addHeader(authorization("Bearer " + reading.reveal()));
+
+    filter(AccessList.beside(folder.resolve("token"), token)).handle(request).toCompletableFuture().join();
+
+    assertThat(audit).containsExactly("unknown anna POST /change: refused with 403");
   }
 }
