@@ -2,6 +2,7 @@
 # Runs a node in the background and restarts it after failures. local-cluster.sh and ssh/cluster.sh use this script.
 #
 #   deploy/keep-node.sh start STATE LOG COMMAND...   runs COMMAND, with its output appended to LOG
+#   deploy/keep-node.sh await STATE LOG              waits until the node is up; says why if it keeps failing
 #   deploy/keep-node.sh status STATE                 prints whether the node is up
 #   deploy/keep-node.sh stop STATE...                ends the nodes by SIGTERM, and waits until they have saved their work
 #   deploy/keep-node.sh restart STATE LOG            ends the node by SIGTERM, and waits until it is up again
@@ -57,8 +58,24 @@ start() {
   fi
   # In a session of its own, so that Ctrl-C and the end of this terminal do not end the node.
   export -f keep
+  echo "${state##*/} starts" >>"$log"
   setsid nohup bash -c 'keep "$@"' keep "$state" "$@" </dev/null >>"$log" 2>&1 &
   echo $! >"$state.keeper"
+}
+
+await() {
+  local name=${1##*/} log=$2 before
+  before=$(grep -c -F "$name ended;" "$log" || true)
+  for _ in $(seq 360); do
+    if awk '/^node .* is up: / { up = 1 } /^[^ ]+ (starts$|ended;)/ { up = 0 } END { exit !up }' "$log"; then
+      return 0
+    fi
+    [ "$(grep -c -F "$name ended;" "$log")" -lt $((before + 2)) ] || break
+    sleep 0.5
+  done
+  grep '^entrain: ' "$log" | tail -n 1 >&2 || true
+  echo "$name did not start; see $log" >&2
+  return 1
 }
 
 status() {
@@ -117,9 +134,9 @@ restart() {
 }
 
 case ${1:-} in
-  start | status | stop | restart) "$@" ;;
+  start | await | status | stop | restart) "$@" ;;
   *)
-    sed -n '2,10p' "$0" | sed 's/^# \{0,1\}//' >&2
+    sed -n '2,11p' "$0" | sed 's/^# \{0,1\}//' >&2
     exit 2
     ;;
 esac

@@ -103,17 +103,10 @@ start() {
       --data-port $((25530 + i - 1)) --join "$join" --threads 1 --log "$dir/log/node$i.log"
   done
   for i in $(seq "$nodes"); do
-    for _ in $(seq 900); do
-      if up "$i"; then
-        continue 2
-      fi
-      [ "$(grep -c "^node$i ended;" "$dir/log/node$i.out")" -lt 2 ] || break
-      sleep 0.2
-    done
-    grep '^entrain: ' "$dir/log/node$i.out" | tail -n 1 >&2 || true
-    echo "node$i did not start; see $dir/log/node$i.out and $dir/log/node$i.log" >&2
-    [ -n "$running" ] || stop >&2
-    exit 1
+    if ! "$here/keep-node.sh" await "$dir/run/node$i" "$dir/log/node$i.out"; then
+      [ -n "$running" ] || stop >&2
+      exit 1
+    fi
   done
   await_known || echo "not all nodes have joined yet; see: entrain nodes" >&2
   echo "$([ "$nodes" = 1 ] && echo "1 node is" || echo "$nodes nodes are") up; runs are in $root"

@@ -38,7 +38,7 @@ keep_node() {
 }
 
 up() {
-  local host names=()
+  local host names=() failed=
   if [ ! -d "$credentials" ]; then
     mkdir -m 0700 "$credentials"
     (umask 077 && head -c 32 /dev/urandom | basenc --base64url | tr -d '=' >"$credentials/token")
@@ -52,10 +52,14 @@ up() {
       "$entrain" node --name "$host" --host "$host" --port "$port" --root "$root" --join "$join" \
       --token "$credentials/token" --tls "$credentials/certs/$host" --min-nodes "$((${#hosts[@]} / 2 + 1))" --gpus "${GPUS:-0}" "${options[@]}"
   done
+  for host in "${hosts[@]}"; do
+    keep_node "$host" await "$credentials/$host" "$credentials/$host.log" && echo "$host is up" || failed=1
+  done
   echo "logs of the nodes: $credentials/HOST.log"
   echo "for clients:"
   echo "export ENTRAIN_ADDRESS=$(printf ",https://%s:25580" "${hosts[@]}" | cut -c2-)"
   printf 'export ENTRAIN_TOKEN=%q ENTRAIN_CA=%q\n' "$credentials/token" "$credentials/certs/ca/ca.pem"
+  [ -z "$failed" ]
 }
 
 status() {
