@@ -38,9 +38,9 @@ final class PerturbationNotes {
   }
 
   /** What holds for all perturbations of a network. {@code recorded}: whether it has learned recorded trials. */
-  static List<String> general(PerturbationResults results, ExperimentConfig config, boolean recorded) {
+  static List<String> general(ExperimentConfig config, int tasks, boolean recorded) {
     List<String> notes = new ArrayList<>(List.of(COLUMNS));
-    if (recorded && results.tasks().size() > 1 && RecordedNetwork.inputs(config) == RecordedNetwork.Inputs.TILED) {
+    if (recorded && tasks > 1 && RecordedNetwork.isToldTheTask(config)) {
       notes.add(INPUTS_TELL_THE_TASK);
     }
     return notes;

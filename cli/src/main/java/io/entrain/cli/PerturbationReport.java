@@ -78,7 +78,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
       }, screen);
     }
     PerturbationResults results = Objects.requireNonNull(last.get());
-    PerturbationNotes.general(results, local.config(), recorded.isPresent()).forEach(screen::text);
+    PerturbationNotes.general(local.config(), results.tasks().size(), recorded.isPresent()).forEach(screen::text);
     DeterminedWeights.warn(directory, results.checkpointLoop(), screen);
   }
 

@@ -52,9 +52,17 @@ public final class RecordedNetwork {
     if (config.population().feedForward() == 0) {
       return Inputs.NONE;
     }
+    return respondsWith(config, "cues") ? Inputs.CUES : Inputs.TILED;
+  }
+
+  /** Whether the inputs are known to tell the task throughout the trial. Of those from files or plugins, this is not known. */
+  public static boolean isToldTheTask(ExperimentConfig config) {
+    return config.population().feedForward() > 0 && respondsWith(config, "tiled");
+  }
+
+  private static boolean respondsWith(ExperimentConfig config, String responses) {
     PluginConfig rates = config.generators().feedForwardRates();
-    boolean cues = rates.plugin().equals(EventResponses.class.getName()) && rates.text("responses").equals("cues");
-    return cues ? Inputs.CUES : Inputs.TILED;
+    return rates.plugin().equals(EventResponses.class.getName()) && rates.text("responses").equals(responses);
   }
 
   /** Up to this number, every neuron has all neurons as plastic inputs. */

@@ -104,6 +104,13 @@ class RecordedNetworkTest {
     assertThat(differences(responses, config.population().feedForward(), 700)).isPositive();
   }
 
+  @Test
+  void shouldKnowOnlyOfTiledInputsThatTheyTellTheTask() {
+    assertThat(RecordedNetwork.isToldTheTask(config(parameters(Inputs.TILED, "")))).isTrue();
+    assertThat(RecordedNetwork.isToldTheTask(config(parameters(Inputs.CUES, "")))).isFalse();
+    assertThat(RecordedNetwork.isToldTheTask(config("seed = 1\nLX = 4"))).isFalse();
+  }
+
   /** Number of feed-forward neurons that fire differently in both tasks at this time. */
   private static long differences(EventResponses responses, int neurons, double timeMs) {
     return IntStream.range(0, neurons)
