@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +30,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * Runs the commands of the documents, in their order, in the unpacked archive with Java, and compares the output with the documented one.
  * The nodes use other ports, because a cluster may be running on this machine. The networks are small and learn few loops, except with
- * {@code -Dentrain.docs.fullSize}.
+ * {@code -Dentrain.docs.fullSize}. The commands for the motor cortex run if {@code -Dentrain.docs.alm} names the folder with its files.
  */
 @DisabledOnOs(OS.WINDOWS)
-@Timeout(7200)
+@Timeout(3600)
 @Execution(ExecutionMode.CONCURRENT)
 class DocumentedCommandsIT {
   private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
@@ -42,15 +43,14 @@ class DocumentedCommandsIT {
   /** Compiles for minutes, so it runs at full size only. */
   private static final String BRIAN2 = "python3 my-data/brian2/run.py";
 
+  /** Recordings from another site; empty if they are not at hand. */
+  private static final String ALM = System.getProperty("entrain.docs.alm", "");
+
   /** Beginnings of commands that the test does not run, with the reason. */
   private static final Map<String, String> NOT_RUN =
       Map.ofEntries(
           Map.entry("mvn package", "would run this test again"),
-          Map.entry("curl -L URL/releases", "needs the address of the repository"),
           Map.entry("docker ", "needs a container runtime"),
-          Map.entry("./entrain init alm", "needs recordings from another site"),
-          Map.entry("./entrain train alm", "needs the recordings"),
-          Map.entry("./entrain test alm", "needs the recordings"),
           Map.entry("./entrain node --host n1.lab.org", "needs a host with this name"),
           Map.entry("deploy/ssh/cluster.sh up", "needs hosts with ssh"),
           Map.entry("ssh n2.lab.org", "needs a host with this name"),
@@ -185,6 +185,9 @@ class DocumentedCommandsIT {
   @Test
   void shouldRunTheCommandsOfTheReadmeAndForTheInstallation() throws IOException, InterruptedException {
     record();
+    Path downloads = Files.createDirectories(folder.resolve("repository/releases/latest/download"));
+    String system = new String(new ProcessBuilder("uname", "-sm").start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    Files.createSymbolicLink(downloads.resolve("entrain-" + system.strip().replace(' ', '-') + ".tar.gz"), WITH_JAVA);
     check("", "README.md", "docs/install.md");
   }
 
@@ -206,6 +209,11 @@ class DocumentedCommandsIT {
     record();
     MarkdownCode table = blocks("docs/perturbations.md").filter(block -> block.language().equals("csv")).findFirst().orElseThrow();
     Files.writeString(folder.resolve("stimulations.csv"), table.text());
+    if (!ALM.isEmpty()) {
+      for (String file : List.of("movingrate_Pyr1Hz_lickleft.jld", "movingrate_Pyr1Hz_lickright.jld")) {
+        Files.createSymbolicLink(folder.resolve(file), Path.of(ALM, file).toAbsolutePath());
+      }
+    }
     check("", "docs/recordings.md", "docs/perturbations.md");
   }
 
@@ -270,16 +278,17 @@ class DocumentedCommandsIT {
   private static String runnable(String commands) {
     return commands.lines()
         .filter(line -> NOT_RUN.keySet().stream().noneMatch(line::startsWith) && (FULL_SIZE || !line.equals(BRIAN2)))
+        .filter(line -> !ALM.isEmpty() || !line.matches("\\./entrain \\w+ alm .*"))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }
 
   /**
-   * Replaces names of runs and operations by the latest in the output, as the document tells the reader, and the ports. The run that curl
-   * submits must not end before the last request for it, although its network is small.
+   * Replaces names of runs and operations by the latest in the output, as the document tells the reader, the ports, and the address of the
+   * repository. The run that curl submits must not end before the last request for it, although its network is small.
    */
   private String ownNames(String commands, CharSequence output) {
-    String result = PORT.matcher(commands).replaceAll(ports);
+    String result = PORT.matcher(commands).replaceAll(ports).replace(" URL/", " " + folder.resolve("repository").toUri());
     result = FULL_SIZE ? result : result.replace("\"loops\": 60", "\"loops\": 100000");
     for (Pattern name : List.of(RUN_ID, OPERATION_ID)) {
       List<String> latest = name.matcher(output).results().map(MatchResult::group).toList();
