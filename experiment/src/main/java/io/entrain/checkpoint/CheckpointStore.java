@@ -155,11 +155,6 @@ public final class CheckpointStore {
     return directory.setAside();
   }
 
-  /** As {@link #markBest(CheckpointId)}, for a directory with only one writer. */
-  public void markBest(int loop) {
-    markBest(new CheckpointId(loop, 0));
-  }
-
   /** Marks a saved checkpoint as the best one. The previous best one is deleted unless it is one of the newest two. */
   public void markBest(CheckpointId id) {
     directory.manifest(id);

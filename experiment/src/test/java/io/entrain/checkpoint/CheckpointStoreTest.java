@@ -127,11 +127,11 @@ class CheckpointStoreTest {
   @Test
   void shouldKeepTheNewestTwoAndTheBest() throws IOException {
     save(10);
-    store.markBest(10);
+    store.markBest(new CheckpointId(10, 0));
     save(20, 30, 40);
     assertThat(store.list()).extracting(Checkpoint::loop).containsExactly(40, 30, 10);
     assertThat(store.best(warning -> assertThat(warning).isNull())).map(Checkpoint::loop).hasValue(10);
-    store.markBest(40);
+    store.markBest(new CheckpointId(40, 0));
     assertThat(files())
         .containsExactly(
             "P-ckpt30.h5", "P-ckpt40.h5", "ckpt-best.json", "ckpt30.json", "ckpt40.json", "wpWeightIn-ckpt30.h5", "wpWeightIn-ckpt40.h5");
@@ -141,7 +141,7 @@ class CheckpointStoreTest {
   @Test
   void shouldStateTheSizeOfCheckpointsAndWhichIsTheBest() throws IOException {
     save(10);
-    store.markBest(10);
+    store.markBest(new CheckpointId(10, 0));
     save(20);
     assertThat(store.saved()).extracting(SavedCheckpoint::best).containsExactly(false, true);
     long bytes = Files.size(file("P-ckpt20.h5")) + Files.size(file("wpWeightIn-ckpt20.h5"));
@@ -311,7 +311,7 @@ class CheckpointStoreTest {
   @Test
   void shouldContinueIfTheMarkOfTheBestCheckpointIsDamaged() throws IOException {
     store.save(10, ArrayState.single(IN_DEGREES).after(10).learned(), TaskCorrelations.single(0.9), 1);
-    store.markBest(10);
+    store.markBest(new CheckpointId(10, 0));
     store.save(20, ArrayState.single(IN_DEGREES).after(20).learned(), TaskCorrelations.single(0.5), 1);
     Files.writeString(file("ckpt-best.json"), "{");
     save(30, 40);
@@ -322,14 +322,14 @@ class CheckpointStoreTest {
             file("ckpt-best.json")
                 + ": does not name a loop: it is damaged; the checkpoint with the highest correlation is used as the best");
     assertThat(load(new RestorePoint.Best()).isAfter(10)).isTrue();
-    store.markBest(40);
+    store.markBest(new CheckpointId(40, 0));
     assertThat(load(new RestorePoint.Best()).isAfter(40)).isTrue();
   }
 
   @Test
   void shouldDeleteTheDataFilesOfDeletedManifests() throws IOException {
     save(10, 20);
-    store.markBest(10);
+    store.markBest(new CheckpointId(10, 0));
     Files.writeString(file("P-ckpt30-r7-n0.h5"), "of a run on a cluster");
     Files.writeString(file(".P-ckpt30-r7-n16.h5.0a1b2c3d.tmp"), "half");
     Files.writeString(file("wpWeightIn.h5"), "the wiring");

@@ -150,7 +150,7 @@ class LateWriterTest {
     directory.save(replaced(30), replaced(40));
     CheckpointStore singleWriter = directory.store();
     singleWriter.save(10, SharedDirectory.state().after(10).learned(), TaskCorrelations.single(0.1), 1);
-    singleWriter.markBest(10);
+    singleWriter.markBest(new CheckpointId(10, 0));
     assertThat(latest()).containsExactly(new CheckpointId(10, 0), replaced(40));
     assertThat(singleWriter.best(warning -> assertThat(warning).isNull())).map(Checkpoint::loop).hasValue(10);
     directory.save(successor(50));
