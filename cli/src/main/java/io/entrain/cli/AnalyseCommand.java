@@ -3,10 +3,10 @@ package io.entrain.cli;
 import io.entrain.AnalysisOptions;
 import io.entrain.Entrain;
 import io.entrain.analysis.Agreement;
-import io.entrain.analysis.ChangedRates;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.metrics.Quantiles;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.plot.AgreementFigure;
 import io.entrain.plot.AnalysisFigure;
 import io.entrain.plot.Format;
@@ -97,7 +97,7 @@ final class AnalyseCommand extends BaseCommand {
       }
       if (networks.size() > 1) {
         List<String> names = directories.stream().map(Path::toString).toList();
-        List<Agreement> agreement = Agreement.of(networks, directories.stream().map(ChangedRates::readAll).toList());
+        List<Agreement> agreement = Agreement.of(networks, directories.stream().map(PerturbationResultsFile::changedRates).toList());
         TextTable table = new TextTable("FIRST", "SECOND", "CORRELATION OF", "", "EXPECTED OF EQUAL NETWORKS");
         for (Agreement pair : agreement) {
           screen.result(new Pair(names.get(pair.first()), names.get(pair.second()), pair.what(), pair.correlation(), pair.expected()));

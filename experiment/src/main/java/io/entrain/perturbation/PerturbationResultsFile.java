@@ -1,6 +1,8 @@
 package io.entrain.perturbation;
 
+import io.entrain.analysis.ChangedRates;
 import io.entrain.config.ConfigException;
+import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
@@ -11,6 +13,8 @@ import io.entrain.perturbation.TimeBins.Period;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
@@ -18,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The file with the results of a perturbation. Sets are the perturbation, the sham, and then the controls.
+ * Writes and reads the file with the results of a perturbation. Sets are the perturbation, the sham, and then the controls.
  *
  * <table>
  * <caption>Datasets</caption>
@@ -65,14 +69,45 @@ public final class PerturbationResultsFile {
   public static PerturbationChoice choice(Path directory, String fileName) {
     Path file = directory.resolve(FOLDER).resolve(fileName + ENDING);
     if (!Files.exists(file)) {
-      List<String> names = Directories.names(directory.resolve(FOLDER)).stream().filter(name -> name.endsWith(ENDING))
-          .map(name -> name.substring(0, name.length() - ENDING.length())).sorted().toList();
+      List<String> names = names(directory);
       throw new ConfigException(
           file + ": there is no such file; "
               + (names.isEmpty() ? "'entrain test' with a perturbation writes one" : "tested were " + String.join(", ", names)));
     }
     try (Hdf5File results = Hdf5File.open(file)) {
       return PerturbationChoice.parse(fileName, results.textAttribute("/", PERTURBATION));
+    }
+  }
+
+  /** Reads the changes of rates by all perturbations in a data directory, by name. */
+  public static Map<String, ChangedRates> changedRates(Path directory) {
+    Map<String, ChangedRates> all = new TreeMap<>();
+    names(directory).forEach(name -> all.put(name, read(directory.resolve(FOLDER).resolve(name + ENDING))));
+    return all;
+  }
+
+  private static List<String> names(Path directory) {
+    return Directories.names(directory.resolve(FOLDER)).stream().filter(name -> name.endsWith(ENDING))
+        .map(name -> name.substring(0, name.length() - ENDING.length())).sorted().toList();
+  }
+
+  private static ChangedRates read(Path path) {
+    try (Hdf5File file = Hdf5File.open(path)) {
+      double[] changes = file.doubles("change_hz");
+      double[] errors = file.doubles("change_error_hz");
+      long[] shape = file.shape("change_hz");
+      if (shape.length != 3 || errors.length != changes.length) {
+        throw new DataFileException(
+            path, "datasets change_hz, change_error_hz", "must be tasks x bins x neurons; run 'entrain test' again");
+      }
+      int neurons = Math.toIntExact(shape[2]);
+      int[] perturbed = file.ints("neurons");
+      for (int first = 0; first < changes.length; first += neurons) {
+        for (int neuron : perturbed) {
+          changes[first + neuron] = Double.NaN;
+        }
+      }
+      return ChangedRates.of(changes, errors);
     }
   }
 
