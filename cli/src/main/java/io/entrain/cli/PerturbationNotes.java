@@ -15,8 +15,9 @@ final class PerturbationNotes {
   private static final int MOST_NAMES = 8;
 
   private static final String COLUMNS =
-      "BEYOND 3 S.E. is the share of neurons whose own rate changes clearly, SHAM the share that seems to by chance. A small change "
-          + "of many neurons shows only in CHANGE OF RATE. The correlation is that of single trials, within each period.";
+      "Neurons that are silenced or driven are not counted. BEYOND 3 S.E. is the share of neurons whose own rate changes clearly, SHAM "
+          + "the share that seems to by chance. A small change of many neurons shows only in CHANGE OF RATE. The correlation is "
+          + "that of single trials, within each period.";
 
   private static final String INPUTS_TELL_THE_TASK =
       "The inputs of this network tell it the condition throughout the trial, so its return to its own task is built in. To ask "

@@ -146,7 +146,8 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     }
     screen.line("wrote " + file);
     if (figures != null) {
-      PerturbationFigure.write(results, directory, figures).forEach(written -> screen.line("wrote " + written));
+      boolean doubtful = DeterminedWeights.warning(directory, results.checkpointLoop()).isPresent();
+      PerturbationFigure.write(results, directory, figures, doubtful).forEach(written -> screen.line("wrote " + written));
     }
   }
 

@@ -4,6 +4,9 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.TaskEffects;
@@ -66,20 +69,22 @@ public final class PerturbationFigure {
   /**
    * Draws the figure beside the file with the results, and writes the tables {@code .csv}, {@code -areas.csv} and {@code -neurons.csv}.
    *
+   * @param doubtful whether nothing shows that the recording determines the effects, which the figure then says
    * @return the files written
    * @throws FigureException if this machine cannot draw
    */
-  public static List<Path> write(PerturbationResults results, Path directory, Format format) {
+  public static List<Path> write(PerturbationResults results, Path directory, Format format, boolean doubtful) {
     Path file = PerturbationResultsFile.file(directory, results.choice());
     Path base = file.resolveSibling(results.choice().fileName());
     List<String> names = TaskNames.of(directory, results.tasks().size());
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    List<Path> files = new ArrayList<>(new PerturbationFigure(results.bins(), recorded).figure(results, names).write(base, format));
+    Figure figure = new PerturbationFigure(results.bins(), recorded).figure(results, names, doubtful);
+    List<Path> files = new ArrayList<>(figure.write(base, format));
     files.addAll(PerturbationTables.write(results, base));
     return files;
   }
 
-  private Figure figure(PerturbationResults results, List<String> names) {
+  private Figure figure(PerturbationResults results, List<String> names, boolean doubtful) {
     int columns = results.tasks().size();
     List<Function<TaskEffects, Panel>> rows = new ArrayList<>(List.of(this::rates, this::changes, this::shares, this::correlations));
     if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
@@ -95,10 +100,19 @@ public final class PerturbationFigure {
       }
     }
     String label = TrialData.TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
-    PanelGrid page = new PanelGrid(panels, columns, rows.size(), legend(results), label, null);
+    CaptionedPage page =
+        new CaptionedPage(
+            caption(results.choice().change(), doubtful), new PanelGrid(panels, columns, rows.size(), legend(results), label, null));
     double width = columns == 1 ? COLUMN_WIDTH : PAGE_WIDTH;
     String description = results.trials() + " pairs of trials, parameters " + results.parametersDigest();
-    return new Figure(results.choice().toString(), description, width, STRIPS + rows.size() * ROW_HEIGHT, List.of(page));
+    return new Figure(results.choice().toString(), description, width, page.height() + STRIPS + rows.size() * ROW_HEIGHT, List.of(page));
+  }
+
+  /** The time is left out: the shade shows it, on the clock of the figure. */
+  static List<String> caption(Change change, boolean doubtful) {
+    boolean others = !(change instanceof Change.Cut || change instanceof InputChange);
+    String what = new PerturbationChoice("", change, null, null) + (others ? ": effect on the other neurons" : "");
+    return doubtful ? List.of(what, "Do not rely on it: nothing shows that the recording determines it.") : List.of(what);
   }
 
   /** Gives all panels the same y axis. */
