@@ -4,8 +4,13 @@ import io.entrain.metrics.TestResults;
 import io.entrain.plot.PanelGrid.Panel;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.Range;
 
@@ -60,11 +65,23 @@ public final class TypicalNeuronsFigure {
         STRIPS + neurons.length * ROW_HEIGHT, List.of(page));
   }
 
-  /** Positions of the neurons in the middle of those that figures show. */
+  /** Positions of typical neurons among those that figures show. */
   private static int[] typical(TestResults results) {
     int[] shown = results.overview().shown();
     int[] ranked = SmoothedRates.bestFirst(results, TestFigures.positions(results, shown.length == 0 ? null : shown));
-    int from = Math.max(0, (ranked.length - NEURONS) / 2);
-    return Arrays.copyOfRange(ranked, from, Math.min(ranked.length, from + NEURONS));
+    return middleOfEachArea(ranked, position -> results.attributes().textOr(TestResults.AREA, results.neurons()[position], ""));
+  }
+
+  /** Takes from the areas in turn the neuron that is nearest to the middle of its ranking. The order of the ranking is kept. */
+  static int[] middleOfEachArea(int[] ranked, IntFunction<String> area) {
+    Map<Integer, Integer> turn = new HashMap<>();
+    for (List<Integer> members : IntStream.of(ranked).boxed().collect(Collectors.groupingBy(area::apply)).values()) {
+      List<Integer> middleFirst =
+          members.stream().sorted(Comparator.comparingInt(neuron -> Math.abs(2 * members.indexOf(neuron) - members.size() + 1))).toList();
+      middleFirst.forEach(neuron -> turn.put(neuron, middleFirst.indexOf(neuron)));
+    }
+    List<Integer> chosen =
+        IntStream.of(ranked).boxed().sorted(Comparator.comparingInt(neuron -> turn.getOrDefault(neuron, 0))).limit(NEURONS).toList();
+    return IntStream.of(ranked).filter(chosen::contains).toArray();
   }
 }
