@@ -163,6 +163,10 @@ final class CompareCommand extends BaseCommand {
       double bits = median(comparison.bitsPerSpike());
       if (!Double.isNaN(bits)) {
         screen.detail(String.format(Locale.ROOT, "bits per spike: median %.3f", bits));
+        if (bits < 0) {
+          screen.detail(
+              "Below 0: most neurons are predicted worse than by their mean rate. In the explained variance, strong responses count most.");
+        }
       }
       if (Quantiles.of(balance.excitation()).count() > 0) {
         screen.detail(
@@ -178,6 +182,9 @@ final class CompareCommand extends BaseCommand {
             percent(share.explainable()), percent(share.explained()));
       }
       variance.lines().forEach(screen::detail);
+      if (shares.size() > 1 && shares.getFirst().explained().value() > 1.005) {
+        screen.detail("More than 100 % in fitted trials: the network has also learned some of their noise. Judge it by held-out trials.");
+      }
       TextTable yardstick = new TextTable(trials, "NEURONS", "NETWORK", results.yardstick().toUpperCase(Locale.ROOT));
       shares.stream().filter(share -> share.explainedByMean().isKnown()).forEach(
           share -> yardstick.add(

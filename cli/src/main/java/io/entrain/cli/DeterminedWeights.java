@@ -95,7 +95,7 @@ record DeterminedWeights(List<OfCheckpoint> scores, String reason) {
           ? "the network of loop " + loop + " was not compared with it; run 'entrain compare' with the --fold that was held out"
           : reason;
       return Optional.of(
-          "It is not known whether the recording determines the weights of this network and the effects of perturbations: " + why
+          "Nothing shows that the recording determines the weights of this network and the effects of perturbations: " + why
               + ". Do not rely on such effects.");
     }
     return score.filter(known -> !known.isDetermined()).map(

@@ -10,6 +10,7 @@ import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
 import io.entrain.training.LocalExperiment;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -115,12 +116,11 @@ final class InitCommand extends BaseCommand {
       screen.result(report);
       rate(screen, "excitatory", report.excitatoryRateHz());
       rate(screen, "inhibitory", report.inhibitoryRateHz());
-      for (String note : report.notes()) {
-        if (InitReport.isWarning(note)) {
-          screen.line("note: " + note);
-        } else {
-          screen.detail("note: " + note);
-        }
+      report.notes().stream().filter(InitReport::isWarning).forEach(note -> screen.line("note: " + note));
+      List<String> details = report.notes().stream().filter(note -> !InitReport.isWarning(note)).toList();
+      if (!details.isEmpty()) {
+        screen.detail("for experts, on how the network was made:");
+        details.forEach(note -> screen.detail("note: " + note));
       }
     }
 

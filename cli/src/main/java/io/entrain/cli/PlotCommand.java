@@ -17,7 +17,10 @@ import picocli.CommandLine.Parameters;
 /** Draws figures from saved results. */
 @Command(
     name = "plot",
-    description = "Draw figures of test trials, the learning curve and measured resources.",
+    description = {
+      "Draw figures of test trials, the learning curve and measured resources.",
+      "For those of a comparison or a perturbation, repeat its command with --format."
+    },
     footer = "  entrain plot my-data/test.h5 -i 1,5,9,13 --format svg")
 final class PlotCommand extends BaseCommand {
   @Mixin

@@ -83,6 +83,9 @@ final class RecordedCouplings {
   /** Estimates couplings, and chooses the parameters of a network that can begin with them. */
   String parameters(TargetRates rates, RecordedNetwork.Inputs inputs) {
     estimate(OptionalDouble.empty());
+    if (known().isEmpty() && wanted.excitatory() == null) {
+      screen.text("note: it is not known which neurons excite; the first half is only called excitatory. If you know them: --excitatory");
+    }
     OptionalInt count =
         wanted.excitatory() == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
     return RecordedNetwork.parameters(rates, inputs, known(), count);

@@ -45,7 +45,7 @@ final class DeterminedWeightsTest {
   void shouldSayThatAnotherCheckpointWasNotCompared() {
     judge(0.08);
     assertThat(DeterminedWeights.warning(directory, 60))
-        .hasValueSatisfying(warning -> assertThat(warning).contains("not known", "loop 60"));
+        .hasValueSatisfying(warning -> assertThat(warning).contains("Nothing shows", "loop 60"));
   }
 
   @Test
@@ -71,6 +71,6 @@ final class DeterminedWeightsTest {
   void shouldNotFailIfTheFileIsDamaged() throws IOException {
     Files.writeString(directory.resolve(DeterminedWeights.FILE), "{");
     assertThat(DeterminedWeights.warning(directory, 50))
-        .hasValueSatisfying(warning -> assertThat(warning).contains("not known", "damaged"));
+        .hasValueSatisfying(warning -> assertThat(warning).contains("Nothing shows", "damaged"));
   }
 }

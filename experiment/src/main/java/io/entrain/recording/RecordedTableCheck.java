@@ -49,9 +49,9 @@ record RecordedTableCheck(TableKind kind, int rows, int columns, int firstRow, i
     if (constant.isEmpty()) {
       return List.of();
     }
-    String shown = SafeText.list(constant, MAX_COLUMNS_SHOWN, column -> column);
+    String shown = SafeText.list(constant, MAX_COLUMNS_SHOWN, column -> column) + " (counted from 0); columns are neurons";
     String count = constant.size() == 1 ? "1 column is constant" : constant.size() + " columns are constant";
-    return List.of("task " + (task + 1) + ": " + count + " and will have no correlation: " + shown + " (counted from 0)");
+    return List.of("task " + (task + 1) + ": " + count + " and will have no correlation: " + shown);
   }
 
   private boolean isConstant(double[] table, int column) {

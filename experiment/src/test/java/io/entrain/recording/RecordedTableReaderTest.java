@@ -256,7 +256,7 @@ class RecordedTableReaderTest {
       row[1] = 0;
     }
     assertThat(Reading.of(write("rates.h5", table)).read(5, 3).notes())
-        .containsExactly("task 1: 1 column is constant and will have no correlation: 1 (counted from 0)");
+        .containsExactly("task 1: 1 column is constant and will have no correlation: 1 (counted from 0); columns are neurons");
   }
 
   @Test
