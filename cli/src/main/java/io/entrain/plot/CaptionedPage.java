@@ -11,7 +11,7 @@ record CaptionedPage(List<String> lines, Figure.Page page) implements Figure.Pag
 
   /** The height that the lines add to the page. */
   double height() {
-    return MARGIN + lines.size() * LINE_HEIGHT;
+    return lines.isEmpty() ? 0 : MARGIN + lines.size() * LINE_HEIGHT;
   }
 
   @Override

@@ -92,11 +92,12 @@ public final class ComparisonFigure {
     List<PanelGrid.Panel> panels =
         List.of(
             new PanelGrid.Panel("firing rate (Hz)", null, both(comparison, SpikeStatistics::ratesHz)),
-            new PanelGrid.Panel("CV of intervals", null, both(comparison, SpikeStatistics::intervalCv)),
-            new PanelGrid.Panel("Fano factor", null, both(comparison, SpikeStatistics::fano)),
+            new PanelGrid.Panel(
+                title("CV of intervals", comparison.recorded().intervalCv()), null, both(comparison, SpikeStatistics::intervalCv)),
+            new PanelGrid.Panel(title("Fano factor", comparison.recorded().fano()), null, both(comparison, SpikeStatistics::fano)),
             new PanelGrid.Panel("correlation of counts", null, both(comparison, SpikeStatistics::countCorrelations)),
             new PanelGrid.Panel("correlation of responses", null, correlation.finish(PERCENT, MAX_TICKS)),
-            new PanelGrid.Panel("bits per spike", null, bits.finish(PERCENT, MAX_TICKS)));
+            new PanelGrid.Panel(title("bits per spike", comparison.bitsPerSpike()), null, bits.finish(PERCENT, MAX_TICKS)));
     Legend legend =
         new Legend(
             List.of(
@@ -110,6 +111,10 @@ public final class ComparisonFigure {
       distributions.draw(canvas, new Rectangle2D.Double(area.getX(), area.getY() + top, area.getWidth(), area.getHeight() - top));
     };
     return new Figure("Network and recording", "comparison of spikes", WIDTH, top + HEIGHT, List.of(page));
+  }
+
+  private static String title(String measure, double[] ofRecording) {
+    return Quantiles.of(ofRecording).count() > 0 ? measure : measure + ", not known of this recording";
   }
 
   /** The main result: what the network explains, beside what any model could explain. */
@@ -130,13 +135,13 @@ public final class ComparisonFigure {
       addError(plot, ceiling, 100 * share.explainable().error(), row - 0.2);
       addError(plot, explained, ceiling * share.explained().error(), row + 0.2);
       String name = share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons());
-      names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " % of signal" : name);
+      names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " %" : name);
     }
     List<Legend.Entry> entries =
         new ArrayList<>(
             List.of(
                 Legend.Entry.band("signal: the variance that is not noise", Theme.PALE_GREY),
-                Legend.Entry.band("explained by the network", Theme.BLUE)));
+                Legend.Entry.band("explained by the network; at the left, in % of the signal", Theme.BLUE)));
     if (shares.stream().anyMatch(share -> share.explainedByMean().isKnown())) {
       entries.add(Legend.Entry.line("by the " + yardstick, Theme.LINE, Theme.ORANGE));
     }

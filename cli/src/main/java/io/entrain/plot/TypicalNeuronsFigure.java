@@ -57,12 +57,15 @@ public final class TypicalNeuronsFigure {
         panels.add(new Panel(title, null, Theme.withAxes(plots.get(task), time.scale(), NiceScale.fromZero(highest, MAX_TICKS))));
       }
     }
-    PanelGrid page =
+    PanelGrid grid =
         new PanelGrid(panels, tasks, neurons.length, PsthFigure.legend(results, time), time.label(), "firing rate (Hz)");
+    int all = results.tasks().size();
+    CaptionedPage page =
+        new CaptionedPage(all > tasks ? List.of(tasks + " of " + all + " conditions; the figures test-psth show all") : List.of(), grid);
     double width = tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH;
     return new Figure(
         "Recorded and model rates of typical neurons", "parameters " + results.parametersDigest(), width,
-        STRIPS + neurons.length * ROW_HEIGHT, List.of(page));
+        page.height() + STRIPS + neurons.length * ROW_HEIGHT, List.of(page));
   }
 
   /** Positions of typical neurons among those that figures show. */

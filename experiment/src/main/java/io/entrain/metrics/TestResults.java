@@ -58,8 +58,10 @@ public record TestResults(
     String id = attributes.textOr(ID, neurons[neuron], number);
     String area = attributes.textOr(AREA, neurons[neuron], "");
     String role = attributes.textOr(NeuronRole.COLUMN, neurons[neuron], "");
+    boolean ownNames =
+        attributes.has(ID) && IntStream.range(0, attributes.rows()).anyMatch(row -> !attributes.text(ID, row).equals("" + (row + 1)));
     String known =
-        Stream.of(id.equals(number) ? "" : "unit " + id, area, role.equals(NeuronRole.HELD_OUT) ? role : "")
+        Stream.of(ownNames ? "unit " + id : "", area, role.equals(NeuronRole.HELD_OUT) ? role : "")
             .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
     return "neuron " + number + (known.isEmpty() ? "" : " (" + known + ")");
   }
