@@ -3,6 +3,7 @@ package io.entrain.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.coupling.CouplingEstimator;
 import io.entrain.files.JsonFields;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
@@ -38,7 +39,10 @@ public final class RecordingNotes {
   public static List<String> of(ConvertedRecording converted, Path file) {
     List<String> notes = new ArrayList<>();
     if (converted.activity().isPresent()) {
-      double signal = VarianceShare.explainable(SpikeTrains.read(file), BIN_MS).value();
+      SpikeTrains trials = SpikeTrains.read(file);
+      CouplingEstimator.whyTooCoarse(trials)
+          .ifPresent(reason -> notes.add("a network can learn mean responses of this recording, but not predict perturbations: " + reason));
+      double signal = VarianceShare.explainable(trials, BIN_MS).value();
       if (signal < LEAST_SIGNAL) {
         notes.add(
             String.format(

@@ -73,10 +73,9 @@ public final class CouplingEstimator {
     if (signs.length != trials.neurons()) {
       throw new IllegalArgumentException(signs.length + " signs for " + trials.neurons() + " neurons");
     }
-    if (trials.binMs() > SpikeCounts.BIN_MS) {
-      return new NotDetermined(
-          "its activity is given in bins of " + text(trials.binMs()) + " ms; couplings need single spikes, or bins of at most "
-              + text(SpikeCounts.BIN_MS) + " ms");
+    Optional<String> coarse = whyTooCoarse(trials);
+    if (coarse.isPresent()) {
+      return new NotDetermined(coarse.get());
     }
     Set<Integer> tasks = stimulations.stream().map(Stimulation::task).collect(Collectors.toSet());
     BinnedTrials undisturbed = BinnedTrials.of(trials.select(trial -> !tasks.contains(trial.task())));
@@ -221,5 +220,16 @@ public final class CouplingEstimator {
           .map(i -> knownSigns[i] != 0 ? knownSigns[i] : (int) Math.signum(Arrays.stream(couplings).mapToDouble(row -> row[i]).sum()))
           .toArray();
     }
+  }
+
+  /** Why the activity does not show when neurons fire: a clause; empty if it does. Parts of spikes were spread over narrower bins. */
+  public static Optional<String> whyTooCoarse(SpikeTrains trials) {
+    String need = "; couplings need spike times, or spikes that were counted in bins of at most " + text(SpikeCounts.BIN_MS) + " ms";
+    if (trials.trials().stream().flatMapToDouble(trial -> Arrays.stream(trial.counts())).anyMatch(n -> Math.abs(n - Math.rint(n)) > 1e-3)) {
+      return Optional.of("its activity consists of rates, or of counts in wider bins than those of --bin" + need);
+    }
+    return trials.binMs() > SpikeCounts.BIN_MS
+        ? Optional.of("its activity is stored in bins of " + text(trials.binMs()) + " ms (--bin)" + need)
+        : Optional.empty();
   }
 }

@@ -8,6 +8,7 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.recording.Stimulation;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -114,6 +115,22 @@ final class CouplingEstimatorTest {
     SpikeTrains binned = new SpikeTrains(NEURONS, spikes.periodMs(), 20, spikes.trials());
     assertThat(CouplingEstimator.estimate(binned)).isInstanceOfSatisfying(
         NotDetermined.class, result -> assertThat(result.reason()).contains("bins of 20 ms"));
+  }
+
+  @Test
+  void shouldNotTakePartsOfWiderBinsForSpikes() {
+    SpikeTrains spikes = coupled().trials(20);
+    assertThat(CouplingEstimator.whyTooCoarse(counted(spikes, 2))).isEmpty();
+    assertThat(CouplingEstimator.estimate(counted(spikes, 0.2))).isInstanceOfSatisfying(
+        NotDetermined.class, result -> assertThat(result.reason()).contains("counts in wider bins"));
+  }
+
+  private static SpikeTrains counted(SpikeTrains spikes, double count) {
+    return new SpikeTrains(NEURONS, spikes.periodMs(), 10, spikes.trials().stream().map(trial -> {
+      double[] counts = new double[trial.neurons().length];
+      Arrays.fill(counts, count);
+      return new SpikeTrains.Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts);
+    }).toList());
   }
 
   /** 60 undisturbed trials, and 20 in which neuron 0 fires four times as much. */
