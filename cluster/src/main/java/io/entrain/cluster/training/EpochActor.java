@@ -44,7 +44,7 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
     super(context);
     this.supervisor = supervisor;
     this.timers = timers;
-    reports = new EpochReports(order);
+    reports = new EpochReports(order, System::nanoTime);
     ActorRef<ShardProtocol.Report> replyTo = context.messageAdapter(ShardProtocol.Report.class, Reported::new);
     for (int node = 0; node < members.size(); node++) {
       context.watchWith(members.get(node).manager(), new NodeLost(node));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,20 +25,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class EpochReports {
   private final EpochOrder order;
+  private final LongSupplier nanoTime;
   private final Gathering<ShardProtocol.ShardsOpened> opened = new Gathering<>();
   private final Gathering<ShardProtocol.LoopDone> summaries = new Gathering<>();
   /** Nodes that have copied their state for the checkpoint, or written it. */
   private final Gathering<Integer> copies = new Gathering<>();
   private final Gathering<CheckpointPart> parts = new Gathering<>();
   private PlannedLoop loop = new PlannedLoop(0, 0, false, 0);
+  private long lastDoneNanos;
   /** The most specific failure so far. */
   private @Nullable Failure failure;
   private @Nullable String closeReason;
   private @Nullable String rejection;
 
   /** Expects all nodes to open their shards. */
-  EpochReports(EpochOrder order) {
+  EpochReports(EpochOrder order, LongSupplier nanoTime) {
     this.order = order;
+    this.nanoTime = nanoTime;
     opened.begin(nodes());
   }
 
@@ -73,10 +77,12 @@ final class EpochReports {
         }
       }
       case ShardProtocol.LoopDone done -> {
+        long before = lastDoneNanos;
+        lastDoneNanos = nanoTime.getAsLong();
         if (summaries.add(node, done)) {
           List<PartSummary> all = summaries.answers.stream().flatMap(answer -> answer.shards().stream()).toList();
           List<ShardTime> times = order.nodes().stream().flatMap(share -> share.times(all)).toList();
-          events.add(new EpochActor.LoopCompleted(order.epoch(), loop, all, times, waited()));
+          events.add(new EpochActor.LoopCompleted(order.epoch(), loop, all, times, waited(node, lastDoneNanos - before)));
         }
       }
       case ShardProtocol.StateCopied _ -> {
@@ -103,12 +109,16 @@ final class EpochReports {
     return failure == null ? events : endWhenAllReported();
   }
 
-  /** For each node, the time for which every other node has waited for it; empty if there is only one node. */
-  private Map<String, Double> waited() {
+  /**
+   * For each node, the time for which every other node has waited for it; empty if there is only one node. After the last exchange, in
+   * which nodes measure this, they still apply updates of P: all have then waited for the one that reports last.
+   */
+  private Map<String, Double> waited(int last, long lateNanos) {
     Map<String, Double> waited = new HashMap<>();
     for (ShardProtocol.LoopDone done : summaries.answers) {
       done.waits().forEach((node, seconds) -> waited.merge(name(node), seconds, Math::min));
     }
+    waited.computeIfPresent(name(last), (_, seconds) -> seconds + lateNanos * 1e-9);
     return waited;
   }
 

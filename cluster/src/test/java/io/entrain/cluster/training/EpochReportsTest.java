@@ -21,8 +21,10 @@ class EpochReportsTest {
   private static final Failure DISK_FULL = new Failure(FailureKind.STORAGE_FULL, "no space left", null);
   private static final CheckpointPart PART = new CheckpointPart(0, 16, List.of(), List.of(), List.of());
 
+  private long nanos;
   private final EpochReports reports =
-      new EpochReports(new EpochOrder("run", 7, "data", "", 0, List.of(share(0, "a"), share(1, "b")), EpochKind.TRAINING, null));
+      new EpochReports(
+          new EpochOrder("run", 7, "data", "", 0, List.of(share(0, "a"), share(1, "b")), EpochKind.TRAINING, null), () -> nanos);
 
   private static NodeShare share(int node, String name) {
     return new NodeShare(node, name, List.of(new NeuronRange(16 * node, 16 * node + 16)), new NodeFacts.LinkAddress("", 0));
@@ -76,5 +78,16 @@ class EpochReportsTest {
     reports.on(new ShardProtocol.ShardsOpened(0, null, 3, 5, ExperimentDigest.NONE));
     assertThat(reports.openingTimedOut())
         .containsExactly(new EpochActor.EpochFailed(7, Failure.loss("nodes did not open their shards in time: [b]")));
+  }
+
+  @Test
+  void shouldCountTheTimeAfterTheLastExchangeAgainstTheNodeThatEndsLast() {
+    reports.expectLoop(new PlannedLoop(4, 0, false, 0));
+    nanos = 5_000_000_000L;
+    reports.on(new ShardProtocol.LoopDone(0, 4, List.of(), Map.of(1, 2.0)));
+    nanos = 8_000_000_000L;
+
+    assertThat(reports.on(new ShardProtocol.LoopDone(1, 4, List.of(), Map.of(0, 0.5)))).singleElement().isInstanceOfSatisfying(
+        EpochActor.LoopCompleted.class, loop -> assertThat(loop.waited()).isEqualTo(Map.of("a", 0.5, "b", 5.0)));
   }
 }
