@@ -49,12 +49,10 @@ abstract class ClientCommand extends BaseCommand {
       description = "Output format: text or json (default: ${DEFAULT-VALUE}). JSON events are printed one per line.")
   private OutputFormat format;
 
-  /** Output format. */
   enum OutputFormat {
     TEXT, JSON
   }
 
-  /** The argument that selects a run. */
   static final class RunArgument {
     @Parameters(
         arity = "0..1",
@@ -88,7 +86,6 @@ abstract class ClientCommand extends BaseCommand {
     return ((EntrainCommand) spec.root().userObject()).environment().getOrDefault(variable, "");
   }
 
-  /** Whether the output is JSON. */
   final boolean json() {
     return format == OutputFormat.JSON;
   }

@@ -125,7 +125,6 @@ final class OptionConverters {
       }
     }
 
-    /** Converts the option. */
     static final class Converter implements ITypeConverter<Neurons> {
       @Override
       public Neurons convert(String text) {

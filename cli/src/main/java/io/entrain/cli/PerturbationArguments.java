@@ -99,7 +99,6 @@ final class PerturbationArguments {
     }
   }
 
-  /** Whether there is a perturbation. */
   boolean given() {
     boolean any = file != null || !changes().isEmpty();
     if (!any && (from != null || to != null || controls > 0)) {

@@ -40,7 +40,6 @@ final class SharedOptions {
         TrainOptions.Patience.of(given.patience, given.minLoops, given.minGain));
   }
 
-  /** The option for the number of threads. */
   static final class Threads {
     @Option(
         names = {"-t", "--threads"},

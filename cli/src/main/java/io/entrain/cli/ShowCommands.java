@@ -13,7 +13,6 @@ import picocli.CommandLine.Mixin;
 final class ShowCommands {
   private ShowCommands() {}
 
-  /** Lists runs. */
   @Command(
       name = "list",
       description = "List the runs of a cluster, in the order in which they are trained.",

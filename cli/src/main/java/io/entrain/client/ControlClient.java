@@ -82,7 +82,6 @@ public final class ControlClient {
     return encoded.matches("\\.+") ? encoded.replace(".", "%2E") : encoded; // "." and ".." would mean directories
   }
 
-  /** Path of a run in the API. */
   public static String runPath(String run) {
     return "/api/v1/runs/" + segment(run);
   }

@@ -22,7 +22,6 @@ record Legend(List<Entry> entries) {
     entries = List.copyOf(entries);
   }
 
-  /** Height of the legend at this width. */
   double height(Graphics2D canvas, double width) {
     return LINE_HEIGHT * lines(canvas, width).size();
   }
@@ -111,7 +110,6 @@ record Legend(List<Entry> entries) {
       return new Entry(label, null, band, List.of(band), SAMPLE_WIDTH);
     }
 
-    /** A line in the middle of a band. */
     static Entry lineInBand(String label, Stroke line, Color colour, Color band) {
       return new Entry(label, line, colour, List.of(band), SAMPLE_WIDTH);
     }

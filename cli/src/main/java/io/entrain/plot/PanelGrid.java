@@ -64,7 +64,6 @@ record PanelGrid(List<Panel> panels, int columns, int rows, Legend legend, Strin
    */
   private record Layout(Rectangle2D area, double[] tickLabelWidths, double titleStrip) {}
 
-  /** The lines of the title of a panel. */
   private List<Label> title(Graphics2D canvas, int index, Rectangle2D axes) {
     String title = panels.get(index).title();
     return title == null ? List.of() : new Label(title, Typeface.size(Theme.TITLE_FONT)).lines(axes.getWidth() + COLUMN_GAP, canvas);

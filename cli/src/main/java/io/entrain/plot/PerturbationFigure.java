@@ -257,7 +257,6 @@ public final class PerturbationFigure {
     return (part + 3 * 255) / 4;
   }
 
-  /** Shades the time of the perturbation. */
   private XYPlot shaded(XYPlot plot) {
     double from = time(bins.edgeMs(bins.begin(Period.DURING)));
     double to = time(bins.edgeMs(bins.end(Period.DURING)));

@@ -152,7 +152,6 @@ public final class TestFigures {
     return first == last ? Integer.toString(first) : first + ":" + last;
   }
 
-  /** The figures of one task. */
   private enum Kind {
     CURRENTS("syninput", SynapticInputFigure::of, SynapticInputFigure::table),
     RATES("psth", PsthFigure::of, PsthFigure::table),

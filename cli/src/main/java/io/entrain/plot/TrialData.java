@@ -75,7 +75,6 @@ final class TrialData {
     private static final int MAX_TICKS = 5;
     private static final double MS_PER_SECOND = 1000;
 
-    /** The training period of a trial. */
     static TimeAxis ofTraining(TestResults results) {
       return of(results, 0);
     }

@@ -24,7 +24,6 @@ public interface LearnedRows {
   /** Replaces the row of a neuron by {@code source[at .. at + length - 1]}. */
   void set(int neuron, RealArray source, int at, int length);
 
-  /** Bytes that the rows take. */
   long bytes();
 
   /** Allocates a copy, which is empty until {@link #copyTo}. The copy can be read while these neurons continue to learn. */

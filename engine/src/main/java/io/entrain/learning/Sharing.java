@@ -24,7 +24,6 @@ public record Sharing(boolean possible, boolean sameSigns, int feedForward) {
     };
   }
 
-  /** Sharing for covariances that are stored. */
   public static Sharing ofStored(InputPenalties penalties) {
     return new Sharing(true, penalties.penmu() > 0, penalties.feedForward());
   }

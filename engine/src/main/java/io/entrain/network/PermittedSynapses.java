@@ -2,7 +2,6 @@ package io.entrain.network;
 
 /** Which plastic synapses a user permits. Neurons of one group may receive synapses from the same neurons. */
 public interface PermittedSynapses {
-  /** All synapses. */
   PermittedSynapses ALL = new PermittedSynapses() {
     @Override
     public int group(int postsynaptic) {

@@ -40,7 +40,6 @@ public final class SynapseRow {
     return weights[index];
   }
 
-  /** Adds all synapses of another row. */
   public void addAll(SynapseRow others) {
     for (int i = 0; i < others.size; i++) {
       add(others.partners[i], others.weights[i]);

@@ -22,7 +22,6 @@ public record SynapseTable(NeuronRange rows, int[] offsets, int[] partners, Real
     }
   }
 
-  /** A table without synapses. */
   public static SynapseTable empty(NeuronRange rows, Precision precision) {
     return new SynapseTable(rows, new int[rows.size() + 1], new int[0], RealArray.allocate(precision, 0));
   }

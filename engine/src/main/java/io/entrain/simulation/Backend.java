@@ -21,7 +21,6 @@ public interface Backend {
   /** Name of the backend for processors. */
   String CPU = "cpu";
 
-  /** Name of the backend for GPUs. */
   String GPU = "gpu";
 
   /** Another name for it. */

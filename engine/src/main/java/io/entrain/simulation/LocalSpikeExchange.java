@@ -49,7 +49,6 @@ public final class LocalSpikeExchange {
     return failure.get();
   }
 
-  /** The links of one part. */
   private final class Links implements RemoteSpikes {
     private final int own;
     private final int[] others;

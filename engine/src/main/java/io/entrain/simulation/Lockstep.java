@@ -125,7 +125,6 @@ final class Lockstep implements LocalSpikes {
     return times[partition];
   }
 
-  /** A thread in one trial. */
   private final class TrialThread {
     private final int thread;
     private final int trial;

@@ -9,7 +9,6 @@ package io.entrain.simulation;
  * @param processes exchange of spikes with other processes, mostly waiting for them
  */
 public record TrialTime(long total, long learning, long threads, long processes) {
-  /** No trial. */
   public static final TrialTime NONE = new TrialTime(0, 0, 0, 0);
 
   /** The sum with the time of other threads or trials. */

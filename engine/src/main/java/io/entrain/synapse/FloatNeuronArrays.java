@@ -22,7 +22,6 @@ public final class FloatNeuronArrays {
     length = ArraySpacing.length(BEGIN + range.paddedSize(), Float.BYTES);
   }
 
-  /** Allocates an array of zeros. */
   public float[] zeros() {
     return new float[length];
   }

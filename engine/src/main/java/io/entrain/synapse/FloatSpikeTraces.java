@@ -38,7 +38,6 @@ public final class FloatSpikeTraces {
     return values;
   }
 
-  /** Creates the updater of the traces of one range. */
   public Updater updater(NeuronRange range) {
     return new Updater(range);
   }

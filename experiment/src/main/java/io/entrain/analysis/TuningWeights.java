@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
  * @param reliability correlation to be expected between these weights and those of another sample of neurons from the same network
  */
 public record TuningWeights(double[] weights, double reliability) {
-  /** Number of groups. */
   public static final int GROUPS = 8;
 
   /** Measures the plastic synapses, which are in order of the postsynaptic neuron, between neurons with targets. */

@@ -74,7 +74,6 @@ public final class AttributeCsv {
     AtomicFile.writeText(file, text(table));
   }
 
-  /** A table as the text of a CSV file. */
   public static String text(AttributeTable table) {
     StringWriter text = new StringWriter();
     try (CsvWriter writer = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {

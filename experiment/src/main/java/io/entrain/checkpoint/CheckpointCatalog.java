@@ -46,7 +46,6 @@ final class CheckpointCatalog {
     return epoch == 0 ? highestAtStart : epoch;
   }
 
-  /** Sequence number for the next checkpoint. */
   long nextSequence() {
     return readable().stream().mapToLong(Manifest::sequence).max().orElse(0) + 1;
   }

@@ -41,7 +41,6 @@ final class CheckpointDirectory {
     return path;
   }
 
-  /** All checkpoints with a manifest. */
   List<CheckpointId> ids() {
     return names().stream().flatMap(name -> CheckpointNames.manifestOf(name).stream()).toList();
   }

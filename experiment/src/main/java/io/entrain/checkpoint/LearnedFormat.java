@@ -9,7 +9,6 @@ import io.entrain.simulation.LearnedState;
  * @param neurons number of neurons in the whole network
  */
 public record LearnedFormat(int neurons, Precision weights, Precision covariance) {
-  /** The format of a network. */
   public static LearnedFormat of(LearnedState state) {
     return new LearnedFormat(state.neurons(), state.weights().precision(), state.gainState().precision());
   }

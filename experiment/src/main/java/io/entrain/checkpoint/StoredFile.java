@@ -74,7 +74,6 @@ public record StoredFile(String name, long size, String crc32c) {
     verify(directory);
   }
 
-  /** An operation that reads a file. */
   private interface Reading {
     void run() throws IOException;
   }

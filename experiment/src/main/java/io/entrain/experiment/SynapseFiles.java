@@ -58,7 +58,6 @@ final class SynapseFiles {
         .write(weights);
   }
 
-  /** Reads the rows of a range of neurons. */
   SynapseTable rows(NeuronRange range, String parametersDigest) {
     try (Hdf5File partners = ExperimentFiles.open(index, parametersDigest);
         Hdf5File storedWeights = ExperimentFiles.open(weights, parametersDigest)) {

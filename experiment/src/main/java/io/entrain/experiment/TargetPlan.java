@@ -54,7 +54,6 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     }
   }
 
-  /** Targets that a plugin generates. */
   public static TargetPlan generated(int tasks) {
     return new TargetPlan(tasks, Optional.empty());
   }

@@ -112,7 +112,6 @@ public record ExportedNetwork(
     return inputs.stimulus(range());
   }
 
-  /** The spikes of the feed-forward neurons. */
   FeedForwardTrain feedForwardSpikes() {
     IntStream.Builder steps = IntStream.builder();
     IntStream.Builder neurons = IntStream.builder();

@@ -31,7 +31,6 @@ public record WiringOptions(
     return new WiringOptions(Optional.empty(), Optional.empty(), Optional.of(condition), Optional.empty());
   }
 
-  /** Wiring with known couplings. */
   public static WiringOptions of(InitialCouplings couplings) {
     return new WiringOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(couplings));
   }

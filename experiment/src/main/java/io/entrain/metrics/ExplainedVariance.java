@@ -39,7 +39,6 @@ public record ExplainedVariance(double[] errors, double[] variances) {
     return !Double.isNaN(errors[response]);
   }
 
-  /** Some of the responses. */
   public ExplainedVariance select(int[] responses) {
     return new ExplainedVariance(
         Arrays.stream(responses).mapToDouble(i -> errors[i]).toArray(), Arrays.stream(responses).mapToDouble(i -> variances[i]).toArray());

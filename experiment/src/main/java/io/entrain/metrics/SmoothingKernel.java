@@ -9,7 +9,6 @@ import java.util.Locale;
  * @param widthS standard deviation (Gaussian), whole width (box) or time constant (exponential), s; 0: no smoothing
  */
 public record SmoothingKernel(Shape shape, double widthS) {
-  /** No smoothing. */
   public static final SmoothingKernel NONE = new SmoothingKernel(Shape.BOX, 0);
 
   /** A Gaussian has no end; the rest beyond this many standard deviations or time constants is cut. */

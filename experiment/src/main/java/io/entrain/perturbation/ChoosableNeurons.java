@@ -93,7 +93,6 @@ final class ChoosableNeurons {
     return Arrays.asList(condition.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{Nd}_.]+")).contains(column);
   }
 
-  /** A condition on a synapse. */
   @FunctionalInterface
   interface SynapseCondition {
     boolean holds(int presynaptic, int postsynaptic);

@@ -50,7 +50,6 @@ public record TimeBins(double dtMs, int[] edges, int during, int after) {
     return edges.length - 1;
   }
 
-  /** First bin of a period. */
   public int begin(Period period) {
     return switch (period) {
       case BEFORE -> 0;

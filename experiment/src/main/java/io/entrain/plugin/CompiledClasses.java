@@ -28,7 +28,6 @@ final class CompiledClasses extends ForwardingJavaFileManager<StandardJavaFileMa
     return fileManager.getJavaFileObjects(file);
   }
 
-  /** Names of the compiled classes. */
   Set<String> names() {
     return classes.keySet();
   }

@@ -36,7 +36,6 @@ public record TargetSource(
     return new TargetSource(activity, files, Optional.of(name), timeAxis, rows, neuronMap);
   }
 
-  /** The same source, with this time axis. */
   public TargetSource along(TimeAxis axis) {
     return new TargetSource(activity, files, dataset, Optional.of(axis), rows, neuronMap);
   }

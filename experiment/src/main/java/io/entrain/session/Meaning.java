@@ -106,7 +106,6 @@ public enum Meaning {
     return Optional.empty();
   }
 
-  /** Whether a name has this meaning. */
   public boolean fits(String name) {
     return rank(name) >= 0;
   }

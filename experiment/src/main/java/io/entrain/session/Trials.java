@@ -83,7 +83,6 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     return Math.rint(time * 1e9) / 1e9;
   }
 
-  /** No trials. */
   public static Trials none() {
     return new Trials(AttributeTable.ofRows(0));
   }

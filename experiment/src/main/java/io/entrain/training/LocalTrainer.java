@@ -30,7 +30,6 @@ public final class LocalTrainer {
     this.listener = listener;
   }
 
-  /** Trains and returns a summary of each loop. */
   public List<LoopSummary> train(TrainOptions options, int threads) {
     ExperimentConfig config = experiment.config();
     NetworkTrainer trainer = NetworkTrainer.whole(backend, experiment, threads);

@@ -38,7 +38,6 @@ final class OverviewRecorder {
     responses = experiment.tasks().stream().map(_ -> new ResponseSums(experiment.config().time(), sample)).toList();
   }
 
-  /** Returns an observer that adds one trial. */
   TrialObserver trial(int task) {
     return responses.get(task).trial();
   }

@@ -10,7 +10,6 @@ import io.entrain.simulation.TrialTime;
  * @param node name of its node; empty: this process
  */
 public record ShardTime(String node, NeuronRange neurons, TrialTime time) {
-  /** The time of a loop. */
   public static ShardTime of(String node, PartSummary shard) {
     return new ShardTime(node, shard.range(), shard.time());
   }

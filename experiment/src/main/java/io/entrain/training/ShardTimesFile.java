@@ -23,7 +23,6 @@ public final class ShardTimesFile {
   private final Map<ShardTime, TrialTime> sums = new LinkedHashMap<>();
   private int loops;
 
-  /** Adds the times of a loop. */
   void add(List<ShardTime> shards) {
     loops++;
     shards.forEach(shard -> sums.merge(new ShardTime(shard.node(), shard.neurons(), TrialTime.NONE), shard.time(), TrialTime::plus));

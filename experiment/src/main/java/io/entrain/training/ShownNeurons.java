@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 
 /** Chooses neurons for figures: the best, average and worst fitted ones, and random ones of as many areas as possible. */
 final class ShownNeurons {
-  /** Number of neurons. */
   static final int COUNT = 12;
 
   private static final int OF_EACH_KIND = COUNT / 4;

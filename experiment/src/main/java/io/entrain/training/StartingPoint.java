@@ -20,7 +20,6 @@ public record StartingPoint(int loop, TaskCorrelations correlations, double best
     curve = List.copyOf(curve);
   }
 
-  /** The beginning of training. */
   public static StartingPoint beginning(int tasks) {
     return new StartingPoint(0, TaskCorrelations.none(tasks), Double.NaN, List.of());
   }

@@ -105,7 +105,6 @@ public final class TrainingJournal implements AutoCloseable {
     });
   }
 
-  /** Plan of the run. */
   public TrainingPlan plan() {
     return plan;
   }
@@ -130,7 +129,6 @@ public final class TrainingJournal implements AutoCloseable {
     }
   }
 
-  /** Whether a checkpoint is due after a loop. */
   public boolean checkpointDue(LoopSummary summary, boolean stopRequested) {
     return plan.checkpointDue(elapsed(), plan.score(summary), stopRequested);
   }

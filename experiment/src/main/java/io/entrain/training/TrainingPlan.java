@@ -127,7 +127,6 @@ public final class TrainingPlan {
     return tasks.guidance(last) > 0 ? measured.with(tasks.of(last), Double.NaN) : measured;
   }
 
-  /** Records that a loop is completed. */
   void loopCompleted(LoopSummary summary) {
     correlations = withoutGuided(summary.loop(), summary.correlations());
     recordScore(summary);

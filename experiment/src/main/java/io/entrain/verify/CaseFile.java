@@ -103,7 +103,6 @@ final class CaseFile implements AutoCloseable {
     return new CaseArray(dataset, Arrays.stream(shape).mapToInt(Math::toIntExact).toArray(), numbers.doubles());
   }
 
-  /** Reads a dataset of this shape. */
   double[] doubles(String dataset, int... shape) {
     return shaped(dataset, shape).doubles();
   }

@@ -34,7 +34,6 @@ final class CaseOutcome {
     return Objects.requireNonNull(arrays.get(name), name);
   }
 
-  /** The spikes of a simulation. */
   SpikeTable spikes() {
     return new SpikeTable(array(CaseSection.SPIKE_STEP), array(CaseSection.SPIKE_NEURON));
   }

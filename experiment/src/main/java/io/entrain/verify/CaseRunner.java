@@ -24,7 +24,6 @@ final class CaseRunner {
     this.verdict = verdict;
   }
 
-  /** Runs training loops. */
   void train(CaseSimulation simulation, int loops) {
     CaseSection.requireGroups(file, IntStream.rangeClosed(1, loops).mapToObj(loop -> "loop" + loop).toList());
     WeightSpread weightSpread = WeightSpread.beside(file.path());
@@ -53,7 +52,6 @@ final class CaseRunner {
     }
   }
 
-  /** Runs the initial pass. */
   void initialPass(CaseSimulation simulation) {
     CaseSection.requireGroups(file, List.of());
     rules.compare(CaseSection.root(file, "initial pass"), simulation.initialPass(), verdict);

@@ -5,7 +5,6 @@ package io.entrain.verify;
  * that a case file may have for a loop, trial or initial pass, with the same names.
  */
 interface CaseSimulation extends AutoCloseable {
-  /** Builds the simulation of a case. */
   @FunctionalInterface
   interface Factory {
     CaseSimulation create(CaseParameters parameters, CaseInputs inputs, VerifyOptions options);

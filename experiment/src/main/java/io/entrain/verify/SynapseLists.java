@@ -10,7 +10,6 @@ import io.entrain.config.ConfigException;
  * @param weights charge of each synapse
  */
 record SynapseLists(int[] offsets, int[] partners, double[] weights) {
-  /** Returns empty lists. */
   static SynapseLists none(int neurons) {
     return new SynapseLists(new int[neurons + 1], new int[0], new double[0]);
   }

@@ -34,7 +34,6 @@ final class ChunkFilters {
     return new ChunkFilters(List.of());
   }
 
-  /** Reads the filters of a dataset. */
   static ChunkFilters of(ObjectMessages dataset) throws IOException {
     Optional<ByteBuffer> message = dataset.find(ObjectMessages.FILTERS);
     return message.isPresent() ? read(message.get()) : none();

@@ -48,7 +48,6 @@ record ChunkGrid(long[] shape, long[] maxShape, int[] chunk) {
     return strides(maxShape, unlimited.length == 0 ? 0 : unlimited[0]);
   }
 
-  /** The number of the chunk at a position. */
   static long number(long[] position, long[] strides) {
     long number = 0;
     for (int axis = 0; axis < position.length; axis++) {

@@ -373,7 +373,6 @@ public final class Hdf5File implements AutoCloseable {
     return LibraryCall.read(path, node, () -> node(node).getAttribute(name) != null);
   }
 
-  /** Reads a string attribute. */
   public String textAttribute(String node, String name) {
     return strings("attribute " + name + " of " + node, attribute(node, name)).getFirst();
   }

@@ -15,7 +15,6 @@ import java.util.Optional;
 record NumberFormat(Kind kind, int bytes, ByteOrder order) {
   private static final Map<Integer, String> TRUTH_VALUES = Map.of(0, "FALSE", 1, "TRUE");
 
-  /** Kinds of numbers. */
   enum Kind {
     FLOATING,
     SIGNED,

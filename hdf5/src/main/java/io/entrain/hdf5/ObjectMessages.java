@@ -44,7 +44,6 @@ final class ObjectMessages {
     this.file = file;
   }
 
-  /** Reads all messages of the object at an address. */
   static ObjectMessages of(MetadataReader file, long address) throws IOException {
     ObjectMessages object = new ObjectMessages(file);
     if (file.read(address, 1).get() == 1) {

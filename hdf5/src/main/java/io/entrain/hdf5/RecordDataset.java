@@ -25,7 +25,6 @@ public final class RecordDataset {
     this.type = type;
   }
 
-  /** The names of the fields. */
   public List<String> fields() {
     return type.getMembers().stream().map(CompoundDataMember::getName).toList();
   }

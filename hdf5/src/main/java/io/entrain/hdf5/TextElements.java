@@ -23,7 +23,6 @@ record TextElements(HdfBackingStorage file, Map<Long, GlobalHeap> heaps, Consume
     this(file, new HashMap<>(), guesses);
   }
 
-  /** Whether elements of a type are texts. */
   static boolean are(DataType type) {
     return type instanceof StringData || type instanceof EnumDataType
         || type instanceof VariableLength vector && vector.isVariableLengthString();

@@ -77,7 +77,6 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     }
   }
 
-  /** Some of the trials. */
   public SpikeTrains select(Predicate<Trial> chosen) {
     return new SpikeTrains(neurons, periodMs, binMs, trials.stream().filter(chosen).toList());
   }

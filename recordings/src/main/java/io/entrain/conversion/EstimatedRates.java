@@ -150,7 +150,6 @@ public final class EstimatedRates implements TargetRates {
     return provenance(found);
   }
 
-  /** The provenance with other settings. */
   private String provenance(Map<String, String> settings) {
     try {
       ObjectNode json = (ObjectNode) new ObjectMapper().readTree(session.provenance());

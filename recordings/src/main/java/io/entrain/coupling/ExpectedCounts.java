@@ -102,7 +102,6 @@ final class ExpectedCounts {
     return IntStream.range(0, fitted.length).filter(trial -> fitted[trial]).toArray();
   }
 
-  /** The spikes of the fitted trials. */
   List<SpikeCounts> fittedCounts() {
     return Arrays.stream(fittedTrials()).mapToObj(trials.counts()::get).toList();
   }

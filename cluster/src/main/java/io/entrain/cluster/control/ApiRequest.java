@@ -80,7 +80,6 @@ record ApiRequest(HttpRequest http, Map<String, String> path, Map<String, String
     return values.stream().findFirst();
   }
 
-  /** Returns all values of a header. */
   static List<String> values(HttpRequest http, String name) {
     List<String> values = new ArrayList<>();
     for (HttpHeader header : http.getHeaders()) {

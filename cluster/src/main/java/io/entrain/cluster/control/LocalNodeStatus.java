@@ -5,7 +5,6 @@ import java.util.function.DoubleSupplier;
 
 /** Status of the node on which the API server runs. Called frequently and from several threads; must not block. */
 public interface LocalNodeStatus {
-  /** Name of the node. */
   String node();
 
   /** Release of Entrain. */

@@ -67,7 +67,6 @@ final class HandshakeChannel implements Closeable {
       return ByteBuffer.allocate(HEADER_BYTES + bodyBytes).putInt(MAGIC).putShort(VERSION).putShort(code).put(body).flip();
     }
 
-    /** Returns the message that follows this header. */
     static Message of(ByteBuffer header) throws RefusedException {
       int magic = header.getInt();
       short version = header.getShort();

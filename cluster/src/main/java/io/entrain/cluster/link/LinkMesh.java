@@ -151,7 +151,6 @@ public final class LinkMesh implements Closeable {
     return failure.get();
   }
 
-  /** The epoch of these links. */
   public LinkEpoch epoch() {
     return epoch;
   }

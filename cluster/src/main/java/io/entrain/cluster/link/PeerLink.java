@@ -134,7 +134,6 @@ final class PeerLink implements Closeable {
     }
   }
 
-  /** Whether output is pending. */
   boolean holdsOutput() {
     return out.hasRemaining() || wire.holdsOutput();
   }

@@ -16,7 +16,6 @@ final class MemberName {
 
   private MemberName() {}
 
-  /** Returns the role for a name. */
   static String role(String name) {
     return ROLE + name;
   }

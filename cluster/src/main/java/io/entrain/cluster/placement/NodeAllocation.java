@@ -147,7 +147,6 @@ final class NodeAllocation<M> {
     return takeEffects();
   }
 
-  /** The node at an address is up. */
   List<Effect<M>> up(String address) {
     if (nodes.up(address)) {
       onNewcomer();

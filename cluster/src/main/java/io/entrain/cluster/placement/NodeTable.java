@@ -171,7 +171,6 @@ final class NodeTable<M> {
     return known.values().stream().map(Node::facts).filter(facts -> address(facts).equals(self)).map(NodeFacts::name).findFirst();
   }
 
-  /** Whether a node may lead runs. */
   boolean mayLead(String name) {
     Node<M> node = known.get(name);
     return node != null && has(node.facts(), NodeFacts.CONTROLLER);

@@ -4,6 +4,5 @@ package io.entrain.cluster.protocol;
 public enum EpochKind {
   /** Draws the static network and measures it in the initial pass, which counts as loop 0. The data directory is not initialised yet. */
   INITIAL_PASS,
-  /** Trains. */
   TRAINING
 }

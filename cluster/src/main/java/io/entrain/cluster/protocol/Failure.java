@@ -18,7 +18,6 @@ public record Failure(FailureKind kind, String message, @JsonIgnore @Nullable Th
   /** Puts the failure that says more about the cause first. */
   public static final Comparator<Failure> MOST_SPECIFIC_FIRST = Comparator.comparing(Failure::kind);
 
-  /** Creates a failure from a received message. */
   @JsonCreator
   static Failure received(@JsonProperty("kind") FailureKind kind, @JsonProperty("message") String message) {
     return new Failure(kind, message, null);

@@ -48,7 +48,6 @@ public record RunEvent(
     STATE,
     /** Training ends before the last loop because it no longer improves. */
     STOPPED_EARLY,
-    /** The run has ended. */
     ENDED;
 
     @JsonValue

@@ -6,7 +6,6 @@ package io.entrain.cluster.run;
  * @param withoutProgress recoveries since the run last completed a new loop or was resumed by a user
  */
 public record Recoveries(int total, int withoutProgress) {
-  /** No recoveries. */
   public static final Recoveries NONE = new Recoveries(0, 0);
 
   Recoveries oneMore() {

@@ -12,7 +12,6 @@ public record RunProgress(int baseLoop, int completedLoop, int checkpointLoop, d
   /** Base loop of a run that has not started. */
   public static final int NOT_BEGUN = -1;
 
-  /** Progress of a new run. */
   public static final RunProgress NONE = new RunProgress(NOT_BEGUN, 0, 0, Double.NaN);
 
   public boolean hasBegun() {

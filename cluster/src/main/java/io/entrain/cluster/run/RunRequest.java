@@ -30,7 +30,6 @@ public record RunRequest(SubmitKey key, String directory, @Nullable ExperimentId
     this(key, directory, null, options);
   }
 
-  /** The request with the experiment in the directory. */
   public RunRequest withExperiment(ExperimentIdentity held) {
     return new RunRequest(key, directory, held, options);
   }

@@ -65,7 +65,6 @@ final class EventFeed {
         });
   }
 
-  /** Number of the last event. */
   long last() {
     return log.last();
   }

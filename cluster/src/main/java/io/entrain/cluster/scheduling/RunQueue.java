@@ -161,7 +161,6 @@ final class RunQueue {
     return roots.recheck(registry.directoryOf(entry.request()));
   }
 
-  /** The data directories of all runs. */
   Set<Path> directories() {
     try {
       return registry.index().list().entries().stream().map(entry -> registry.directoryOf(entry.request())).collect(Collectors.toSet());

@@ -47,7 +47,6 @@ public final class ConfinedRoots {
     return new ConfinedRoots(roots.stream().map(root -> realRoot(key, root)).toList());
   }
 
-  /** The real paths of the roots. */
   public List<Path> roots() {
     return roots;
   }

@@ -23,7 +23,6 @@ public enum KeyAlgorithm {
     return options;
   }
 
-  /** Returns the algorithm of a public key. */
   static KeyAlgorithm of(PublicKey key) {
     return key.getAlgorithm().equals(RSA_3072.name) ? RSA_3072 : ECDSA_P256;
   }

@@ -69,7 +69,6 @@ public final class TlsMaterial {
     return warnings;
   }
 
-  /** Certificate of this node. */
   public X509Certificate certificate() {
     return certificate;
   }

@@ -66,7 +66,6 @@ final class EpochReports {
     return Optional.ofNullable(closeReason);
   }
 
-  /** Processes a report. */
   List<EpochActor.Event> on(ShardProtocol.Report report) {
     int node = report.node();
     List<EpochActor.Event> events = new ArrayList<>();

@@ -44,7 +44,6 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
     long epoch();
   }
 
-  /** Begins an epoch. */
   enum BeginEpoch implements Command {
     BEGIN_EPOCH
   }
@@ -74,7 +73,6 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
   /** The next loop was not started, because the run must pause or end. Saves first what was trained before. */
   record SkipLoop(long epoch, NextStep step) implements OfEpoch {}
 
-  /** Changes the state of the run. */
   record Change(RunCommand command, Origin origin) implements Command {}
 
   /** Why the state of a run changes. */
@@ -82,7 +80,6 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
     /** A user has requested it with this operation. */
     record User(String operation) implements Origin {}
 
-    /** A failure. */
     record Fault(Failure failure) implements Origin {}
 
     /** The run proceeds, or another process has changed the state. */
@@ -116,7 +113,6 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
   /** Training ends before the last loop because it no longer improves. */
   record StoppedEarly(String why) implements Event {}
 
-  /** Save a checkpoint. */
   record SaveRequested(CheckpointId id) implements Event {}
 
   /** The loop was completed before. It has given the same weights again. */

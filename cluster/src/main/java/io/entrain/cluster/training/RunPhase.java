@@ -26,7 +26,6 @@ sealed interface RunPhase {
     JournalActor.EpochPrepared epoch();
   }
 
-  /** There is no epoch. */
   enum NoEpoch implements RunPhase {
     /** The run is paused or has not begun. */
     IDLE,

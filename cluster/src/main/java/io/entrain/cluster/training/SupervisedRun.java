@@ -51,7 +51,6 @@ public interface SupervisedRun extends AutoCloseable {
   /** Whether an epoch may start from a checkpoint of this loop: it must belong to this run, or be the one from which the run started. */
   boolean canBeginFrom(int loop);
 
-  /** Whether the run has started, and started without a checkpoint. */
   boolean startedWithoutCheckpoint();
 
   /** Id of the checkpoint to be written after a loop. */

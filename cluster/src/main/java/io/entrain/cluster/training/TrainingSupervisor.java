@@ -89,7 +89,6 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
     /** Tells those who watch the run. */
     record Report(TrainingEvent event) implements Effect {}
 
-    /** Sends a command to the journal. */
     record ToJournal(JournalActor.Command command) implements Effect {}
 
     /** Starts an epoch. {@code members}: its nodes, in the order of {@code order.nodes()}. */

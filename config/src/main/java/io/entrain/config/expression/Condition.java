@@ -23,7 +23,6 @@ public final class Condition {
 
   /** The columns of a table. */
   public interface Columns {
-    /** The names of all columns. */
     List<String> columns();
 
     boolean has(String column);

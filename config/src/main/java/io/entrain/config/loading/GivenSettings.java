@@ -24,7 +24,6 @@ public record GivenSettings(String source, List<String> lines) {
   /** Name of the file in a data directory. */
   public static final String FILE_NAME = "init-set.conf";
 
-  /** No settings. */
   public static final GivenSettings NONE = new GivenSettings("", List.of());
 
   private static final String HEADER =

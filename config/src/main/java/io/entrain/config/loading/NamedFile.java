@@ -19,7 +19,6 @@ public record NamedFile(Parameter parameter, Path path) {
   /** Ends the name of the entry with the fingerprint of a file. */
   private static final String SOURCE = ".source";
 
-  /** The files that some parameters name. */
   public static List<NamedFile> in(List<Parameter> parameters) {
     Map<String, Parameter> byKey = parameters.stream().collect(Collectors.toMap(Parameter::key, parameter -> parameter));
     List<NamedFile> files = new ArrayList<>();

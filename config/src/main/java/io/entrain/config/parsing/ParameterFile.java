@@ -31,7 +31,6 @@ public final class ParameterFile {
 
   private ParameterFile() {}
 
-  /** The defaults of all parameters. */
   static Config defaults() {
     ConfigParseOptions options = ConfigParseOptions.defaults().setOriginDescription(Provenance.DEFAULT);
     try (Reader reader = new InputStreamReader(ParameterFile.class.getResourceAsStream(DEFAULTS), StandardCharsets.UTF_8)) {

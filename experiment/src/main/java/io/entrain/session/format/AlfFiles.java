@@ -44,7 +44,6 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     return folder.getFileName() != null && REVISION.matcher(folder.getFileName().toString()).matches();
   }
 
-  /** Whether a file has the times of spikes. */
   static boolean isSpikeTimes(Path file) {
     Matcher name = NAME.matcher(file.getFileName().toString());
     return name.matches() && name.group(1).equals("spikes") && name.group(2).matches("times(_.+)?");

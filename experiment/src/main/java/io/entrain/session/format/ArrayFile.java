@@ -23,7 +23,6 @@ interface ArrayFile {
   /** One text for each element of an array of texts or numbers, or of a list; empty if an element of a list has no value. */
   String[] texts(String name) throws IOException;
 
-  /** Whether an array consists of texts. */
   boolean isText(String name) throws IOException;
 
   /** Whether an array is a list of vectors or matrices, such as a cell array of numbers in MATLAB. */

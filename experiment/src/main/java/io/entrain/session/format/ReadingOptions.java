@@ -37,7 +37,6 @@ public record ReadingOptions(
     this(samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, Optional.empty(), Optional.empty());
   }
 
-  /** These options with the length of a bin, s. */
   ReadingOptions withBin(double lengthS) {
     return new ReadingOptions(
         samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trialTable, firstNumber);

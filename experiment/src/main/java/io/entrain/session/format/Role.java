@@ -17,7 +17,6 @@ public enum Role {
     this.text = text;
   }
 
-  /** The role in words. */
   public String text() {
     return text;
   }

@@ -21,7 +21,6 @@ public final class DeviceBuffer implements AutoCloseable {
     return address;
   }
 
-  /** Size of the buffer. */
   public long bytes() {
     return bytes;
   }

@@ -52,7 +52,6 @@ final class JCudaLibrary implements DriverLibrary {
 
   private final List<NativePointerObject> handles = new CopyOnWriteArrayList<>();
 
-  /** An address of a device. */
   private static final class DeviceAddress extends CUdeviceptr {
     DeviceAddress(long address) {
       super(new CUdeviceptr(), address);
@@ -63,7 +62,6 @@ final class JCudaLibrary implements DriverLibrary {
     }
   }
 
-  /** An address of the host. */
   private static final class HostAddress extends Pointer {
     HostAddress(long address) {
       super(address);

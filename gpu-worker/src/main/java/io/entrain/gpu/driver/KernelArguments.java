@@ -34,7 +34,6 @@ public final class KernelArguments {
     return int64(buffer.address());
   }
 
-  /** A pointer to nothing. */
   public KernelArguments nullPointer() {
     return int64(0);
   }

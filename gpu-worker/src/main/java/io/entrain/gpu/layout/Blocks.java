@@ -33,7 +33,6 @@ public record Blocks(int neuronsPerBlock, int count) {
     return new Blocks(size, Math.max(1, Math.ceilDiv(neurons, size)));
   }
 
-  /** Threads of each block. */
   public int threads() {
     return Math.min(neuronsPerBlock, MAX_THREADS);
   }

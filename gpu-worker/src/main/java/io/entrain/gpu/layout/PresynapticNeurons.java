@@ -10,7 +10,6 @@ public record PresynapticNeurons(int neurons, int feedForward) {
     return neuron < neurons ? neuron : firstFeedForward() + neuron - neurons;
   }
 
-  /** The number of the first feed-forward neuron. */
   public int firstFeedForward() {
     return Math.ceilDiv(neurons, Blocks.WARP) * Blocks.WARP;
   }

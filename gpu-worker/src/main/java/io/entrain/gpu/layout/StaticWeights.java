@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The weights of static synapses on a device. Synapses share them if there are few different ones; otherwise, each has its own. */
 final class StaticWeights {
-  /** Most weights that are shared. */
   private static final int MOST_SHARED = 1 << 16;
 
   /** The different weights, ascending; null: each synapse has its own. */

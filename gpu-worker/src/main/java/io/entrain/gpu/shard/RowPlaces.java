@@ -75,7 +75,6 @@ interface RowPlaces {
     };
   }
 
-  /** Places of the covariances P. */
   static RowPlaces ofCovariances(PlasticLayout layout) {
     return new RowPlaces() {
       @Override

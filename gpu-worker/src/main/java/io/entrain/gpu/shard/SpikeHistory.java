@@ -39,7 +39,6 @@ final class SpikeHistory {
     bits.write(at(step), MemorySegment.ofArray(bitmap));
   }
 
-  /** An empty bitmap. */
   int[] bitmap() {
     return new int[words];
   }

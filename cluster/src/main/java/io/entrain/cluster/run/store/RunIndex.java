@@ -106,7 +106,6 @@ public final class RunIndex {
     return new Listing(entries, List.copyOf(problems));
   }
 
-  /** Finds a run by its id. */
   public Optional<RunEntry> find(RunId run) {
     return locate(run).map(Located::entry);
   }

@@ -99,7 +99,6 @@ public final class RunRegistry {
     return index.add(request.withExperiment(ExperimentIdentity.readOrCreate(directory)), priority, now);
   }
 
-  /** The data directory of a run. */
   public Path directoryOf(RunRequest request) {
     return root.resolve(request.directory()).normalize();
   }
