@@ -12,11 +12,6 @@ import io.entrain.simulation.Backend;
  * @param backend hardware that simulates the case
  */
 public record VerifyOptions(Precision precision, int shards, int threads, Backend backend) {
-  /** Options for processors. */
-  public VerifyOptions(Precision precision, int shards, int threads) {
-    this(precision, shards, threads, Backend.processors());
-  }
-
   public VerifyOptions {
     if (shards < 1 || threads < 1) {
       throw new IllegalArgumentException("shards = " + shards + ", threads = " + threads + ": must be at least 1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.Precision;
 import io.entrain.files.DataFileException;
+import io.entrain.simulation.Backend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class CaseVerifierTest {
   Path directory;
 
   private static CaseReport run(Path path) {
-    return new CaseVerifier(TextbookSimulation::new).run(path, new VerifyOptions(Precision.FLOAT64, 1, 1));
+    return new CaseVerifier(TextbookSimulation::new).run(path, new VerifyOptions(Precision.FLOAT64, 1, 1, Backend.processors()));
   }
 
   private void assertFails(PatchedCase patched, String place, String reason) throws IOException {
@@ -80,7 +81,7 @@ class CaseVerifierTest {
   @Test
   void shouldStartTheNextLoopFromTheFileIfSpikesDiffer() {
     Path file = GoldenCases.file("ragged-plastic");
-    CaseReport report = new CaseVerifier(FaultySimulation::new).run(file, new VerifyOptions(Precision.FLOAT32, 1, 1));
+    CaseReport report = new CaseVerifier(FaultySimulation::new).run(file, new VerifyOptions(Precision.FLOAT32, 1, 1, Backend.processors()));
     assertThat(report.passed()).as("%s", report).isTrue();
     assertThat(report.notes()).hasSize(2).last().isEqualTo("loop1: the next loop starts from the weights and P of the file");
     assertThat(report.largestDeviation()).isLessThan(1e-9);

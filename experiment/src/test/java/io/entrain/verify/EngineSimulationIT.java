@@ -3,6 +3,7 @@ package io.entrain.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
+import io.entrain.simulation.Backend;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class EngineSimulationIT {
   }
 
   private static CaseReport compare(CaseParameters parameters, CaseInputs inputs, int shards, int threads) {
-    VerifyOptions options = new VerifyOptions(Precision.FLOAT64, shards, threads);
+    VerifyOptions options = new VerifyOptions(Precision.FLOAT64, shards, threads, Backend.processors());
     CaseSimulation textbook = new TextbookSimulation(parameters, inputs, options);
     CaseSimulation engine = new EngineSimulation(parameters, inputs, options);
     Verdict verdict = new Verdict();

@@ -3,6 +3,7 @@ package io.entrain.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
+import io.entrain.simulation.Backend;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,7 +27,7 @@ class GoldenCasesIT {
     "test-trial, FLOAT64, 2, 1"
   })
   void shouldAgreeWithTheCase(String name, Precision precision, int shards, int threads) {
-    CaseReport report = CaseVerifier.verify(GoldenCases.file(name), new VerifyOptions(precision, shards, threads));
+    CaseReport report = CaseVerifier.verify(GoldenCases.file(name), new VerifyOptions(precision, shards, threads, Backend.processors()));
     assertThat(report.passed()).as("%s", report).isTrue();
     assertThat(report.name()).isEqualTo(name);
     assertThat(report.notes()).isEmpty();

@@ -3,6 +3,7 @@ package io.entrain.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
+import io.entrain.simulation.Backend;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,7 +17,7 @@ class GoldenCasesTest {
   @ParameterizedTest
   @MethodSource("names")
   void shouldAgreeWithTheCaseInDoublePrecision(String name) {
-    CaseReport report = CaseVerifier.verify(GoldenCases.file(name), new VerifyOptions(Precision.FLOAT64, 1, 2));
+    CaseReport report = CaseVerifier.verify(GoldenCases.file(name), new VerifyOptions(Precision.FLOAT64, 1, 2, Backend.processors()));
     assertThat(report.passed()).as("%s", report).isTrue();
   }
 }

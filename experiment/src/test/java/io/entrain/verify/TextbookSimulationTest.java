@@ -3,6 +3,7 @@ package io.entrain.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
+import io.entrain.simulation.Backend;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -11,7 +12,7 @@ class TextbookSimulationTest {
   @ParameterizedTest
   @MethodSource("io.entrain.verify.GoldenCases#inDoublePrecision")
   void shouldAgreeWithTheCase(String name) {
-    CaseReport report = new CaseVerifier(TextbookSimulation::new).run(GoldenCases.file(name), new VerifyOptions(Precision.FLOAT64, 1, 1));
+    CaseReport report = new CaseVerifier(TextbookSimulation::new).run(GoldenCases.file(name), new VerifyOptions(Precision.FLOAT64, 1, 1, Backend.processors()));
     assertThat(report.notes()).isEmpty();
     assertThat(report.passed()).isTrue();
     assertThat(report.largestDeviation()).isLessThan(1e-9);

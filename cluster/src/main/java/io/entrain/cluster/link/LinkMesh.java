@@ -46,15 +46,10 @@ public final class LinkMesh implements Closeable {
    * Opens the links that exchanges need: connects to nodes with a higher number and waits for those with a lower one. Ends the previous
    * epoch of {@code acceptor}. Blocks; ends with an exception if the thread is interrupted or the acceptor expects another epoch.
    *
-   * @param acceptor acceptor of this node, whose security and settings apply to all links
+   * @param acceptor acceptor of this node, whose security applies to all links
    * @param addresses addresses of the peers with a higher number; host names are resolved again at each attempt
    * @throws LinkException if a link is refused or not open in time; all links are then closed
    */
-  public static LinkMesh open(LinkAcceptor acceptor, LinkEpoch epoch, Map<Integer, InetSocketAddress> addresses) {
-    return open(acceptor, acceptor.settings(), epoch, addresses);
-  }
-
-  /** Like {@link #open(LinkAcceptor, LinkEpoch, Map)}, with other settings for this epoch. */
   public static LinkMesh open(
       LinkAcceptor acceptor, LinkSettings settings, LinkEpoch epoch, Map<Integer, InetSocketAddress> addresses) {
     long deadline = System.nanoTime() + settings.opening().toNanos();

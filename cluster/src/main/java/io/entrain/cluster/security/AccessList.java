@@ -28,11 +28,11 @@ public final class AccessList {
   private static final Pattern LINE = Pattern.compile("(\\S+) (read|command) ([0-9a-f]{64})");
 
   private final AccessToken token;
-  private final @Nullable Path file;
+  private final Path file;
   private @Nullable Object readVersion;
   private List<Person> people = List.of();
 
-  private AccessList(AccessToken token, @Nullable Path file) {
+  private AccessList(AccessToken token, Path file) {
     this.token = token;
     this.file = file;
   }
@@ -52,11 +52,6 @@ public final class AccessList {
     String line() {
       return caller.name() + " " + caller.level().name().toLowerCase(Locale.ROOT) + " " + hash;
     }
-  }
-
-  /** Only the token of the cluster gives access. */
-  public static AccessList of(AccessToken token) {
-    return new AccessList(token, null);
   }
 
   /** {@code tokenFile}: the file that contains {@code token}. */
@@ -90,8 +85,8 @@ public final class AccessList {
   }
 
   private synchronized List<Person> people() {
-    Object now = file == null ? null : version(file);
-    if (file == null || now == null) {
+    Object now = version(file);
+    if (now == null) {
       people = List.of();
     } else if (!now.equals(readVersion)) {
       people = read(file);

@@ -41,7 +41,7 @@ class RequestFilterTest {
   private final List<String> handled = new ArrayList<>();
   private final List<String> audit = new ArrayList<>();
   private final Sessions sessions = new Sessions(() -> 0);
-  private final RequestFilter filter = filter(AccessList.of(token));
+  private final RequestFilter filter = filter(AccessList.beside(Path.of("no-people", "token"), token));
 
   @AfterAll
   static void shutDown() {

@@ -73,8 +73,8 @@ final class LinkAcceptorTest {
   @Test
   void shouldAcceptAPeerThatTriedTooEarly() {
     CompletableFuture<LinkMesh> peer =
-        TestNodes.inThread(() -> LinkMesh.open(keep(TestNodes.listen()), TestNodes.epoch(0, 6, 2), address()));
-    LinkMesh mesh = keep(LinkMesh.open(acceptor, TestNodes.epoch(1, 6, 2), Map.of()));
+        TestNodes.inThread(() -> TestNodes.link(keep(TestNodes.listen()), TestNodes.epoch(0, 6, 2), address()));
+    LinkMesh mesh = keep(TestNodes.link(acceptor, TestNodes.epoch(1, 6, 2), Map.of()));
     keep(peer.join());
     assertThat(mesh.staleFrames()).isZero();
   }
@@ -151,7 +151,7 @@ final class LinkAcceptorTest {
       InetSocketAddress address = (InetSocketAddress) impostor.getLocalSocketAddress();
       LinkAcceptor own = keep(TestNodes.listen());
       LinkException failure =
-          catchThrowableOfType(LinkException.class, () -> LinkMesh.open(own, TestNodes.epoch(0, 5, 2), Map.of(1, address)));
+          catchThrowableOfType(LinkException.class, () -> TestNodes.link(own, TestNodes.epoch(0, 5, 2), Map.of(1, address)));
       assertThat(failure).hasMessageContaining("it has another token");
       assertThat(new String(received.join(), StandardCharsets.ISO_8859_1))
           .doesNotContain(new String(TestNodes.TOKEN, StandardCharsets.ISO_8859_1));
@@ -210,7 +210,7 @@ final class LinkAcceptorTest {
   @Test
   void shouldConnectToLoopbackOnlyWithoutTls() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> LinkMesh.open(acceptor, TestNodes.epoch(0, 1, 2), Map.of(1, new InetSocketAddress("192.0.2.1", 1))))
+        .isThrownBy(() -> TestNodes.link(acceptor, TestNodes.epoch(0, 1, 2), Map.of(1, new InetSocketAddress("192.0.2.1", 1))))
         .withMessageContaining("is not loopback");
   }
 
@@ -276,7 +276,7 @@ final class LinkAcceptorTest {
   }
 
   private LinkException failureToOpen(LinkEpoch epoch, LinkAcceptor own) {
-    return catchThrowableOfType(LinkException.class, () -> LinkMesh.open(own, epoch, address()));
+    return catchThrowableOfType(LinkException.class, () -> TestNodes.link(own, epoch, address()));
   }
 
   private Map<Integer, InetSocketAddress> address() {

@@ -244,7 +244,7 @@ final class LinkMeshIT {
     LinkAcceptor gone = TestNodes.listen();
     TestNodes.close(List.of(gone));
     assertThatExceptionOfType(LinkException.class)
-        .isThrownBy(() -> LinkMesh.open(acceptor, TestNodes.epoch(0, 1, 2), Map.of(1, gone.address())))
+        .isThrownBy(() -> TestNodes.link(acceptor, TestNodes.epoch(0, 1, 2), Map.of(1, gone.address())))
         .withMessageContaining("node 1 at 127.0.0.1:" + gone.address().getPort() + " did not open its link of epoch 1")
         .satisfies(e -> assertThat(e.kind()).isEqualTo(Kind.TIMED_OUT));
   }
@@ -253,14 +253,14 @@ final class LinkMeshIT {
   void shouldGiveUpWhenAPeerNeverConnects() {
     LinkAcceptor acceptor = keep(TestNodes.listen(security(), TestNodes.SETTINGS.withOpening(Duration.ofMillis(200))));
     assertThatExceptionOfType(LinkException.class)
-        .isThrownBy(() -> LinkMesh.open(acceptor, TestNodes.epoch(1, 1, 2), Map.of()))
+        .isThrownBy(() -> TestNodes.link(acceptor, TestNodes.epoch(1, 1, 2), Map.of()))
         .withMessage("node 0 did not connect in time for epoch 1 of run a run");
   }
 
   @Test
   void shouldStopOpeningWhenAnotherEpochIsExpected() {
     LinkAcceptor acceptor = keep(TestNodes.listen());
-    CompletableFuture<LinkException> opening = failure(() -> LinkMesh.open(acceptor, TestNodes.epoch(1, 1, 2), Map.of()));
+    CompletableFuture<LinkException> opening = failure(() -> TestNodes.link(acceptor, TestNodes.epoch(1, 1, 2), Map.of()));
     await().until(() -> acceptor.expected() != null);
     acceptor.expect(TestNodes.epoch(1, 2, 2));
     assertThat(opening.join()).hasMessageContaining("this node ended epoch 1");
@@ -275,7 +275,7 @@ final class LinkMeshIT {
         failure(
             () -> {
               thread.complete(Thread.currentThread());
-              LinkMesh.open(acceptor, TestNodes.epoch(0, 1, 2), Map.of(1, silent.address()));
+              TestNodes.link(acceptor, TestNodes.epoch(0, 1, 2), Map.of(1, silent.address()));
             });
     thread.join().interrupt();
     assertThat(opening.join()).hasMessageContaining("interrupted while opening the links of epoch 1");

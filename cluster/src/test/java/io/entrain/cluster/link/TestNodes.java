@@ -62,7 +62,7 @@ final class TestNodes {
     List<CompletableFuture<LinkMesh>> opening = new ArrayList<>();
     for (int node = 0; node < acceptors.size(); node++) {
       int self = node;
-      opening.add(inThread(() -> LinkMesh.open(acceptors.get(self), epoch(self, epoch, acceptors.size()), addresses)));
+      opening.add(inThread(() -> link(acceptors.get(self), epoch(self, epoch, acceptors.size()), addresses)));
     }
     return opening.stream().map(CompletableFuture::join).toList();
   }
@@ -103,5 +103,10 @@ final class TestNodes {
         throw new IllegalStateException(e);
       }
     }
+  }
+
+  /** Opens the links of one node, with the settings of its acceptor. */
+  static LinkMesh link(LinkAcceptor acceptor, LinkEpoch epoch, Map<Integer, InetSocketAddress> addresses) {
+    return LinkMesh.open(acceptor, acceptor.settings(), epoch, addresses);
   }
 }

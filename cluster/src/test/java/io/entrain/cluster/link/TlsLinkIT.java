@@ -71,9 +71,9 @@ final class TlsLinkIT {
     List<LinkAcceptor> acceptors = keep(TestNodes.listen(2, valid, TestNodes.SETTINGS));
     CompletableFuture<LinkMesh> opening =
         TestNodes.inThread(
-            () -> LinkMesh.open(
+            () -> TestNodes.link(
                 acceptors.get(0), new LinkEpoch("a run", 1, 2 * each, 1, 0, nodes, Map.of()), Map.of(1, acceptors.get(1).address())));
-    LinkMesh one = keep(LinkMesh.open(acceptors.get(1), new LinkEpoch("a run", 1, 2 * each, 1, 1, nodes, Map.of()), Map.of()));
+    LinkMesh one = keep(TestNodes.link(acceptors.get(1), new LinkEpoch("a run", 1, 2 * each, 1, 1, nodes, Map.of()), Map.of()));
     LinkMesh zero = keep(opening.join());
     int[] of0 = IntStream.range(0, each).filter(neuron -> neuron % 5 != 2).toArray();
     int[] of1 = IntStream.range(each, 2 * each).filter(neuron -> neuron % 7 != 3).toArray();
@@ -152,7 +152,7 @@ final class TlsLinkIT {
     one.expect(TestNodes.epoch(1, 1, 2));
     LinkAcceptor zero = keep(TestNodes.listen(connecting, TestNodes.SETTINGS.withOpening(Duration.ofSeconds(2))));
     Map<Integer, InetSocketAddress> addresses = Map.of(1, one.address());
-    return catchThrowableOfType(LinkException.class, () -> LinkMesh.open(zero, TestNodes.epoch(0, 1, 2), addresses));
+    return catchThrowableOfType(LinkException.class, () -> TestNodes.link(zero, TestNodes.epoch(0, 1, 2), addresses));
   }
 
   private static void assertAllExchange(List<LinkMesh> meshes, int steps) {

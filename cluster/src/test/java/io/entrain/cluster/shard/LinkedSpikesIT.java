@@ -122,7 +122,7 @@ class LinkedSpikesIT {
     for (int node = 0; node < nodes; node++) {
       LinkEpoch epoch = new LinkEpoch("a run", 1, NEURONS, delay, node, ranges, Map.of());
       LinkAcceptor acceptor = acceptors.get(node);
-      opening.add(threads.submit(() -> LinkMesh.open(acceptor, epoch, addresses)));
+      opening.add(threads.submit(() -> LinkMesh.open(acceptor, acceptor.settings(), epoch, addresses)));
     }
     List<NetworkTrainer> trainers = new ArrayList<>();
     for (int node = 0; node < nodes; node++) {
