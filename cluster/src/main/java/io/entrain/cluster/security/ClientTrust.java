@@ -10,16 +10,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocketFactory;
 
-/** TLS settings of a client: it trusts the authority of the cluster and identifies itself by the token, without a certificate. */
-public final class ClientTrust {
-  private final SSLContext context;
-  private final List<String> warnings;
-
-  private ClientTrust(SSLContext context, List<String> warnings) {
-    this.context = context;
-    this.warnings = warnings;
-  }
-
+/**
+ * TLS settings of a client: it trusts the authority of the cluster and identifies itself by the token, without a certificate.
+ *
+ * @param context must be used together with {@link #parameters}
+ * @param warnings for the user, one line each
+ */
+public record ClientTrust(SSLContext context, List<String> warnings) {
   /**
    * Reads {@code ca.pem}.
    *
@@ -33,11 +30,6 @@ public final class ClientTrust {
     return new ClientTrust(Tls13.context(Optional.empty(), authorities), warnings);
   }
 
-  /** Must be used together with {@link #parameters}. */
-  public SSLContext context() {
-    return context;
-  }
-
   /** TLS 1.3 with verification of the host name. */
   public SSLParameters parameters() {
     return Tls13.client();
@@ -46,10 +38,5 @@ public final class ClientTrust {
   /** Makes connections with TLS 1.3 that verify the host name. */
   public SSLSocketFactory sockets() {
     return new Tls13Sockets(context.getSocketFactory());
-  }
-
-  /** Warnings for the user, one line each. */
-  public List<String> warnings() {
-    return warnings;
   }
 }

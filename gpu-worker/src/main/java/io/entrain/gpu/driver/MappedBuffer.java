@@ -8,29 +8,12 @@ import java.lang.foreign.MemorySegment;
  * <p>
  * Where host and kernels hand over data while a kernel runs, each side writes the data first and then a word that says so, with release and
  * acquire semantics.
+ *
+ * @param driver the driver that has allocated it
+ * @param memory the memory as the host sees it
+ * @param address the address that kernels use
  */
-public final class MappedBuffer implements AutoCloseable {
-  private final GpuDriver driver;
-  private final MemorySegment memory;
-  private final long address;
-
-  /** Called by a driver for memory that it has allocated. */
-  public MappedBuffer(GpuDriver driver, MemorySegment memory, long address) {
-    this.driver = driver;
-    this.memory = memory;
-    this.address = address;
-  }
-
-  /** The memory as the host sees it. */
-  public MemorySegment memory() {
-    return memory;
-  }
-
-  /** The address that kernels use. */
-  public long address() {
-    return address;
-  }
-
+public record MappedBuffer(GpuDriver driver, MemorySegment memory, long address) implements AutoCloseable {
   /** Releases the memory, which nobody may use afterwards. */
   @Override
   public void close() {
