@@ -3,7 +3,8 @@
 #
 #   deploy/keep-node.sh start STATE LOG COMMAND...   runs COMMAND, with its output appended to LOG
 #   deploy/keep-node.sh await STATE LOG              waits until the node is up; says why if it keeps failing
-#   deploy/keep-node.sh status STATE                 prints whether the node is up
+#   deploy/keep-node.sh joined STATE LOG             ends with 0 if the node is a member of its cluster
+#   deploy/keep-node.sh status STATE                 prints whether the node runs
 #   deploy/keep-node.sh stop STATE...                ends the nodes by SIGTERM, and waits until they have saved their work
 #   deploy/keep-node.sh restart STATE LOG            ends the node by SIGTERM, and waits until it is up again
 #
@@ -63,14 +64,17 @@ start() {
   echo $! >"$state.keeper"
 }
 
+joined() {
+  alive "$1.pid" && awk '/^node .* is up: / { up = 1 } /^[^ ]+ (starts$|ended;)/ { up = 0 } END { exit !up }' "$2"
+}
+
+# Gives up after five minutes, or when the node has ended $3 times (default: 2).
 await() {
   local name=${1##*/} log=$2 before
   before=$(grep -c -F "$name ended;" "$log" || true)
-  for _ in $(seq 360); do
-    if awk '/^node .* is up: / { up = 1 } /^[^ ]+ (starts$|ended;)/ { up = 0 } END { exit !up }' "$log"; then
-      return 0
-    fi
-    [ "$(grep -c -F "$name ended;" "$log")" -lt $((before + 2)) ] || break
+  for _ in $(seq 600); do
+    ! joined "$1" "$log" || return 0
+    [ "$(grep -c -F "$name ended;" "$log")" -lt $((before + ${3:-2})) ] || break
     sleep 0.5
   done
   grep '^entrain: ' "$log" | tail -n 1 >&2 || true
@@ -115,28 +119,21 @@ stop() {
 }
 
 restart() {
-  local state=$1 log=$2 lines
+  local state=$1 log=$2
   if ! alive "$state.pid"; then
     echo "${state##*/} is not running" >&2
     return 1
   fi
-  lines=$(wc -l <"$log")
   touch "$state.again"
   kill -TERM "$(cat "$state.pid")"
-  for _ in $(seq 1500); do
-    if tail -n "+$((lines + 1))" "$log" | grep -q '^node .* is up: '; then
-      return 0
-    fi
-    sleep 0.2
-  done
-  echo "${state##*/} is not up again after 5 minutes; see $log" >&2
-  return 1
+  echo "${state##*/} starts" >>"$log"
+  await "$state" "$log" 3
 }
 
 case ${1:-} in
-  start | await | status | stop | restart) "$@" ;;
+  start | await | joined | status | stop | restart) "$@" ;;
   *)
-    sed -n '2,11p' "$0" | sed 's/^# \{0,1\}//' >&2
+    sed -n '2,12p' "$0" | sed 's/^# \{0,1\}//' >&2
     exit 2
     ;;
 esac

@@ -68,11 +68,6 @@ addresses() {
   (IFS=, && echo "${list[*]:-}")
 }
 
-up() {
-  tail -n 40 "$dir/log/node$1.out" 2>/dev/null | awk '/ is up: / { up = 1 } /^node.* ended;/ { up = 0 } END { exit !up }' &&
-    alive "$dir/run/node$1.pid"
-}
-
 # The leading node sees a new node slightly later than the new node reports that it is up.
 await_known() {
   local known
@@ -104,6 +99,7 @@ start() {
   done
   for i in $(seq "$nodes"); do
     if ! "$here/keep-node.sh" await "$dir/run/node$i" "$dir/log/node$i.out"; then
+      echo "the log of node$i is $dir/log/node$i.log" >&2
       [ -n "$running" ] || stop >&2
       exit 1
     fi
@@ -120,7 +116,7 @@ status() {
     i=${keeper##*/node}
     i=${i%.keeper}
     state="down, will be restarted"
-    if up "$i"; then
+    if "$here/keep-node.sh" joined "$dir/run/node$i" "$dir/log/node$i.out"; then
       state="up, process $(cat "$dir/run/node$i.pid")"
     elif alive "$dir/run/node$i.pid"; then
       state="starting, process $(cat "$dir/run/node$i.pid")"
