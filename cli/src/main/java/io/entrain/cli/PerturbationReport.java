@@ -96,11 +96,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     }
     Map.Entry<String, String> only = changes.entrySet().iterator().next();
     Change change = Change.parse(only.getKey(), only.getValue());
-    return List.of(new PerturbationChoice("", change, timeMs("--from", given.from, trials), timeMs("--to", given.to, trials)));
-  }
-
-  private static @Nullable Double timeMs(String option, @Nullable String text, Optional<RecordedTrials> trials) {
-    return text == null ? null : (Double) PerturbationChoice.timeMs(option, text, trials);
+    return List.of(PerturbationChoice.of("", change, given.from, given.to, "--", trials));
   }
 
   /** The time of a perturbation, counted from the event that the recorded trials are aligned to. */
@@ -125,9 +121,10 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     screen.line(
         results.choice() + ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network
             + time(results, recorded));
+    Optional<String> warning = DeterminedWeights.warning(directory, results.checkpointLoop());
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
-      screen.result(fields(results, task, file));
+      screen.result(fields(results, task, file, warning));
       table(task, effects).lines().forEach(screen::line);
       if (!Double.isNaN(effects.halfTimeMs())) {
         screen.line(
@@ -146,8 +143,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     }
     screen.line("wrote " + file);
     if (figures != null) {
-      boolean doubtful = DeterminedWeights.warning(directory, results.checkpointLoop()).isPresent();
-      PerturbationFigure.write(results, directory, figures, doubtful).forEach(written -> screen.line("wrote " + written));
+      PerturbationFigure.write(results, directory, figures, warning.isPresent()).forEach(written -> screen.line("wrote " + written));
     }
   }
 
@@ -219,7 +215,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
   }
 
   /** The effect in one task as JSON. What the perturbation changes is measured while it lasts. */
-  private Map<String, @Nullable Object> fields(PerturbationResults results, int task, Path file) {
+  private static Map<String, @Nullable Object> fields(PerturbationResults results, int task, Path file, Optional<String> warning) {
     TaskEffects effects = results.tasks().get(task);
     PeriodEffect during = effects.perturbation().in(Period.DURING);
     TaskPosition position = effects.perturbation().position();
@@ -237,7 +233,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     fields.put("half_time_ms", Double.isInfinite(effects.halfTimeMs()) ? -1 : effects.halfTimeMs()); // -1: longer than the trial
     fields.put("position", position.in(Period.DURING).mean());
     fields.put("nearer_other", position.nearerChanged());
-    fields.put("warning", DeterminedWeights.warning(directory, results.checkpointLoop()).orElse(null));
+    fields.put("warning", warning.orElse(null));
     return fields;
   }
 }

@@ -5,7 +5,6 @@ import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.InputChange;
-import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
@@ -111,7 +110,7 @@ public final class PerturbationFigure {
   /** The time is left out: the shade shows it, on the clock of the figure. */
   static List<String> caption(Change change, boolean doubtful) {
     boolean others = !(change instanceof Change.Cut || change instanceof InputChange);
-    String what = new PerturbationChoice("", change, null, null) + (others ? ": effect on the other neurons" : "");
+    String what = change.text() + (others ? ": effect on the other neurons" : "");
     return doubtful ? List.of(what, "Do not rely on it: nothing shows that the recording determines it.") : List.of(what);
   }
 

@@ -68,6 +68,11 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     /** The neurons or synapses as a condition, or the events or tasks. */
     String condition();
 
+    /** Such as {@code drive area == "ALM": 0.2}. */
+    default String text() {
+      return option().substring(2) + " " + condition() + (this instanceof Drive drive ? ": " + ValueText.plain(drive.current()) : "");
+    }
+
     /**
      * Neurons that fire no spikes.
      *
@@ -122,13 +127,30 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
   }
 
   /**
+   * Reads the times as {@link #timeMs} does. Without a name, the files are named after the times as they are given here if one of them
+   * counts from an event.
+   *
+   * @param from when the change begins; null: with the trial
+   * @param prefix what stands before {@code from} and {@code to} in messages
+   */
+  public static PerturbationChoice of(
+      String name, Change change, @Nullable String from, @Nullable String to, String prefix, Optional<RecordedTrials> trials) {
+    Double fromMs = from == null ? null : (Double) timeMs(prefix + "from", from, trials);
+    Double toMs = to == null ? null : (Double) timeMs(prefix + "to", to, trials);
+    String times = (from == null ? "" : " from " + from) + (to == null ? "" : " to " + to);
+    boolean afterEvent = trials.stream().flatMap(known -> known.names().stream()).anyMatch(times::contains);
+    String signs = times.replace("+", " plus ").replace("-", " minus ").replace("*", " times ").replace("/", " over ");
+    return new PerturbationChoice(name.isEmpty() && afterEvent ? fileName(change.text() + signs) : name, change, fromMs, toMs);
+  }
+
+  /**
    * Reads a time after the end of the stimulus, or after an event of the recorded trials, such as {@code cue+200ms}.
    *
    * @param trials the trials that the network has learned; empty if nothing is known of them
    * @return the time, ms after the end of the stimulus
    * @throws ConfigException if it is no time, or if the event has not the same time in all tasks
    */
-  public static double timeMs(String option, String text, Optional<RecordedTrials> trials) {
+  static double timeMs(String option, String text, Optional<RecordedTrials> trials) {
     try {
       Quantity time = Expression.evaluate(text, name -> event(option, name, trials));
       if ((time.halfPowers() == Quantity.TIME || time.halfPowers() == Quantity.NUMBER) && Double.isFinite(time.value())) {
@@ -178,23 +200,23 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
 
   /** Name of the files with the results, without extension. It differs for different perturbations. */
   public String fileName() {
-    if (!name.isEmpty()) {
-      return name;
-    }
-    String words = toString()
+    return name.isEmpty() ? fileName(toString()) : name;
+  }
+
+  private static String fileName(String text) {
+    String words = text
         .replace("!=", " not ").replace("<=", " upto ").replace(">=", " from ").replace("<", " below ").replace(">", " above ")
         .replace("&&", " and ").replace("||", " or ").replace("!", " not ").replace("%", " percent").replace(": -", " minus ");
     String plain = words.replaceAll("[^\\p{L}\\p{Nd}._]+", "-").replaceAll("^-|-$", "");
     return plain.length() <= LONGEST_NAME
         ? plain
-        : plain.substring(0, LONGEST_NAME) + "-" + Integer.toHexString(toString().hashCode());
+        : plain.substring(0, LONGEST_NAME) + "-" + Integer.toHexString(text.hashCode());
   }
 
   /** Such as {@code silence area == "ALM" from 500 ms to 900 ms}. */
   @Override
   public String toString() {
-    String drive = change instanceof Change.Drive(String _, double current) ? ": " + ValueText.plain(current) : "";
-    return change.option().substring(2) + " " + change.condition() + drive
-        + (fromMs == null ? "" : " from " + ValueText.plain(fromMs) + " ms") + (toMs == null ? "" : " to " + ValueText.plain(toMs) + " ms");
+    return change.text() + (fromMs == null ? "" : " from " + ValueText.plain(fromMs) + " ms")
+        + (toMs == null ? "" : " to " + ValueText.plain(toMs) + " ms");
   }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads perturbations from a table with a row for each. Columns are named as the options: {@code silence}, {@code drive}, {@code cut},
@@ -49,12 +48,8 @@ public final class PerturbationFile {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
     }
     Change change = Change.parse(given.getFirst(), table.text(given.getFirst(), row));
-    return new PerturbationChoice(
-        table.textOr("name", row, ""), change, timeMs(table, "from", row, trials), timeMs(table, "to", row, trials));
-  }
-
-  private static @Nullable Double timeMs(AttributeTable table, String column, int row, Optional<RecordedTrials> trials) {
-    String text = table.textOr(column, row, "");
-    return text.isEmpty() ? null : (Double) PerturbationChoice.timeMs(column, text, trials);
+    String from = table.textOr("from", row, "");
+    String to = table.textOr("to", row, "");
+    return PerturbationChoice.of(table.textOr("name", row, ""), change, from.isEmpty() ? null : from, to.isEmpty() ? null : to, "", trials);
   }
 }

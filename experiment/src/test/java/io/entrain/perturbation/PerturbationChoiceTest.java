@@ -73,6 +73,21 @@ class PerturbationChoiceTest {
   }
 
   @Test
+  void shouldNameFilesAfterTheEventThatTheTimesCountFrom() {
+    PerturbationChoice choice = PerturbationChoice.of("", new Change.Silence("10%"), "tone-0.1s", "tone+200ms", "--", TRIALS);
+
+    assertThat(choice.fileName()).isEqualTo("silence-10-percent-from-tone-minus-0.1s-to-tone-plus-200ms");
+    assertThat(choice.fromMs()).isEqualTo(400);
+    assertThat(choice.toMs()).isEqualTo(700);
+  }
+
+  @Test
+  void shouldKeepTheNamesOfFilesIfTimesCountFromTheStimulus() {
+    assertThat(PerturbationChoice.of("", new Change.Silence("10%"), "0.4s", "700", "--", TRIALS).fileName())
+        .isEqualTo("silence-10-percent-from-400-ms-to-700-ms");
+  }
+
+  @Test
   void shouldNameTheEventsThatATimeCanHave() {
     assertThatThrownBy(() -> PerturbationChoice.timeMs("--from", "cue+1s", TRIALS)).isInstanceOf(ConfigException.class)
         .hasMessageEndingWith("or after one of the events tone, go_cue, reward, such as tone+200ms");
