@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Statistics of single neurons and of pairs. One value for each neuron, except for the pairs; NaN if it is not defined, as those of single
+ * Statistics of single neurons and of pairs. One value for each neuron, except for the pairs; NaN if it is not defined, as that of single
  * spikes if the activity was recorded in bins.
  *
  * @param intervalCv coefficient of variation of the intervals between spikes within trials; for neurons with at least 10 intervals
- * @param fano Fano factor: variance of the number of spikes over the trials of a task, divided by its mean; averaged over tasks
+ * @param fano Fano factor: variance of the number of spikes over the trials of a task, divided by its mean; averaged over tasks. Needs
+ *     whole numbers of spikes, which rates do not give
  * @param countCorrelations for each pair of neurons, the correlation over trials of their numbers of spikes, after subtraction of the mean
  *     of each task. For at most 300 neurons, which are evenly spaced
  */
@@ -17,6 +18,9 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   private static final int MIN_INTERVALS = 10;
   private static final int MAX_IN_PAIRS = 300;
   private static final double MS_PER_SECOND = 1000;
+
+  /** Files store counts as rates in single precision. */
+  private static final double ROUNDING = 1e-2;
 
   static SpikeStatistics of(SpikeTrains spikes) {
     double[][] counts = new double[spikes.neurons()][spikes.trials().size()];
@@ -29,13 +33,11 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     }
     Arrays.setAll(rates, neuron -> MS_PER_SECOND * mean(counts[neuron]) / spikes.periodMs());
     int[] tasks = spikes.trials().stream().mapToInt(Trial::task).toArray();
-    if (spikes.binned()) {
-      double[] unknown = new double[rates.length];
-      Arrays.fill(unknown, Double.NaN);
-      return new SpikeStatistics(rates, unknown, unknown, countCorrelations(counts, tasks));
-    }
-    double[] fano = Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, tasks)).toArray();
-    return new SpikeStatistics(rates, intervalCv(spikes), fano, countCorrelations(counts, tasks));
+    double[] unknown = new double[rates.length];
+    Arrays.fill(unknown, Double.NaN);
+    boolean counted = Arrays.stream(counts).flatMapToDouble(Arrays::stream).allMatch(n -> Math.abs(n - Math.rint(n)) < ROUNDING);
+    double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, tasks)).toArray() : unknown;
+    return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, tasks));
   }
 
   private static double mean(double[] values) {

@@ -209,6 +209,19 @@ class ComparisonIT {
   }
 
   @Test
+  void shouldGiveCountsInBinsTheFanoFactorOfTheirSpikes() {
+    SpikeTrains spikes = poisson(5, 100, 0);
+    assertThat(SpikeStatistics.of(binned(spikes)).fano()).containsExactly(SpikeStatistics.of(spikes).fano());
+  }
+
+  @Test
+  void shouldGiveRatesNoFanoFactor() {
+    List<SpikeTrains.Trial> trials = DoubleStream.of(0.4, 2.5)
+        .mapToObj(count -> new SpikeTrains.Trial(0, 0, new double[] {BIN_MS / 2}, new int[] {0}, new double[] {count})).toList();
+    assertThat(SpikeStatistics.of(new SpikeTrains(1, BIN_MS, BIN_MS, trials)).fano()[0]).isNaN();
+  }
+
+  @Test
   void shouldMeasureTheDistanceOfDistributions() {
     assertThat(Comparison.distance(new double[] {1, 2, 3, 4}, new double[] {3, Double.NaN, 4, 5, 6})).isEqualTo(0.5);
     assertThat(Comparison.distance(new double[] {1, 2}, new double[] {2, 1})).isZero();
