@@ -67,10 +67,20 @@ class ClusterScriptsTest {
   }
 
   @Test
+  void shouldEndARestartAtANodeThatDoesNotComeBack() throws IOException, InterruptedException {
+    assertThat(run("deploy/ssh/cluster.sh up hosts runs && deploy/ssh/cluster.sh restart hosts runs").code()).isZero();
+
+    Outcome restart = run("touch n1.broken; deploy/ssh/cluster.sh restart hosts runs");
+
+    assertThat(restart.text()).contains("entrain: the port of n1 is in use", "n1 did not start").doesNotContain("n2");
+    assertThat(restart.code()).isEqualTo(1);
+  }
+
+  @Test
   void shouldEndALocalClusterIfANodeCannotStart() throws IOException, InterruptedException {
     Outcome start = run("touch node1.broken; deploy/local-cluster.sh start --nodes 2");
 
-    assertThat(start.text()).contains("entrain: the port of node1 is in use", "node1 did not start", "all nodes have ended");
+    assertThat(start.text()).contains("entrain: the port of node1 is in use", "node1 did not start", "node1.log", "all nodes have ended");
     assertThat(start.code()).isEqualTo(1);
     assertThat(folder.resolve("local-cluster/run")).isEmptyDirectory();
   }
