@@ -12,7 +12,8 @@ class TextbookSimulationTest {
   @ParameterizedTest
   @MethodSource("io.entrain.verify.GoldenCases#inDoublePrecision")
   void shouldAgreeWithTheCase(String name) {
-    CaseReport report = new CaseVerifier(TextbookSimulation::new).run(GoldenCases.file(name), new VerifyOptions(Precision.FLOAT64, 1, 1, Backend.processors()));
+    CaseReport report = new CaseVerifier(TextbookSimulation::new)
+        .run(GoldenCases.file(name), new VerifyOptions(Precision.FLOAT64, 1, 1, Backend.processors()));
     assertThat(report.notes()).isEmpty();
     assertThat(report.passed()).isTrue();
     assertThat(report.largestDeviation()).isLessThan(1e-9);

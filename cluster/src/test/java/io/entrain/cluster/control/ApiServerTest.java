@@ -94,7 +94,8 @@ class ApiServerTest {
         new Limits(
             Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(1), 1 << 10, 16,
             2);
-    return new ApiServerSetup("127.0.0.1", 0, AccessList.beside(Path.of("no-people", "token"), token), new HostCheck("host", List.of()), tls, ROOTS, limits);
+    return new ApiServerSetup(
+        "127.0.0.1", 0, AccessList.beside(Path.of("no-people", "token"), token), new HostCheck("host", List.of()), tls, ROOTS, limits);
   }
 
   @AfterEach
