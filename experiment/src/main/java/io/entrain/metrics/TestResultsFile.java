@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The file of test results, {@code test.h5}.
+ * The file of test results, {@code test.h5}. {@link NetworkOverview} adds its datasets to these.
  *
  * <table>
  * <caption>Datasets</caption>

@@ -8,8 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plan of a training run: which loop is next, its task, whether its correlation is measured, whether a checkpoint is due after it, whether
- * it is the best loop so far, and when the run ends. It uses neither clock nor network, so that all ways to train can follow the same plan.
+ * Plan of a training run: which loop is next, its task, whether its correlation is measured, whether a validation or a checkpoint is due
+ * after it, whether it is the best loop so far, and when the run ends. It uses neither clock nor network, so that all ways to train can
+ * follow the same plan.
  */
 public final class TrainingPlan {
   private final int lastLoop;

@@ -61,7 +61,10 @@ final class BinnedSpikes {
     }
   }
 
-  /** Adds spikes to bins. Those that were recorded in a longer or shorter bin around {@code timeMs} are divided in proportion to time. */
+  /**
+   * Adds spikes to bins. Those that were recorded in a longer or shorter bin around {@code timeMs} are divided in proportion to time. No
+   * single spike lies on an edge: {@link SpikeTrains#read} has moved it into its bin.
+   */
   private static void add(double timeMs, double count, double recordedBinMs, double[] bins, double binMs) {
     double from = (timeMs - recordedBinMs / 2) / binMs;
     double to = (timeMs + recordedBinMs / 2) / binMs;
