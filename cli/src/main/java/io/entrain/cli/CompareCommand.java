@@ -193,7 +193,7 @@ final class CompareCommand extends BaseCommand {
       if (yardstick.rows() > 0) {
         yardstick.lines().forEach(screen::line);
       }
-      Verdict.variability(comparison).ifPresent(screen::text);
+      FitVerdict.variability(comparison).ifPresent(screen::text);
       if (shares.stream().allMatch(share -> Double.isNaN(share.explained().value()))) {
         screen.line(
             "the explained variance is not known: it needs two trials of the network and of a recorded task, with more than noise");

@@ -28,7 +28,7 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
       VarianceShare judged = results.shares().getLast();
       share(judged);
       if (!Double.isNaN(judged.explainable().value())) {
-        screen.text(Verdict.of(judged, results.comparison(), heldOut > 0, trials, inputs, alignment()).text());
+        screen.text(FitVerdict.of(judged, results.comparison(), heldOut > 0, trials, inputs, alignment()).text());
         if (Math.max(judged.explained().value(), judged.explainedByMean().value()) > 1.005) {
           screen.text("More than 100 % is chance: the noise of single trials is subtracted.");
         }

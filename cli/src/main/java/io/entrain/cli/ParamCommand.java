@@ -2,7 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.Parameter;
-import io.entrain.config.catalog.Spelling;
+import io.entrain.config.catalog.SimilarNames;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
@@ -67,7 +67,7 @@ final class ParamCommand extends BaseCommand {
     List<Parameter> one = all.stream().filter(parameter -> parameter.key().equals(key)).toList();
     List<Parameter> group = all.stream().filter(parameter -> parameter.key().startsWith(key)).toList();
     if (one.isEmpty() && group.isEmpty()) {
-      String hint = Spelling.hint(key, all.stream().map(Parameter::key).toList());
+      String hint = SimilarNames.hint(key, all.stream().map(Parameter::key).toList());
       throw new ConfigException(key + ": there is no such parameter" + (hint.isEmpty() ? "; leave out KEY to see all parameters" : hint));
     }
     return one.isEmpty() ? group : one;

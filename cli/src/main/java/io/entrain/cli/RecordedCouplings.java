@@ -3,8 +3,8 @@ package io.entrain.cli;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.conversion.CouplingStart;
+import io.entrain.conversion.RatesToLearn;
 import io.entrain.conversion.RecordedNetwork;
-import io.entrain.conversion.TargetRates;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.coupling.Couplings;
@@ -81,7 +81,7 @@ final class RecordedCouplings {
   }
 
   /** Estimates couplings, and chooses the parameters of a network that can begin with them. */
-  String parameters(TargetRates rates, RecordedNetwork.Inputs inputs) {
+  String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs) {
     estimate(OptionalDouble.empty());
     if (known().isEmpty() && wanted.excitatory() == null) {
       screen.text("note: it is not known which neurons excite; the first half is only called excitatory. If you know them: --excitatory");

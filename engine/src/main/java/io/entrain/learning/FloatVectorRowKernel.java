@@ -25,7 +25,7 @@ final class FloatVectorRowKernel implements FloatRowKernel {
   /** A tile has 16 inputs of all pending vectors of one lane, so that the distance between two vectors is a constant. */
   private static final int TILE = PENDING_STEPS * LANES;
 
-  private final ChangedInputs changed;
+  private final FiredInputs changed;
 
   /** A vector: the changes d, their product with P, or a pending vector. */
   private final float[] vector;
@@ -44,7 +44,7 @@ final class FloatVectorRowKernel implements FloatRowKernel {
 
   FloatVectorRowKernel(int maxInputs) {
     int width = FloatRowKernel.width(maxInputs);
-    changed = new ChangedInputs(maxInputs);
+    changed = new FiredInputs(maxInputs);
     vector = new float[FloatPackedKernel.vectorLength(width)];
     sums = new float[LANES][BEGIN + width];
     tiles = new float[LANES][BEGIN + width * PENDING_STEPS];

@@ -21,7 +21,7 @@ final class CaseOutcome {
     return with(name, exact);
   }
 
-  CaseOutcome with(SpikeTable spikes) {
+  CaseOutcome with(CaseSpikes spikes) {
     return with(CaseSection.SPIKE_STEP, spikes.steps()).with(CaseSection.SPIKE_NEURON, spikes.neurons());
   }
 
@@ -34,7 +34,7 @@ final class CaseOutcome {
     return Objects.requireNonNull(arrays.get(name), name);
   }
 
-  SpikeTable spikes() {
-    return new SpikeTable(array(CaseSection.SPIKE_STEP), array(CaseSection.SPIKE_NEURON));
+  CaseSpikes spikes() {
+    return new CaseSpikes(array(CaseSection.SPIKE_STEP), array(CaseSection.SPIKE_NEURON));
   }
 }

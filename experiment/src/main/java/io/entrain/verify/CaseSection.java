@@ -70,10 +70,10 @@ record CaseSection(String label, Map<String, CaseArray> datasets, double weightS
   }
 
   /** Expected spikes. The file may lack these datasets if no neuron fires. */
-  SpikeTable spikes() {
+  CaseSpikes spikes() {
     CaseArray steps = datasets.get(SPIKE_STEP);
     CaseArray neurons = datasets.get(SPIKE_NEURON);
-    return steps == null || neurons == null ? SpikeTable.EMPTY : new SpikeTable(steps.values(), neurons.values());
+    return steps == null || neurons == null ? CaseSpikes.EMPTY : new CaseSpikes(steps.values(), neurons.values());
   }
 
   /** Whether a dataset is compared value by value. */

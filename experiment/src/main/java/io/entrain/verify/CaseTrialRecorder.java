@@ -61,11 +61,11 @@ final class CaseTrialRecorder implements TrialObserver {
   }
 
   /** Spikes of all neurons by step, then neuron. */
-  SpikeTable spikes() {
+  CaseSpikes spikes() {
     long[] all = ranges.stream().flatMapToLong(range -> Arrays.stream(range.spikes, 0, range.spikeCount)).sorted().toArray();
     double[] steps = Arrays.stream(all).mapToDouble(spike -> (int) (spike >> Integer.SIZE)).toArray();
     double[] spiking = Arrays.stream(all).mapToDouble(spike -> (int) spike).toArray();
-    return new SpikeTable(steps, spiking);
+    return new CaseSpikes(steps, spiking);
   }
 
   /** Results that every trial has. */

@@ -45,7 +45,7 @@ record ComparisonRules(Precision precision) {
   }
 
   /** Judges spikes that differ from {@code step} on. */
-  private void compareSpikes(CaseSection expected, SpikeTable computed, int step, Verdict verdict) {
+  private void compareSpikes(CaseSection expected, CaseSpikes computed, int step, Verdict verdict) {
     String difference =
         expected.label() + ": spikes differ from step " + step + " on: neurons " + computed.firingAt(step) + " fire instead of "
             + expected.spikes().firingAt(step);

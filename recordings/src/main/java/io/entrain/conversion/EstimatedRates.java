@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * The rates that a network shall learn from a converted recording: computed again from its spikes, with {@link ResponseEstimate} instead of
  * a fixed smoothing. If the noise is unknown, because a task has a single trial, they are the rates in the file.
  */
-public final class EstimatedRates implements TargetRates {
+public final class EstimatedRates implements RatesToLearn {
   /** Rates that change within fewer rows than this need shorter ones. */
   private static final double LEAST_ROWS = 2;
 

@@ -49,7 +49,7 @@ final class EventInputs {
 
   private static final double PENALTY_FACTOR = 0.6;
 
-  private final TargetRates rates;
+  private final RatesToLearn rates;
   private final Inputs inputs;
   private final double decayMs;
   private final List<Event> events;
@@ -60,7 +60,7 @@ final class EventInputs {
    *
    * @param decayMs time constant of the plastic current
    */
-  EventInputs(TargetRates rates, Inputs inputs, double decayMs) {
+  EventInputs(RatesToLearn rates, Inputs inputs, double decayMs) {
     this.rates = rates;
     this.inputs = inputs;
     this.decayMs = decayMs;
@@ -74,7 +74,7 @@ final class EventInputs {
    * already know it, or else the time, with tiled inputs. In the second case it has one time for all tasks, because it does not tell the
    * task.
    */
-  private static List<Event> events(TargetRates rates, Inputs inputs) {
+  private static List<Event> events(RatesToLearn rates, Inputs inputs) {
     List<Event> events = rates.events();
     double[] ofEachTask = new double[rates.tasks()];
     if (events.isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Mean rates of which nothing else is known: neither trials nor events. */
-public record RateTables(int neurons, int rows, double rowMs, List<float[]> tablesHz) implements TargetRates {
+public record RateTables(int neurons, int rows, double rowMs, List<float[]> tablesHz) implements RatesToLearn {
   /**
    * Reads all tables. Each column belongs to a neuron.
    *

@@ -82,12 +82,12 @@ public final class RecordedNetwork {
   /** Default of {@code wid}. */
   private static final double DEFAULT_WINDOW_MS = 50;
 
-  private final TargetRates rates;
+  private final RatesToLearn rates;
   private final double timescaleMs;
   private final double decayMs;
   private final int excitatory;
 
-  private RecordedNetwork(TargetRates rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known) {
+  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known) {
     if (rates.neurons() < 2) {
       throw new ConfigException("the recording has a single neuron: a network needs at least two");
     }
@@ -100,7 +100,7 @@ public final class RecordedNetwork {
   }
 
   /** The parameter file of a network that learns these rates, with nothing known of its couplings. */
-  public static String parameters(TargetRates rates, Inputs inputs) {
+  public static String parameters(RatesToLearn rates, Inputs inputs) {
     return parameters(rates, inputs, Optional.empty(), OptionalInt.empty());
   }
 
@@ -110,8 +110,8 @@ public final class RecordedNetwork {
    * @param couplings those with which it begins; empty: the recording does not determine them
    * @param excitatory number of excitatory neurons; empty: not known
    */
-  public static String parameters(TargetRates all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory) {
-    TargetRates rates = all.undisturbed();
+  public static String parameters(RatesToLearn all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory) {
+    RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
     RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory);
     String recurrent = network.recurrent(ratesHz) + network.window();

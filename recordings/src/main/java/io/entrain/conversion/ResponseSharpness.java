@@ -31,7 +31,7 @@ final class ResponseSharpness {
   private final List<float[]> tablesHz;
   private final double variance;
 
-  ResponseSharpness(TargetRates rates) {
+  ResponseSharpness(RatesToLearn rates) {
     neurons = rates.neurons();
     rowMs = rates.rowMs();
     tablesHz = rates.tablesHz();

@@ -6,7 +6,7 @@ import io.entrain.config.catalog.Argument;
 import io.entrain.config.catalog.ArgumentCatalog;
 import io.entrain.config.catalog.ParameterKind;
 import io.entrain.config.catalog.ParameterSpec;
-import io.entrain.config.catalog.Spelling;
+import io.entrain.config.catalog.SimilarNames;
 import io.entrain.config.expression.Quantity;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
@@ -37,7 +37,7 @@ final class ArgumentReader {
   Argument builtIn(String key, String name, Map<String, ParameterSpec> specs, ConfigValue value) {
     ParameterSpec spec = specs.get(name);
     if (spec == null) {
-      problems.add(key + ": unknown argument" + Spelling.hint(name, specs.keySet()), evaluator.provenance().place(key));
+      problems.add(key + ": unknown argument" + SimilarNames.hint(name, specs.keySet()), evaluator.provenance().place(key));
       return null;
     }
     try {

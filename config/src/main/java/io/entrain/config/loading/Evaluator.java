@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigValue;
 import io.entrain.config.catalog.ParameterCatalog;
 import io.entrain.config.catalog.ParameterKind;
 import io.entrain.config.catalog.ParameterSpec;
-import io.entrain.config.catalog.Spelling;
+import io.entrain.config.catalog.SimilarNames;
 import io.entrain.config.catalog.ValueCorrection;
 import io.entrain.config.expression.Expression;
 import io.entrain.config.expression.Quantity;
@@ -107,7 +107,7 @@ final class Evaluator implements Expression.Names {
 
   @Override
   public String hint(String name) {
-    return Spelling.hint(name, ParameterCatalog.keys());
+    return SimilarNames.hint(name, ParameterCatalog.keys());
   }
 
   /** Records that {@code key} is invalid, and the problem unless it was reported for another parameter. */

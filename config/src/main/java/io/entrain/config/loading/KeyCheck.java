@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.entrain.config.catalog.ParameterCatalog;
-import io.entrain.config.catalog.Spelling;
+import io.entrain.config.catalog.SimilarNames;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.parsing.Problems;
 import io.entrain.config.parsing.Provenance;
@@ -49,7 +49,7 @@ final class KeyCheck {
       known.addAll(ParameterCatalog.PLUGINS);
       known.addAll(ParameterCatalog.PLUGIN_ARGUMENTS.values());
       String name = key.replaceFirst(".*\\s", ""); // "const dt = 0.1" means dt
-      String hint = known.contains(name) ? ", did you mean " + name + "?" : Spelling.hint(key, known);
+      String hint = known.contains(name) ? ", did you mean " + name + "?" : SimilarNames.hint(key, known);
       problems.add(key + ": unknown parameter" + hint, place);
       return false;
     }
@@ -68,7 +68,7 @@ final class KeyCheck {
       String place = Provenance.place(entry.getValue().origin());
       ConfigValueType type = entry.getValue().valueType();
       if (!known.contains(entry.getKey())) {
-        problems.add(name + ": unknown key" + Spelling.hint(entry.getKey(), known), place);
+        problems.add(name + ": unknown key" + SimilarNames.hint(entry.getKey(), known), place);
         ok = false;
       } else if (name.equals(ParameterCatalog.SIGN) && type != ConfigValueType.STRING) {
         problems.add(name, ValueText.of(entry.getValue()), "must be one of free, dale", place);

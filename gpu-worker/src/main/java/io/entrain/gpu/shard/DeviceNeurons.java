@@ -37,7 +37,7 @@ final class DeviceNeurons {
   private final DeviceBuffer potentialsBeforeReset;
   private final DeviceBuffer refractoryUntil;
   private final DeviceBuffer spikeCounts;
-  private final SpikeExchange exchange;
+  private final DeviceExchange exchange;
   private final Kernel kernel;
   private final KernelArguments arguments = new KernelArguments();
   private TrialKind kind = TrialKind.INITIAL;
@@ -45,7 +45,7 @@ final class DeviceNeurons {
   private @Nullable DeviceGuidance guidance;
   private @Nullable DevicePerturbation perturbation;
 
-  DeviceNeurons(Device device, NetworkModel model, DeviceInputs inputs, SpikeExchange exchange) {
+  DeviceNeurons(Device device, NetworkModel model, DeviceInputs inputs, DeviceExchange exchange) {
     NeuronConstants constants = model.constants();
     NeuronRange range = inputs.layout().range();
     this.device = device;

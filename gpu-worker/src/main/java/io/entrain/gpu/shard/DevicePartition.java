@@ -36,7 +36,7 @@ class DevicePartition implements Partition {
   final DeviceTargets targets;
 
   private final PresynapticNeurons presynaptic;
-  private final SpikeExchange exchange;
+  private final DeviceExchange exchange;
 
   /** Spikes of the range, if other partitions have to get them. */
   private final SpikeHistory ownSpikes;
@@ -62,7 +62,7 @@ class DevicePartition implements Partition {
     numerics = model.numerics();
     presynaptic = inputs.presynaptic();
     NeuronRange range = inputs.layout().range();
-    exchange = new SpikeExchange(device);
+    exchange = new DeviceExchange(device);
     targets = new DeviceTargets(device, range, time.targetRows());
     neurons = new DeviceNeurons(device, model, inputs, exchange);
     int delay = time.delaySteps();

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SpellingTest {
+class SimilarNamesTest {
   private static final List<String> KNOWN = List.of("tau_meme", "tau_memi", "tau_plas", "dt", "Ncells");
 
   @ParameterizedTest
@@ -21,6 +21,6 @@ class SpellingTest {
         "x | ''",
       })
   void shouldSuggestTheMostSimilarNames(String name, String hint) {
-    assertThat(Spelling.hint(name, KNOWN)).isEqualTo(hint);
+    assertThat(SimilarNames.hint(name, KNOWN)).isEqualTo(hint);
   }
 }

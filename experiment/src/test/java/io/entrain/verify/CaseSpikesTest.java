@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class SpikeTableTest {
-  private static SpikeTable spikes(double... stepsAndNeurons) {
+class CaseSpikesTest {
+  private static CaseSpikes spikes(double... stepsAndNeurons) {
     int size = stepsAndNeurons.length / 2;
     double[] steps = new double[size];
     double[] neurons = new double[size];
@@ -13,10 +13,10 @@ class SpikeTableTest {
       steps[i] = stepsAndNeurons[2 * i];
       neurons[i] = stepsAndNeurons[2 * i + 1];
     }
-    return new SpikeTable(steps, neurons);
+    return new CaseSpikes(steps, neurons);
   }
 
-  private static void assertFirstDifference(SpikeTable one, SpikeTable other, int step) {
+  private static void assertFirstDifference(CaseSpikes one, CaseSpikes other, int step) {
     assertThat(one.firstDifference(other)).hasValue(step);
     assertThat(other.firstDifference(one)).hasValue(step);
   }
@@ -24,14 +24,14 @@ class SpikeTableTest {
   @Test
   void shouldFindNoDifferenceBetweenTheSameSpikes() {
     assertThat(spikes(3, 1, 3, 7, 9, 0).firstDifference(spikes(3, 1, 3, 7, 9, 0))).isEmpty();
-    assertThat(SpikeTable.EMPTY.firstDifference(SpikeTable.EMPTY)).isEmpty();
+    assertThat(CaseSpikes.EMPTY.firstDifference(CaseSpikes.EMPTY)).isEmpty();
   }
 
   @Test
   void shouldFindASpikeThatIsMissing() {
     assertFirstDifference(spikes(3, 1, 3, 7, 9, 0), spikes(3, 1, 9, 0), 3);
     assertFirstDifference(spikes(3, 1, 5, 7), spikes(3, 1, 5, 7, 9, 0), 9);
-    assertFirstDifference(spikes(4, 2), SpikeTable.EMPTY, 4);
+    assertFirstDifference(spikes(4, 2), CaseSpikes.EMPTY, 4);
   }
 
   @Test

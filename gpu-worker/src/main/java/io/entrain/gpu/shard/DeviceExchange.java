@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the blocks of a partition wait for each other and for the other devices of the network, while a kernel runs. No wait is endless: it
  * ends when it has taken too long, or when the host aborts the trial. The kernel then ends too, and so do all later ones of this partition.
  */
-final class SpikeExchange {
+final class DeviceExchange {
   /** Reasons for which kernels end; the others are in grid.cuh. */
   private static final int NONE = 0;
 
@@ -36,7 +36,7 @@ final class SpikeExchange {
   private @Nullable Peers peers;
   private int own;
 
-  SpikeExchange(Device device) {
+  DeviceExchange(Device device) {
     this.device = device;
     arrivedBlocks = device.integers(1);
     reason = device.mapped(Integer.BYTES, List.of(device.shared()));

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * @param limit what limits the result
  * @param text a sentence or two for the user
  */
-record Verdict(Limit limit, String text) {
+record FitVerdict(Limit limit, String text) {
   /** What can limit how much a network explains. */
   enum Limit {
     /** Nothing can be said, because noise hides the responses. */
@@ -65,20 +65,20 @@ record Verdict(Limit limit, String text) {
    * @param inputs the feed-forward neurons, which tell the network the time
    * @param alignment says that the neurons follow another event than the trials; empty if they do not
    */
-  static Verdict of(
+  static FitVerdict of(
       VarianceShare judged, Comparison comparison, boolean heldOut, Optional<RecordedTrials> trials, Inputs inputs,
       Optional<String> alignment) {
     if (alignment.isPresent()) {
-      return new Verdict(Limit.ALIGNMENT, "What limits the result is how the trials are aligned: " + alignment.get());
+      return new FitVerdict(Limit.ALIGNMENT, "What limits the result is how the trials are aligned: " + alignment.get());
     }
     if (!(judged.explainable().value() > 2 * judged.explainable().error())) {
-      return new Verdict(
+      return new FitVerdict(
           Limit.NOISE,
           "What limits the result is the recording: noise hides the responses. If the neurons should respond, check that the trials are "
               + "aligned to the right event (convert --align).");
     }
     if (!heldOut) {
-      return new Verdict(
+      return new FitVerdict(
           Limit.NOTHING_HELD_OUT,
           "Whether it explains other trials as well is not known: convert the recording with --folds 5, and fit it in a new directory.");
     }
@@ -89,7 +89,7 @@ record Verdict(Limit limit, String text) {
               Locale.ROOT, "with others held out, it could as well explain %.0f or %.0f %%", 100 * (judged.explained().value() - error),
               100 * (judged.explained().value() + error))
           : "those that were held out are too few to say more";
-      return new Verdict(
+      return new FitVerdict(
           Limit.TRIALS,
           "What limits the result is the number of trials: " + why
               + ". Record more trials, or hold out others, too (--fold 2 in a new directory).");
@@ -97,24 +97,24 @@ record Verdict(Limit limit, String text) {
     String mean = String.format(Locale.ROOT, "the mean of the fitted trials explains %.0f %%", 100 * judged.explainedByMean().value());
     Share missing = comparison.variances().missing();
     if (inputs == Inputs.CUES && missing.value() > Math.max(SMALL, 2 * missing.error())) {
-      return new Verdict(
+      return new FitVerdict(
           Limit.INPUTS,
           "What limits the result is what the network has to remember: " + mean + ". With --inputs cues, it keeps the time and the "
               + "condition itself. If that is not your question, fit it with --inputs tiled in a new directory.");
     }
     List<Integer> worst = missing.value() > SMALL ? worst(comparison.variances()) : List.of();
     if (!worst.isEmpty() && worst.size() <= FEW_NEURONS * judged.neuronCount() && judged.neuronCount() >= LEAST_NEURONS) {
-      return new Verdict(
+      return new FitVerdict(
           Limit.NEURONS,
           "What limits the result are single neurons: " + mean + ", and half of the difference is in " + names(worst)
               + ". Look at their recorded responses, or leave them out (convert --keep-units).");
     }
     if (!(missing.value() > Math.max(SMALL, 2 * missing.error()))) {
-      return new Verdict(
+      return new FitVerdict(
           Limit.RECORDING,
           "What limits the result is the recording, not the network: " + mean + ", hardly more or less. Only more trials would show more.");
     }
-    return new Verdict(Limit.INPUTS, "What limits the result is what the network is told: " + mean + ". " + advice(trials, inputs));
+    return new FitVerdict(Limit.INPUTS, "What limits the result is what the network is told: " + mean + ". " + advice(trials, inputs));
   }
 
   /** The error over neurons, or the difference between folds if it is larger. */

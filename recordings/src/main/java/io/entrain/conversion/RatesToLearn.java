@@ -4,9 +4,9 @@ import io.entrain.recording.TrialEvents.Event;
 import java.util.List;
 
 /** Firing rates that a network shall learn, and what is known of them. */
-public interface TargetRates {
+public interface RatesToLearn {
   /** The same without the tasks in which neurons were stimulated. */
-  default TargetRates undisturbed() {
+  default RatesToLearn undisturbed() {
     return this;
   }
 

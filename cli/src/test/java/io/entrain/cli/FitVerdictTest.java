@@ -2,7 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.cli.Verdict.Limit;
+import io.entrain.cli.FitVerdict.Limit;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.NeuronVariances;
 import io.entrain.comparison.SpikeStatistics;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class VerdictTest {
+class FitVerdictTest {
   private static final int NEURONS = 100;
   private static final Optional<RecordedTrials> TRIALS =
       Optional.of(new RecordedTrials(List.of(""), "cue", 0, SmoothingKernel.NONE, Map.of("cue", new double[] {0}), new double[0]));
@@ -44,8 +44,8 @@ class VerdictTest {
   }
 
   /** Of a network that explains the same of each neuron. */
-  private static Verdict verdict(double explained, double byMean, double spread) {
-    return Verdict.of(
+  private static FitVerdict verdict(double explained, double byMean, double spread) {
+    return FitVerdict.of(
         judged(new Share(0.5, 0.02), new Share(explained, 0.02), byMean), comparison(all(explained), byMean, spread), true, TRIALS,
         Inputs.TILED,
         Optional.empty());
@@ -54,7 +54,7 @@ class VerdictTest {
   @Test
   void shouldBlameNoiseIfItHidesTheResponses() {
     VarianceShare noise = judged(new Share(0.02, 0.02), new Share(12, 97), 0.5);
-    Verdict verdict = Verdict.of(noise, comparison(all(0), 0, 0), true, TRIALS, Inputs.TILED, Optional.empty());
+    FitVerdict verdict = FitVerdict.of(noise, comparison(all(0), 0, 0), true, TRIALS, Inputs.TILED, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NOISE);
     assertThat(verdict.text()).contains("noise", "--align");
   }
@@ -62,13 +62,13 @@ class VerdictTest {
   @Test
   void shouldAskForFoldsIfNothingWasHeldOut() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.9, 0.02), Double.NaN);
-    assertThat(Verdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, TRIALS, Inputs.TILED, Optional.empty()).limit())
+    assertThat(FitVerdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, TRIALS, Inputs.TILED, Optional.empty()).limit())
         .isEqualTo(Limit.NOTHING_HELD_OUT);
   }
 
   @Test
   void shouldBlameTheNumberOfTrialsIfFoldsDiffer() {
-    Verdict verdict = verdict(0.55, 0.97, 0.25);
+    FitVerdict verdict = verdict(0.55, 0.97, 0.25);
     assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
     assertThat(verdict.text()).contains("30 or 80 %");
   }
@@ -76,14 +76,14 @@ class VerdictTest {
   @Test
   void shouldNotPrintAValueThatSaysNothing() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(11.987, 97.384), 0.5);
-    Verdict verdict = Verdict.of(judged, comparison(all(0.5), 0.5, 0), true, TRIALS, Inputs.TILED, Optional.empty());
+    FitVerdict verdict = FitVerdict.of(judged, comparison(all(0.5), 0.5, 0), true, TRIALS, Inputs.TILED, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
     assertThat(verdict.text()).doesNotContain("%,");
   }
 
   @Test
   void shouldBlameTheRecordingIfTheMeanOfItsTrialsExplainsNoMore() {
-    Verdict verdict = verdict(0.86, 0.88, 0.03);
+    FitVerdict verdict = verdict(0.86, 0.88, 0.03);
     assertThat(verdict.limit()).isEqualTo(Limit.RECORDING);
     assertThat(verdict.text()).contains("88 %");
     assertThat(verdict(1.02, 0.97, 0.03).limit()).isEqualTo(Limit.RECORDING);
@@ -91,7 +91,7 @@ class VerdictTest {
 
   @Test
   void shouldBlameTheInputsIfAllNeuronsMissSomething() {
-    Verdict verdict = verdict(0.66, 0.97, 0.03);
+    FitVerdict verdict = verdict(0.66, 0.97, 0.03);
     assertThat(verdict.limit()).isEqualTo(Limit.INPUTS);
     assertThat(verdict.text()).contains("97 %", "these events: cue");
   }
@@ -99,15 +99,15 @@ class VerdictTest {
   @Test
   void shouldSuggestInputsToANetworkWithout() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.1, 0.02), 0.9);
-    assertThat(Verdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.NONE, Optional.empty()).text())
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.NONE, Optional.empty()).text())
         .contains("--inputs tiled");
-    assertThat(Verdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.CUES, Optional.empty()).text())
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.CUES, Optional.empty()).text())
         .contains("what the network has to remember", "--inputs tiled");
   }
 
   @Test
   void shouldSayThatTrialsAreAlignedToAnotherEvent() {
-    Verdict verdict = Verdict.of(
+    FitVerdict verdict = FitVerdict.of(
         judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, TRIALS, Inputs.TILED,
         Optional.of("the neurons follow go, not cue."));
     assertThat(verdict.limit()).isEqualTo(Limit.ALIGNMENT);
@@ -119,7 +119,7 @@ class VerdictTest {
     double[] byNetwork = all(0.95);
     byNetwork[6] = -9;
     byNetwork[41] = -8;
-    Verdict verdict = Verdict.of(
+    FitVerdict verdict = FitVerdict.of(
         judged(new Share(0.5, 0.02), new Share(0.75, 0.05), 0.95),
         new Comparison(
             statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0.96)), 0.03),
@@ -132,7 +132,7 @@ class VerdictTest {
   void shouldSayThatTrialsOfTheNetworkVaryTooLittle() {
     Comparison tooRegular = new Comparison(
         statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1)), 0);
-    assertThat(Verdict.variability(tooRegular)).get().asString().contains("0.95 instead of 1.54");
-    assertThat(Verdict.variability(comparison(all(1), 1, 0))).isEmpty();
+    assertThat(FitVerdict.variability(tooRegular)).get().asString().contains("0.95 instead of 1.54");
+    assertThat(FitVerdict.variability(comparison(all(1), 1, 0))).isEmpty();
   }
 }

@@ -9,15 +9,15 @@ import java.util.OptionalInt;
  * @param steps 1-based step of each spike
  * @param neurons 0-based neuron of each spike
  */
-record SpikeTable(double[] steps, double[] neurons) {
-  static final SpikeTable EMPTY = new SpikeTable(new double[0], new double[0]);
+record CaseSpikes(double[] steps, double[] neurons) {
+  static final CaseSpikes EMPTY = new CaseSpikes(new double[0], new double[0]);
 
   int size() {
     return steps.length;
   }
 
   /** Returns the first step in which different neurons fire; empty if all spikes are identical. */
-  OptionalInt firstDifference(SpikeTable other) {
+  OptionalInt firstDifference(CaseSpikes other) {
     int same = 0;
     int shorter = Math.min(size(), other.size());
     while (same < shorter && steps[same] == other.steps[same] && neurons[same] == other.neurons[same]) {

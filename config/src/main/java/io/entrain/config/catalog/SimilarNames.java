@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Finds known names that are similar to a misspelled one. */
-public final class Spelling {
+public final class SimilarNames {
   private static final int MAX_NAMES = 3;
 
-  private Spelling() {}
+  private SimilarNames() {}
 
   /** A suggestion to append to a message, such as {@code ", did you mean tau_plas?"}; empty if no known name is similar. */
   public static String hint(String name, Collection<String> known) {
