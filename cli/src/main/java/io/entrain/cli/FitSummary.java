@@ -63,7 +63,7 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
       }
       return;
     }
-    if (!(judged.explainable().value() > 2 * judged.explainable().error())) {
+    if (!judged.hasSignal()) {
       screen.text(
           "These " + judged.trialCount()
               + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");

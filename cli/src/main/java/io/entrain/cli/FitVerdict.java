@@ -71,7 +71,7 @@ record FitVerdict(Limit limit, String text) {
     if (alignment.isPresent()) {
       return new FitVerdict(Limit.ALIGNMENT, "What limits the result is how the trials are aligned: " + alignment.get());
     }
-    if (!(judged.explainable().value() > 2 * judged.explainable().error())) {
+    if (!judged.hasSignal()) {
       return new FitVerdict(
           Limit.NOISE,
           "What limits the result is the recording: noise hides the responses. If the neurons should respond, check that the trials are "

@@ -147,7 +147,7 @@ final class CheckpointDirectory {
   private Path newFolder() throws IOException {
     for (int number = 1;; number++) {
       try {
-        return Files.createDirectory(path.resolve("earlier-" + number));
+        return Files.createDirectory(path.resolve(CheckpointNames.earlierFolder(number)));
       } catch (FileAlreadyExistsException _) {
         // That of another training.
       }

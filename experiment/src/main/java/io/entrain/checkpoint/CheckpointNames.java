@@ -40,6 +40,11 @@ final class CheckpointNames {
     return "ckpt" + id.loop() + epoch(id.epoch()) + (save == 0 ? "" : "-s" + save) + (firstNeuron < 0 ? "" : "-n" + firstNeuron);
   }
 
+  /** The folder, counted from 1, to which a new training moves the checkpoints of an earlier one. */
+  static String earlierFolder(int number) {
+    return "earlier-" + number;
+  }
+
   static String weights(String stem) {
     return "wpWeightIn-" + stem + ".h5";
   }

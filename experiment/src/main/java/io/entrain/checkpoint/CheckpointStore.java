@@ -24,6 +24,9 @@ import java.util.function.Supplier;
  * names contain the number of the epoch and the first neuron of the part, as in {@code P-ckpt100-r7-n2048.h5}, and the manifest is
  * {@code ckpt100-r7.json}. A writer never changes files of later epochs.
  *
+ * <p>{@link CheckpointNames} has all names, {@link CheckpointCatalog} chooses among checkpoints, {@link CheckpointDirectory} moves and
+ * deletes their files.
+ *
  * <p>Not thread-safe. Does blocking I/O.
  */
 public final class CheckpointStore {

@@ -28,6 +28,9 @@ public record SpikeDatasets(long[] offsets, double[] startMs, double[] stopMs, i
   /** Attribute of the root with the number of neurons. */
   public static final String COUNT = "neurons";
 
+  /** By this time, readers move a spike off the edge of a bin, so that no rounding error decides to which bin it belongs. */
+  public static final double EDGE_MS = 1e-5;
+
   private static final int MAGIC = 0x0A7A;
   private static final String POPULATION = "spikes/network";
   private static final String TIMES = POPULATION + "/timestamps";

@@ -17,9 +17,6 @@ public final class TrialRates {
   /** Column of the neurons with the share of the windows in which each was observed, if that is not all. */
   public static final String OBSERVED = "observed";
 
-  /** Moves spikes away from the edges of bins, so that no rounding error moves them across. */
-  private static final double EDGE_MS = 1e-5;
-
   private TrialRates() {}
 
   /**
@@ -52,7 +49,7 @@ public final class TrialRates {
       if (table.tasks()[trial] == task) {
         trials++;
         for (int spike = (int) table.offsets()[trial]; spike < table.offsets()[trial + 1]; spike++) {
-          int row = (int) ((spikes.timesMs()[spike] - table.startMs()[trial] + EDGE_MS) / 1000 / timing.binWidthS());
+          int row = (int) ((spikes.timesMs()[spike] - table.startMs()[trial] + SpikeDatasets.EDGE_MS) / 1000 / timing.binWidthS());
           if (row < timing.rows()) {
             counts[row * spikes.neurons() + spikes.neuronOfSpike()[spike]]++;
           }

@@ -22,9 +22,6 @@ import java.util.stream.IntStream;
  */
 public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial> trials) {
   private static final String STIM_OFF = "stim_off_ms";
-  /** Moves spikes away from the edges of bins, so that no rounding error moves them across. */
-  private static final double EDGE_MS = 1e-5;
-
   public SpikeTrains {
     trials = List.copyOf(trials);
   }
@@ -147,7 +144,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       }
       boolean simulated = file.hasAttribute("/", STIM_OFF);
       double skip = simulated ? file.number("/", STIM_OFF) : 0;
-      double edge = simulated ? EDGE_MS : -EDGE_MS;
+      double edge = simulated ? SpikeDatasets.EDGE_MS : -SpikeDatasets.EDGE_MS;
       double period = IntStream.range(0, table.tasks().length).mapToDouble(i -> table.stopMs()[i] - table.startMs()[i] - skip).min()
           .orElseThrow();
       if (!(period > 0)) {

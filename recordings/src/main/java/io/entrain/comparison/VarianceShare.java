@@ -53,6 +53,11 @@ public record VarianceShare(
     }
   }
 
+  /** Whether the responses stand out from the noise, by two standard errors. */
+  public boolean hasSignal() {
+    return explainable.value() > 2 * explainable.error();
+  }
+
   /**
    * Compares groups of trials and neurons.
    *
