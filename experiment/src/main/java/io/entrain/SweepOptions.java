@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
  * return them. By default, there is one network, with seed 1, and each is tested in 40 trials.
  */
 public final class SweepOptions {
-  private static final int TRIALS = 40;
+  /** Default number of trials in which each network is tested. */
+  public static final int DEFAULT_TRIALS = 40;
 
   private final int loops;
   private final List<SweptParameter> swept = new ArrayList<>();
-  private int trials = TRIALS;
+  private int trials = DEFAULT_TRIALS;
   private @Nullable InitOptions init;
 
   private SweepOptions(int loops) {

@@ -47,7 +47,7 @@ final class AnalyseCommand extends BaseCommand {
       names = {"-n", "--ntrials"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      defaultValue = "20",
+      defaultValue = "" + AnalysisOptions.DEFAULT_TRIALS,
       description = "Number of trials of each task in which activity is measured; an even number (default: ${DEFAULT-VALUE}).")
   private int trials;
 

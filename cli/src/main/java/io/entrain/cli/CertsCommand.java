@@ -41,7 +41,7 @@ final class CertsCommand extends BaseCommand {
       names = "--valid",
       paramLabel = "DAYS",
       converter = OptionConverters.Positive.class,
-      defaultValue = "365",
+      defaultValue = "" + Validity.NODE_DAYS,
       description = "Validity of the certificates in days (default: ${DEFAULT-VALUE}).")
   private int days;
 

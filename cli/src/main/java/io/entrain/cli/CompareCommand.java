@@ -41,6 +41,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = "  entrain compare my-data recorded-spikes.h5 --bin 50")
 final class CompareCommand extends BaseCommand {
+  static final int BIN_MS = 50;
+
   @Mixin
   private SharedOptions.Figures figures;
   @Mixin
@@ -56,7 +58,7 @@ final class CompareCommand extends BaseCommand {
       names = "--bin",
       paramLabel = "MS",
       converter = OptionConverters.Positive.class,
-      defaultValue = "50",
+      defaultValue = "" + BIN_MS,
       description = "Width of the bins in which responses are compared, ms (default: ${DEFAULT-VALUE}).")
   private int binMs;
 

@@ -134,7 +134,6 @@ final class FitCommand extends BaseCommand {
    * @param command the command that the user has typed, which also continues an interrupted fit
    */
   record Fit(Path directory, Path recording, GivenSettings given, SharedOptions.Threads threads, String command, Screen screen) {
-    private static final int BIN_MS = 50;
     private static final int TRIALS = 50;
 
     /** File for what only experts need to know of the fit. */
@@ -196,7 +195,7 @@ final class FitCommand extends BaseCommand {
       try (ExecutorService drawing = Executors.newSingleThreadExecutor()) {
         CompletableFuture<Path> drawn = CompletableFuture.supplyAsync(() -> draw(tested, format), drawing);
         if (ConvertedRecording.hasTrials(recording)) {
-          compared = CompareCommand.Report.compare(directory, recording, BIN_MS, heldOut, format, screen);
+          compared = CompareCommand.Report.compare(directory, recording, CompareCommand.BIN_MS, heldOut, format, screen);
         } else {
           screen.line("The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
         }
@@ -227,7 +226,7 @@ final class FitCommand extends BaseCommand {
     private static TrainOptions options(int lastLoop, int tasks) {
       int interval = interval(tasks);
       return new TrainOptions(
-          lastLoop, 1, true, null, Duration.ofMinutes(5), 0,
+          lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
           new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),
           new TrainOptions.Patience(PATIENCE * interval, FEWEST * interval, LEAST_GAIN));
     }

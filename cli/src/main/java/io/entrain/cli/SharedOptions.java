@@ -149,7 +149,7 @@ final class SharedOptions {
     @Option(
         names = "--checkpoint-every",
         paramLabel = "T",
-        defaultValue = "5m",
+        defaultValue = TrainOptions.CHECKPOINT_MINUTES + "m",
         converter = OptionConverters.Time.class,
         description = "Time between checkpoints, such as 30s, 5m, 2h (default: ${DEFAULT-VALUE}).")
     private Duration checkpointEvery;
@@ -175,7 +175,7 @@ final class SharedOptions {
         names = "--validate-trials",
         paramLabel = "M",
         converter = OptionConverters.Positive.class,
-        defaultValue = "4",
+        defaultValue = "" + TrainOptions.VALIDATION_TRIALS,
         description = "Number of these trials, for each task (default: ${DEFAULT-VALUE}).")
     private int validateTrials;
 

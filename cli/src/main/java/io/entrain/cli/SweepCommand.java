@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.SweepOptions;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.initialisation.InitOptions;
@@ -33,7 +34,6 @@ import picocli.CommandLine.Parameters;
     })
 final class SweepCommand extends ClientCommand {
   private static final int LOOPS = 100;
-  private static final int TRIALS = 40;
 
   @Mixin
   private SharedOptions.Figures figures;
@@ -66,7 +66,7 @@ final class SweepCommand extends ClientCommand {
       names = "--ntrials",
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      defaultValue = "" + TRIALS,
+      defaultValue = "" + SweepOptions.DEFAULT_TRIALS,
       description = "Number of test trials of each task, at least 2 (default: ${DEFAULT-VALUE}).")
   private int trials;
 

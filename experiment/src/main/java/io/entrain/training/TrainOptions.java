@@ -73,13 +73,16 @@ public record TrainOptions(
   /** Default number of trials of each task in a validation. */
   public static final int VALIDATION_TRIALS = 4;
 
+  /** Default time between two checkpoints. */
+  public static final int CHECKPOINT_MINUTES = 5;
+
   /**
    * Default time between two checkpoints.
    *
    * @deprecated use {@link #ofLoops}, which sets it
    */
   @Deprecated
-  public static final Duration DEFAULT_CHECKPOINT_EVERY = Duration.ofMinutes(5);
+  public static final Duration DEFAULT_CHECKPOINT_EVERY = Duration.ofMinutes(CHECKPOINT_MINUTES);
 
   /** Options without validation and patience. */
   public TrainOptions(

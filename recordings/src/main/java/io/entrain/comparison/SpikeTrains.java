@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
  */
 public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial> trials) {
   private static final String STIM_OFF = "stim_off_ms";
+
   public SpikeTrains {
     trials = List.copyOf(trials);
   }

@@ -16,8 +16,8 @@ public record Validity(Duration backdated, int days) {
 
   /** Ten years, for an authority. */
   public static final Validity AUTHORITY = ofDays(3650);
-  /** One year, for a node. */
-  public static final Validity NODE = ofDays(365);
+  public static final int NODE_DAYS = 365;
+  public static final Validity NODE = ofDays(NODE_DAYS);
 
   /** Checks the duration. */
   public Validity {
