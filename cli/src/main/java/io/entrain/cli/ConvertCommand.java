@@ -173,7 +173,8 @@ final class ConvertCommand extends BaseCommand {
         conversion.result().write(given.target);
         return RecordingNotes.of(conversion.result(), given.target);
       }).forEach(note -> screen.line("note: " + note));
-      screen.line("wrote " + given.target + "; to train a network on it: entrain fit my-network " + SafeText.shellWord(given.target));
+      String fit = Screen.program() + " fit my-network " + SafeText.shellWord(given.target);
+      screen.line("wrote " + given.target + "; to train a network on it: " + fit);
     }
 
     private ConversionSettings settings() {

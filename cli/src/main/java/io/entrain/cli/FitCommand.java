@@ -202,7 +202,7 @@ final class FitCommand extends BaseCommand {
         picture = ProgressDisplay.during(screen, "drawing figures", () -> result(drawn));
       }
       new FitSummary(directory, heldOut, picture, Optional.of(trials), RecordedNetwork.inputs(experiment.config()), screen)
-          .print(compared);
+          .print(compared, format);
       return true;
     }
 

@@ -5,6 +5,7 @@ import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.files.SafeText;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.plot.ComparisonFigure;
+import io.entrain.plot.Format;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTrials> trials, Inputs inputs, Screen screen) {
   /** {@code results}: null if the recording has only mean rates, with which the network cannot be compared. */
-  void print(ComparisonFigure.@Nullable Results results) {
+  void print(ComparisonFigure.@Nullable Results results, Format format) {
     if (results != null) {
       VarianceShare judged = results.shares().getLast();
       share(judged);
@@ -36,10 +37,11 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
     }
     String network = SafeText.shellWord(directory);
     screen.line("recorded and model rates of typical neurons: " + picture);
-    screen.line("all results on one page: entrain page " + network);
+    screen.line("all results on one page: " + Screen.program() + " page " + network);
     if (DeterminedWeights.read(directory).areDetermined()) {
       screen.text("The weights also predict how single trials differ, as well as this recording allows. Next, silence some neurons:");
-      screen.line("  entrain test " + network + " --silence 10% " + duringTrial());
+      String figures = format == Format.PDF ? "" : " --format " + format.name().toLowerCase(Locale.ROOT);
+      screen.line("  " + Screen.program() + " test " + network + " --silence 10% " + duringTrial() + figures);
     }
   }
 

@@ -41,7 +41,7 @@ final class ImportCommand extends BaseCommand {
     int loop = new OriginalImport(source, directory, threads.count(), note -> screen.line("note: " + note)).run(checkpoint);
     String options = loop == 0 ? " -n 100" : " -n 100 -r latest";
     screen.line("imported " + (loop == 0 ? "the untrained network" : "the network of loop " + loop) + " to " + directory);
-    screen.line("to train it: entrain train " + SafeText.shellWord(directory) + options);
+    screen.line("to train it: " + Screen.program() + " train " + SafeText.shellWord(directory) + options);
     return ExitCode.OK;
   }
 }

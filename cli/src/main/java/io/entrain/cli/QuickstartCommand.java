@@ -94,9 +94,9 @@ final class QuickstartCommand extends BaseCommand {
       boolean complete = fit.run(null, FitStart.Told.DEFAULT, RecordedCouplings.Wanted.DEFAULT, loops, format);
       if (complete) {
         screen.line("Next steps:");
-        screen.line("  entrain inspect MY-RECORDING                 see what Entrain reads from your own files");
-        screen.line("  entrain convert --help                       choose units, trials and events");
-        screen.line("  entrain fit my-data session.h5               train a network on the result");
+        screen.line("  " + Screen.program() + " inspect MY-RECORDING                 see what Entrain reads from your own files");
+        screen.line("  " + Screen.program() + " convert --help                       choose units, trials and events");
+        screen.line("  " + Screen.program() + " fit my-data session.h5               train a network on the result");
       }
       return complete;
     }
@@ -164,9 +164,9 @@ final class QuickstartCommand extends BaseCommand {
       LearningCurveFigure.write(LearningCurveFile.read(directory), results, directory, format).forEach(file -> screen.line("  " + file));
       TestFigures.write(results, directory, format, null).forEach(file -> screen.line("  " + file));
       screen.line("Next steps:");
-      screen.line("  entrain train " + SafeText.shellWord(directory) + " -n 50 -r latest     train this network longer");
-      screen.line("  entrain param " + SafeText.shellWord(directory) + "                     show its parameters");
-      screen.line("  entrain init my-data                         start your own experiment");
+      screen.line("  " + Screen.program() + " train " + SafeText.shellWord(directory) + " -n 50 -r latest     train this network longer");
+      screen.line("  " + Screen.program() + " param " + SafeText.shellWord(directory) + "                     show its parameters");
+      screen.line("  " + Screen.program() + " init my-data                         start your own experiment");
     }
 
     /** Loop of the newest checkpoint, 0 if there is none. */

@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.files.IoFailures;
+import io.entrain.files.SafeText;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,6 +58,11 @@ final class Screen {
     Console console = System.console();
     boolean terminal = console != null && console.isTerminal();
     return new Screen(out, err, terminal && !"dumb".equals(System.getenv("TERM")));
+  }
+
+  /** How commands that are suggested to the user begin: with the path of the program if it is not installed. */
+  static String program() {
+    return SafeText.shellWord(System.getProperty("entrain.typed", "entrain"));
   }
 
   /** Whether a progress bar can be shown. */

@@ -187,7 +187,7 @@ final class TrainCommand extends BaseCommand {
     private static String resumption(Entrain experiment, RunOptions run, Backend backend, int shards, int done) {
       TrainOptions options = run.training();
       RestorePoint from = done > 0 ? new RestorePoint.Latest() : options.restorePoint();
-      StringBuilder command = new StringBuilder("entrain train ").append(SafeText.shellWord(experiment.directory()));
+      StringBuilder command = new StringBuilder(Screen.program() + " train ").append(SafeText.shellWord(experiment.directory()));
       if (run.total()) {
         command.append(" --until ").append(options.loops());
       } else {

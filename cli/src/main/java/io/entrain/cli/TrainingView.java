@@ -30,7 +30,7 @@ record TrainingView(boolean everyLoop, List<String> conditions, @Nullable String
 
   /** The command as the user has typed it. */
   static String typed(CommandSpec command) {
-    StringBuilder text = new StringBuilder("entrain");
+    StringBuilder text = new StringBuilder(Screen.program());
     for (String argument : command.root().commandLine().getParseResult().originalArgs()) {
       text.append(' ').append(SafeText.shellWord(argument));
     }
