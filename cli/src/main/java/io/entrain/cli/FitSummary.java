@@ -39,7 +39,9 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
     screen.line("recorded and model rates of typical neurons: " + picture);
     screen.line("all results on one page: " + Screen.program() + " page " + network);
     if (DeterminedWeights.read(directory).areDetermined()) {
-      screen.text("The weights also predict how single trials differ, as well as this recording allows. Next, silence some neurons:");
+      screen.text(
+          "The weights also predict which neurons fluctuate together, as well as this recording allows. Input that they share from "
+              + "neurons that were not recorded looks the same. Next, silence some neurons:");
       String figures = format == Format.PDF ? "" : " --format " + format.name().toLowerCase(Locale.ROOT);
       screen.line("  " + Screen.program() + " test " + network + " --silence 10% " + duringTrial() + figures);
     }

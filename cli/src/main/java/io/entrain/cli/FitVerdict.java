@@ -112,7 +112,7 @@ record FitVerdict(Limit limit, String text) {
     if (!(missing.value() > Math.max(SMALL, 2 * missing.error()))) {
       return new FitVerdict(
           Limit.RECORDING,
-          "What limits the result is the recording, not the network: " + mean + ", hardly more or less. Only more trials would show more.");
+          "What limits the result is mainly the recording: " + mean + ", and the network is about as good. More trials would help most.");
     }
     return new FitVerdict(Limit.INPUTS, "What limits the result is what the network is told: " + mean + ". " + advice(trials, inputs));
   }
@@ -159,7 +159,8 @@ record FitVerdict(Limit limit, String text) {
         ? Optional.of(
             String.format(
                 Locale.ROOT,
-                "Trials of the network vary less than recorded ones: variance of spike counts / mean (Fano factor) %.2f instead of %.2f.",
+                "Trials of the network vary less than recorded ones: the Fano factor of their spike counts is %.2f instead of %.2f. It "
+                    + "has no slow changes of state, such as attention; judge it by mean rates, not by their spread.",
                 network, recorded))
         : Optional.empty();
   }

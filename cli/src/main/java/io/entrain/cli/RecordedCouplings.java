@@ -84,7 +84,7 @@ final class RecordedCouplings {
   String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs) {
     estimate(OptionalDouble.empty());
     if (known().isEmpty() && wanted.excitatory() == null) {
-      screen.text("note: it is not known which neurons excite; the first half is only called excitatory. If you know them: --excitatory");
+      screen.text("note: it is not known which neurons excite, so each may both excite and inhibit. If you know them: --excitatory");
     }
     OptionalInt count =
         wanted.excitatory() == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());

@@ -125,6 +125,9 @@ final class TrainCommand extends BaseCommand {
           StopSignal stop = StopSignal.listen(screen)) {
         screen.detail(RunText.loopHeader(options.validation() != null)); // at once, before any data is read
         if (screen.isBrief()) {
+          if (!view.conditions().isEmpty()) {
+            screen.text(TrainingView.COLUMNS);
+          }
           screen.line(view.header(options.validation() != null));
         }
         progress.advanced("training", 0, options.loops());

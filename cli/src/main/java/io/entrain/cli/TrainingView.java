@@ -19,6 +19,10 @@ record TrainingView(boolean everyLoop, List<String> conditions, @Nullable String
   /** That of {@code entrain train}. */
   static final TrainingView OF_TRAIN = new TrainingView(true, List.of(), null);
 
+  /** What the columns of the short table mean in a network that learns a recording. */
+  static final String COLUMNS =
+      "The network learns currents that give the recorded rates. Its rate below includes a lead-in before the recorded time.";
+
   /** Widest names of conditions that leave the table within 80 columns. */
   private static final int WIDEST = 32;
 
@@ -39,7 +43,7 @@ record TrainingView(boolean everyLoop, List<String> conditions, @Nullable String
 
   /** Header of the short table, which fits a terminal of 80 columns. */
   String header(boolean validated) {
-    return line("loop", CONDITION, "rate (Hz)", validated ? "fitted trials explained" : "correlation");
+    return line("loop", CONDITION, "rate (Hz)", validated ? "currents explained" : "correlation");
   }
 
   /** A line of the short table. The last column is the result of the validation, or the correlation if there is none. */
@@ -61,6 +65,6 @@ record TrainingView(boolean everyLoop, List<String> conditions, @Nullable String
     int width = conditions.stream().mapToInt(String::length).reduce(CONDITION.length(), Math::max);
     int shown = Math.min(width, WIDEST);
     String name = condition.length() > shown ? condition.substring(0, shown - 3) + "..." : condition;
-    return String.format(Locale.ROOT, "%6s   %-" + shown + "s   %9s   %23s", loop, name, rate, fit);
+    return String.format(Locale.ROOT, "%6s   %-" + shown + "s   %9s   %18s", loop, name, rate, fit);
   }
 }

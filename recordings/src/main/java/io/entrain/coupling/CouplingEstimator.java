@@ -104,7 +104,8 @@ public final class CouplingEstimator {
     Choice best = choose(expected, leftOut);
     if (!(best.explained.value() > CERTAINTY * best.explained.error())) {
       return new NotDetermined(
-          "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response");
+          "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response; they may be "
+              + "uncoupled, but weak couplings show only in some hundred trials");
     }
     Arrays.fill(fitted, true);
     ExpectedCounts ofAll = new ExpectedCounts(trials, fitted);
@@ -226,7 +227,7 @@ public final class CouplingEstimator {
   public static Optional<String> whyTooCoarse(SpikeTrains trials) {
     String need = "; couplings need spike times, or spikes that were counted in bins of at most " + text(SpikeCounts.BIN_MS) + " ms";
     if (trials.trials().stream().flatMapToDouble(trial -> Arrays.stream(trial.counts())).anyMatch(n -> Math.abs(n - Math.rint(n)) > 1e-3)) {
-      return Optional.of("its activity consists of rates, or of counts in wider bins than those of --bin" + need);
+      return Optional.of("it consists of rates, or its spikes were counted in wide bins" + need);
     }
     return trials.binMs() > SpikeCounts.BIN_MS
         ? Optional.of("its activity is stored in bins of " + text(trials.binMs()) + " ms (--bin)" + need)

@@ -122,7 +122,7 @@ final class CouplingEstimatorTest {
     SpikeTrains spikes = coupled().trials(20);
     assertThat(CouplingEstimator.whyTooCoarse(counted(spikes, 2))).isEmpty();
     assertThat(CouplingEstimator.estimate(counted(spikes, 0.2))).isInstanceOfSatisfying(
-        NotDetermined.class, result -> assertThat(result.reason()).contains("counts in wider bins"));
+        NotDetermined.class, result -> assertThat(result.reason()).contains("counted in wide bins"));
   }
 
   private static SpikeTrains counted(SpikeTrains spikes, double count) {
