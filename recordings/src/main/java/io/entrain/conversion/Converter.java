@@ -21,6 +21,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** Computes the targets of all tasks from a recording. */
@@ -110,7 +111,29 @@ final class Converter {
     int[] trials = IntStream.range(0, plan.tasks().size()).map(plan::trials).toArray();
     List<String> notes = new ArrayList<>(plan.notes());
     windows.flatMap(this::silence).ifPresent(notes::add);
+    if (recording instanceof SpikeRecording spikes) {
+      shortTrials(spikes, kept, used).ifPresent(notes::add);
+    }
     return new Conversion(result, table, choice, plan.choice(), trials, notes);
+  }
+
+  /** Says that trials end inside the window, if nothing seems to have been recorded after their ends. */
+  private Optional<String> shortTrials(SpikeRecording spikes, int[] kept, int[] used) {
+    if (!recording.trials().table().has(Trials.STOP)) {
+      return Optional.empty();
+    }
+    double[] stopS = recording.trials().event(Trials.STOP);
+    IntToDoubleFunction endS = trial -> plan.zeroS()[trial] + plan.window().toS();
+    int[] early = Arrays.stream(used).filter(trial -> stopS[trial] + timing.binWidthS() < endS.applyAsDouble(trial)).toArray();
+    boolean silent = Arrays.stream(early).allMatch(
+        trial -> Arrays.stream(kept).allMatch(
+            unit -> spikes.first(unit, stopS[trial] + timing.binWidthS()) == spikes.first(unit, endS.applyAsDouble(trial))
+                && spikes.observed().contains(unit, stopS[trial], endS.applyAsDouble(trial))));
+    return early.length > 0 && silent
+        ? Optional.of(
+            "short-trials: " + early.length + " trials end inside the window, and no unit fires after their end. This counts as "
+                + "silence, and makes the rates too low; choose a shorter --window, or leave them out with --keep-trials")
+        : Optional.empty();
   }
 
   /** Says that nothing seems to have been recorded at the beginning or the end of all windows. */

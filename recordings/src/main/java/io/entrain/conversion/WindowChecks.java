@@ -75,7 +75,8 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     if (overlapping > 0) {
       notes.add(
           "overlapping-windows: the windows of " + overlapping
-              + " trials begin before the previous one ends; the spikes in both count twice");
+              + " trials begin before the previous one ends; the spikes in both count twice. This makes held-out trials look a "
+              + "little better; a shorter --window avoids it");
     }
     if (late > 0 && recording.trials().count() > 1) {
       notes.add("late-windows: the windows of " + late + " trials end more than 1 s after the last spike; was the recording stopped?");

@@ -99,6 +99,22 @@ class RecordingNotesTest {
         .anyMatch(note -> note.startsWith("the window ends with the shortest trial, after 2.00 s, but half of the trials last 5.00 s"));
   }
 
+  private static List<String> notesOnShortTrial(double... spikesS) {
+    AttributeTable trials = AttributeTable.ofRows(2).with(Trials.START, new double[] {0, 10}).with(Trials.STOP, new double[] {1, 12});
+    SpikeRecording recording =
+        new SpikeRecording(AttributeTable.ofRows(1).with("id", new double[] {1}), new Trials(trials), spikesS, new int[] {0, 3});
+    ConversionSettings settings =
+        new ConversionSettings(
+            Trials.START, Optional.of(new Window(0, 2)), 0.05, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(), 1);
+    return Converter.convert(recording, settings, "{}", ProgressListener.NONE).notes();
+  }
+
+  @Test
+  void shouldSayThatTheTimeAfterAShortTrialCountsAsSilenceOnlyIfNothingWasRecordedThere() {
+    assertThat(notesOnShortTrial(0.1, 0.9, 11.9)).anyMatch(note -> note.startsWith("short-trials: 1 trials end inside the window"));
+    assertThat(notesOnShortTrial(0.1, 1.5, 11.9)).noneMatch(note -> note.startsWith("short-trials"));
+  }
+
   @Test
   void shouldSayThatTheWindowHasNoEvent() {
     assertThat(notes(0.8, new Window(0.25, 0.75))).singleElement().asString().startsWith("no event of the trials lies in the window");
