@@ -121,32 +121,33 @@ public final class ComparisonFigure {
   private static PanelGrid variance(List<VarianceShare> shares, String yardstick) {
     CurvePlot plot = new CurvePlot();
     List<String> names = new ArrayList<>();
+    double highest = 100;
     for (VarianceShare share : shares) {
       int row = names.size();
-      double ceiling = Math.max(0, 100 * share.explainable().value());
-      double explained = share.explained().isKnown() ? ceiling * share.explained().value() : Double.NaN;
-      plot.bar("ceiling " + row, 0, ceiling, row - 0.2, 0.36, Theme.PALE_GREY);
-      if (!Double.isNaN(explained)) {
-        plot.bar("network " + row, 0, Math.max(0, explained), row + 0.2, 0.36, Theme.BLUE);
+      plot.bar("signal " + row, 0, 100, row, Theme.PALE_GREY);
+      if (share.explained().isKnown()) {
+        double explained = 100 * share.explained().value();
+        plot.bar("network " + row, 0, Math.max(0, explained), row, 0.36, Theme.BLUE);
+        addError(plot, explained, 100 * share.explained().error(), row);
+        highest = Math.max(highest, explained);
       }
       if (share.explainedByMean().isKnown()) {
-        plot.tick("mean " + row, Math.max(0, ceiling * share.explainedByMean().value()), row, Theme.ORANGE);
+        plot.tick("mean " + row, Math.max(0, 100 * share.explainedByMean().value()), row, Theme.ORANGE);
+        highest = Math.max(highest, 100 * share.explainedByMean().value());
       }
-      addError(plot, ceiling, 100 * share.explainable().error(), row - 0.2);
-      addError(plot, explained, ceiling * share.explained().error(), row + 0.2);
       String name = share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons());
       names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " %" : name);
     }
     List<Legend.Entry> entries =
         new ArrayList<>(
             List.of(
-                Legend.Entry.band("signal: the variance that is not noise", Theme.PALE_GREY),
-                Legend.Entry.band("explained by the network; at the left, in % of the signal", Theme.BLUE)));
+                Legend.Entry.band("signal: variance of the mean responses without noise", Theme.PALE_GREY),
+                Legend.Entry.band("explained by the network; above 100 %: noise, too", Theme.BLUE)));
     if (shares.stream().anyMatch(share -> share.explainedByMean().isKnown())) {
       entries.add(Legend.Entry.line("by the " + yardstick, Theme.LINE, Theme.ORANGE));
     }
-    PanelGrid.Panel panel = new PanelGrid.Panel(null, null, plot.finishNamed(PERCENT, names));
-    return new PanelGrid(List.of(panel), 1, 1, new Legend(entries), "variance of the recorded mean responses (%), \u00b1 s.e.", null);
+    PanelGrid.Panel panel = new PanelGrid.Panel(null, null, plot.finishNamed(NiceScale.exactly(0, highest + 5, 7), names));
+    return new PanelGrid(List.of(panel), 1, 1, new Legend(entries), "share of the signal (%), \u00b1 s.e.", null);
   }
 
   private static void addError(CurvePlot plot, double value, double error, double row) {

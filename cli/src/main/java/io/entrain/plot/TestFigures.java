@@ -49,8 +49,9 @@ public final class TestFigures {
     }
     results.overview().rates().ifPresent(
         rates -> add(files, PopulationFigure.of(results, rates), PopulationFigure.table(results, rates), directory, "population", format));
+    boolean recorded = results.recordedRates();
     results.overview().weights().filter(weights -> weights.groups().size() > 1).ifPresent(
-        weights -> add(files, WeightsFigure.of(weights), WeightsFigure.table(weights), directory, "weights", format));
+        weights -> add(files, WeightsFigure.of(weights, recorded), WeightsFigure.table(weights), directory, "weights", format));
     if (!results.correlations().isEmpty()) {
       files.addAll(FitFigure.of(results).write(directory.resolve("test-fit"), format));
       files.add(correlations(results).write(directory.resolve("test-correlation.csv")));

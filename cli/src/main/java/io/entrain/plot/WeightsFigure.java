@@ -12,6 +12,7 @@ final class WeightsFigure {
   private static final double WIDE = 510;
   private static final double STRIPS = 45;
   private static final String TITLE = "Plastic weights between groups";
+  private static final String ONLY_THE_MODEL = "Weights of the model. If 'fit' warns, they say nothing of the brain.";
   private static final int FEW_GROUPS = 8;
   /** Height of a row with a name, and of a letter of the names below the columns. */
   private static final double ROW = 11;
@@ -22,16 +23,17 @@ final class WeightsFigure {
 
   private WeightsFigure() {}
 
-  static Figure of(GroupWeights weights) {
+  /** {@code recorded}: whether the network has learned a recording, for whose synapses a reader might take these. */
+  static Figure of(GroupWeights weights, boolean recorded) {
     double highest = Math.max(highest(weights.positive()), highest(weights.negative()));
     int[] targets = IntStream.range(0, weights.groups().size()).filter(group -> !Double.isNaN(weights.positive()[group][0])).toArray();
     List<PanelGrid.Panel> panels =
         List.of(
             panel("positive weights", weights.positive(), highest, weights.groups(), targets),
             panel("negative weights", weights.negative(), highest, weights.groups(), targets));
-    Legend legend =
-        new Legend(
-            List.of(Legend.Entry.scale(String.format(Locale.ROOT, "sum of the weights onto a neuron, from 0 to \u00b1%.3g ms", highest))));
+    Legend.Entry scale =
+        Legend.Entry.scale(String.format(Locale.ROOT, "summed weights, 0 to \u00b1%.3g (current \u00d7 ms per spike)", highest));
+    Legend legend = new Legend(recorded ? List.of(Legend.Entry.text(ONLY_THE_MODEL), scale) : List.of(scale));
     String description = "mean over the postsynaptic neurons";
     if (weights.groups().size() > MANY_GROUPS) {
       List<Figure.Page> pages =
@@ -41,7 +43,8 @@ final class WeightsFigure {
     panels.getLast().plot().getRangeAxis().setTickLabelsVisible(false);
     double width = weights.groups().size() > FEW_GROUPS ? WIDE : WIDTH;
     int longest = weights.groups().stream().mapToInt(name -> Math.min(name.length(), Theme.LONGEST_NAME)).max().orElse(0);
-    double height = STRIPS + Math.max(width / 2 - 40 - LETTER * longest, ROW * targets.length) + LETTER * longest;
+    double height = STRIPS + (recorded ? ROW : 0)
+        + Math.max(width / 2 - 40 - LETTER * longest, ROW * targets.length) + LETTER * longest;
     return new Figure(TITLE, description, width, height, List.of(new PanelGrid(panels, 2, 1, legend, "from", "onto")));
   }
 
