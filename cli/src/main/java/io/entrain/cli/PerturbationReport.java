@@ -1,9 +1,11 @@
 package io.entrain.cli;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.NeuronAttributes;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.Effect;
@@ -64,6 +66,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
     PerturbationOptions options = new PerturbationOptions(pairs, given.controls, restorePoint, threads, spikes);
     AtomicReference<PerturbationResults> last = new AtomicReference<>();
     LocalExperiment local = LocalExperiment.open(directory, backend);
+    AttributeTable attributes = NeuronAttributes.read(directory, local.config().population().neurons());
     try (ProgressDisplay progress = new ProgressDisplay(screen)) {
       HardwareChoice.run(backend, hardware -> {
         PerturbationRunner.run(new LocalExperiment(local.directory(), hardware), choices, options, progress, results -> {
@@ -71,7 +74,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
           if (spikes != null) {
             screen.line("wrote " + PerturbationResultsFile.folder(directory, results.choice()).resolve(spikes.fileName()));
           }
-          PerturbationNotes.neurons(results, local.config().population()).ifPresent(screen::text);
+          PerturbationNotes.neurons(results, local.config(), attributes).ifPresent(screen::text);
           last.set(results);
         });
         return true;
@@ -118,13 +121,21 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
   private void show(PerturbationResults results, Optional<RecordedTrials> recorded) {
     Path file = PerturbationResultsFile.file(directory, results.choice());
     String network = results.checkpointLoop() == 0 ? "untrained network" : "network of loop " + results.checkpointLoop();
-    screen.line(
-        results.choice() + ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network
-            + time(results, recorded));
+    String time = time(results, recorded);
+    String what = ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network;
+    if (screen.interactive() && !time.isEmpty()) {
+      screen.text(results.choice().change().text() + time + what);
+    } else {
+      screen.line(results.choice() + what + time);
+    }
     Optional<String> warning = DeterminedWeights.warning(directory, results.checkpointLoop());
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
       screen.result(fields(results, task, file, warning));
+      List<String> conditions = recorded.map(RecordedTrials::conditions).orElse(List.of());
+      if (task < conditions.size() && !conditions.get(task).isEmpty()) {
+        screen.line("task #" + (task + 1) + ": " + conditions.get(task));
+      }
       table(task, effects).lines().forEach(screen::line);
       if (!Double.isNaN(effects.halfTimeMs())) {
         screen.line(
@@ -178,9 +189,9 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
   /** How far the activity moves towards another task. */
   private static List<String> positions(int task, TaskPosition position) {
     List<String> lines = new ArrayList<>();
-    if (position.other() >= 0) {
-      String periods = Stream.of(Period.values()).filter(period -> !Double.isNaN(position.in(period).mean()))
-          .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + decimals(position.in(period))).collect(Collectors.joining(", "));
+    String periods = Stream.of(Period.values()).filter(period -> !Double.isNaN(position.in(period).mean()))
+        .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + decimals(position.in(period))).collect(Collectors.joining(", "));
+    if (position.other() >= 0 && !periods.isEmpty()) {
       lines.add("between task #%d (0) and task #%d (1): %s".formatted(position.other() + 1, task + 1, periods));
     } else {
       lines.add("between the tasks: not known, because their activity does not differ more than by chance; more trials (-n) may show it");
@@ -189,6 +200,8 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
       lines.add(
           "%s of the trials end nearer to another task, %s without the perturbation"
               .formatted(percent(position.nearerChanged()), percent(position.nearerAlone())));
+    } else if (!periods.isEmpty()) {
+      lines.add("near which task the trials end is not known: the tasks do not differ enough at their end");
     }
     return lines;
   }

@@ -30,7 +30,7 @@ import org.jfree.chart.ui.Layer;
 import org.jfree.data.Range;
 
 /**
- * The effects of a perturbation over time, on one page with a column for each task: the rate with and without it, its change in each area,
+ * The effects of a perturbation over time, with a column for each task: the rate with and without it, its change in each area,
  * the share of neurons that changed, the correlation with the targets, and the position between the tasks.
  */
 public final class PerturbationFigure {
@@ -39,6 +39,7 @@ public final class PerturbationFigure {
   private static final double ROW_HEIGHT = 92;
   private static final double STRIPS = 50;
   private static final int MAX_TICKS = 4;
+  private static final int MOST_COLUMNS = 4;
   private static final int LONG_MS = 1000;
   private static final Color SHADE = new Color(0xEE, 0xEE, 0xEE);
   private static final Color PALE_ORANGE = new Color(0xF5, 0xD9, 0x9E);
@@ -79,32 +80,36 @@ public final class PerturbationFigure {
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     Figure figure = new PerturbationFigure(results.bins(), recorded).figure(results, names, doubtful);
     List<Path> files = new ArrayList<>(figure.write(base, format));
-    files.addAll(PerturbationTables.write(results, base));
+    files.addAll(PerturbationTables.write(results, base, recorded));
     return files;
   }
 
   private Figure figure(PerturbationResults results, List<String> names, boolean doubtful) {
-    int columns = results.tasks().size();
-    List<Function<TaskEffects, Panel>> rows = new ArrayList<>(List.of(this::rates, this::changes, this::shares, this::correlations));
+    int tasks = results.tasks().size();
+    List<Function<TaskEffects, Panel>> kinds = new ArrayList<>(List.of(this::rates, this::changes, this::shares, this::correlations));
     if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
-      rows.add(this::positions);
+      kinds.add(this::positions);
     }
-    List<Panel> panels = new ArrayList<>();
-    for (Function<TaskEffects, Panel> row : rows) {
-      List<Panel> ofTasks = results.tasks().stream().map(row).toList();
-      equalise(ofTasks);
-      for (int task = 0; task < columns; task++) {
-        String title = row == rows.getFirst() && columns > 1 ? names.get(task) : null;
-        panels.add(new Panel(title, task == 0 ? ofTasks.get(task).yLabel() : null, ofTasks.get(task).plot()));
-      }
-    }
+    List<List<Panel>> rows = kinds.stream().map(kind -> results.tasks().stream().map(kind).toList()).toList();
+    rows.forEach(this::equalise);
     String label = TrialData.TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
-    CaptionedPage page =
-        new CaptionedPage(
-            caption(results.choice().change(), doubtful), new PanelGrid(panels, columns, rows.size(), legend(results), label, null));
-    double width = columns == 1 ? COLUMN_WIDTH : PAGE_WIDTH;
+    int columns = Math.ceilDiv(tasks, Math.ceilDiv(tasks, MOST_COLUMNS));
+    List<CaptionedPage> pages = new ArrayList<>();
+    for (int first = 0; first < tasks; first += columns) {
+      int end = Math.min(tasks, first + columns);
+      List<Panel> panels = new ArrayList<>();
+      for (int row = 0; row < rows.size(); row++) {
+        for (int task = first; task < end; task++) {
+          Panel panel = rows.get(row).get(task);
+          panels.add(new Panel(row == 0 && tasks > 1 ? names.get(task) : null, task == first ? panel.yLabel() : null, panel.plot()));
+        }
+      }
+      PanelGrid grid = new PanelGrid(panels, end - first, rows.size(), legend(results), label, null);
+      pages.add(new CaptionedPage(caption(results.choice().change(), doubtful), grid));
+    }
     String description = results.trials() + " pairs of trials, parameters " + results.parametersDigest();
-    return new Figure(results.choice().toString(), description, width, page.height() + STRIPS + rows.size() * ROW_HEIGHT, List.of(page));
+    double height = pages.getFirst().height() + STRIPS + rows.size() * ROW_HEIGHT;
+    return new Figure(results.choice().toString(), description, tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
   }
 
   /** The time is left out: the shade shows it, on the clock of the figure. */
@@ -126,7 +131,7 @@ public final class PerturbationFigure {
     List<Entry> entries = new ArrayList<>();
     entries.add(Entry.lineInBand("without perturbation", Theme.LINE, Theme.BLACK, Theme.PALE_GREY));
     entries.add(Entry.lineInBand(changed, Theme.LINE, Theme.BLUE, Theme.PALE_BLUE));
-    entries.add(Entry.line("sham: other noise", Theme.LINE, Theme.DARK_GREY));
+    entries.add(Entry.line("sham: other noise, in the lower rows", Theme.LINE, Theme.DARK_GREY));
     entries.add(Entry.band("time of the perturbation", SHADE));
     if (!results.controls().isEmpty()) {
       entries.add(Entry.lineInBand(results.controls().size() + " random sets: mean and range", Theme.LINE, Theme.ORANGE, PALE_ORANGE));

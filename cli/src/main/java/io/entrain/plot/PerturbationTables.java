@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.Estimate;
@@ -13,18 +14,21 @@ import io.entrain.perturbation.TimeBins.Period;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The results of a perturbation as CSV files. Neurons and tasks count from 1, times from the end of the stimulus. */
 final class PerturbationTables {
   private PerturbationTables() {}
 
-  /** Writes the tables. Their names begin with {@code base}. */
-  static List<Path> write(PerturbationResults results, Path base) {
+  /** Writes the tables. Their names begin with {@code base}. With recorded trials, bins also get their time from the event. */
+  static List<Path> write(PerturbationResults results, Path base, Optional<RecordedTrials> recorded) {
+    Clock clock = new Clock(results.bins(), recorded);
     Map<String, CsvTable> tables =
-        new TreeMap<>(Map.of("", summary(results), "-areas", areas(results), "-neurons", neurons(results)));
+        new TreeMap<>(Map.of("", summary(results), "-areas", areas(results, clock), "-neurons", neurons(results, clock)));
     if (results.tasks().size() > 1) {
-      tables.put("-tasks", positions(results));
+      tables.put("-tasks", positions(results, clock));
     }
     return tables.entrySet().stream()
         .map(table -> table.getValue().write(base.resolveSibling(base.getFileName() + table.getKey() + ".csv"))).toList();
@@ -63,16 +67,28 @@ final class PerturbationTables {
     }
   }
 
+  /** Makes tables with a row for each bin. Their last column has the time from the event to which recorded trials are aligned. */
+  private record Clock(TimeBins bins, Optional<RecordedTrials> recorded) {
+    CsvTable table(String... names) {
+      return new CsvTable(Stream.concat(Stream.of(names), recorded.stream().map(_ -> "bin_start_from_event_ms")).toArray(String[]::new));
+    }
+
+    void add(CsvTable table, int bin, Object... cells) {
+      table.add(Stream.concat(Stream.of(cells), recorded.stream().map(trials -> bins.edgeMs(bin) + trials.startMs())).toArray());
+    }
+  }
+
   /** A row for each task and bin. */
-  private static CsvTable positions(PerturbationResults results) {
-    CsvTable table = new CsvTable(
+  private static CsvTable positions(PerturbationResults results, Clock clock) {
+    CsvTable table = clock.table(
         "task", "other_task", "bin_start_ms", "bin_end_ms", "distance_hz", "position", "position_sem", "sham_position",
         "sham_position_sem");
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskPosition position = results.tasks().get(task).perturbation().position();
       TaskPosition sham = results.tasks().get(task).sham().position();
       for (int bin = 0; position.other() >= 0 && bin < results.bins().count(); bin++) {
-        table.add(
+        clock.add(
+            table, bin,
             task + 1, position.other() + 1, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), position.distanceHz()[bin],
             position.changed().get(bin).mean(), position.changed().get(bin).error(), sham.changed().get(bin).mean(),
             sham.changed().get(bin).error());
@@ -82,8 +98,8 @@ final class PerturbationTables {
   }
 
   /** A row for each task, group of neurons and bin. */
-  private static CsvTable areas(PerturbationResults results) {
-    CsvTable table = new CsvTable(
+  private static CsvTable areas(PerturbationResults results, Clock clock) {
+    CsvTable table = clock.table(
         "task", "bin_start_ms", "bin_end_ms", "neurons", "without_hz", "without_sem_hz", "with_hz", "with_sem_hz", "change_hz",
         "change_sem_hz", "area");
     for (int task = 0; task < results.tasks().size(); task++) {
@@ -92,7 +108,8 @@ final class PerturbationTables {
           Estimate alone = group.aloneHz().get(bin);
           Estimate changed = group.changedHz().get(bin);
           Estimate change = group.changeHz().get(bin);
-          table.add(
+          clock.add(
+              table, bin,
               task + 1, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), group.size(), alone.mean(), alone.error(),
               changed.mean(), changed.error(), change.mean(), change.error(), group.name());
         }
@@ -102,13 +119,14 @@ final class PerturbationTables {
   }
 
   /** A row for each task, neuron and bin. */
-  private static CsvTable neurons(PerturbationResults results) {
-    CsvTable table = new CsvTable("task", "neuron", "bin_start_ms", "bin_end_ms", "without_hz", "change_hz", "change_sem_hz");
+  private static CsvTable neurons(PerturbationResults results, Clock clock) {
+    CsvTable table = clock.table("task", "neuron", "bin_start_ms", "bin_end_ms", "without_hz", "change_hz", "change_sem_hz");
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
       for (int neuron = 0; neuron < effects.ratesHz()[0].length; neuron++) {
         for (int bin = 0; bin < results.bins().count(); bin++) {
-          table.add(
+          clock.add(
+              table, bin,
               task + 1, neuron + 1, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), effects.ratesHz()[bin][neuron],
               effects.neurons().get(bin).meanHz()[neuron], effects.neurons().get(bin).errorHz()[neuron]);
         }
