@@ -14,7 +14,7 @@ public final class TrainOptions {
   private int correlationInterval = 1;
   private boolean saveBest;
   private @Nullable RestorePoint restorePoint;
-  private Duration checkpointEvery = Duration.ofMinutes(5);
+  private Duration checkpointEvery = Duration.ofMinutes(io.entrain.training.TrainOptions.CHECKPOINT_MINUTES);
   private int checkpointLoops;
   private io.entrain.training.TrainOptions.@Nullable ValidationInterval validation;
   private io.entrain.training.TrainOptions.@Nullable Patience patience;

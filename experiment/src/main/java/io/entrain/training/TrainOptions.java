@@ -130,7 +130,7 @@ public record TrainOptions(
 
   /** Options with defaults: the run starts from the beginning, measures each loop, and saves a checkpoint every 5 minutes. */
   public static TrainOptions ofLoops(int loops) {
-    return new TrainOptions(loops, 1, false, null, Duration.ofMinutes(5), 0);
+    return new TrainOptions(loops, 1, false, null, Duration.ofMinutes(CHECKPOINT_MINUTES), 0);
   }
 
   /** The same options for a run that starts from this checkpoint; null: from the beginning. */
