@@ -47,7 +47,7 @@ record FitStart(Path directory, Path recording, GivenSettings given, SharedOptio
     RecordedCouplings couplings = new RecordedCouplings(recording, heldOut, wanted, told.predicted(), screen);
     if (NewParameterFile.writeIfMissing(directory, () -> couplings.parameters(rates, told.inputs()))) {
       screen.line("created " + directory.resolve(ConfigLoader.FILE_NAME) + " for the recording");
-      rates.describeEvents().stream().map(SafeText::printable).forEach(screen::text);
+      rates.describeEvents().stream().map(SafeText::printableWords).forEach(screen::text);
     }
     ExperimentConfig config = ConfigLoader.inspect(directory, given).experiment();
     TargetSource targets = targets(rates, heldOut);

@@ -50,7 +50,7 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
   private Optional<String> alignment() {
     Path rates = directory.resolve(FitStart.RATES);
     return Files.exists(rates)
-        ? ConvertedRecording.session(rates).flatMap(session -> TrialEvents.alignmentNote(rates, session)).map(SafeText::printable)
+        ? ConvertedRecording.session(rates).flatMap(session -> TrialEvents.alignmentNote(rates, session)).map(SafeText::printableWords)
         : Optional.empty();
   }
 

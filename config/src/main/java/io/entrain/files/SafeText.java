@@ -2,6 +2,7 @@ package io.entrain.files;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -34,6 +35,11 @@ public final class SafeText {
    */
   public static String printable(String text) {
     return text.isEmpty() ? "\"\"" : escape(text, SafeText::isVisible);
+  }
+
+  /** Sentences with names from users: as {@link #printable}, but only single words are shortened. */
+  public static String printableWords(String text) {
+    return Arrays.stream(text.split(" +")).filter(word -> !word.isEmpty()).map(SafeText::printable).collect(Collectors.joining(" "));
   }
 
   /** The first {@code most} items, separated by commas, and three dots if there are more. */

@@ -50,4 +50,10 @@ class SafeTextTest {
   void shouldQuotePathsForAShellWhereNecessary(Path path, String word) {
     assertThat(SafeText.shellWord(path)).isEqualTo(word);
   }
+
+  @Test
+  void shouldKeepTheEndOfLongSentences() {
+    String advice = "the times in your table may be too late ".repeat(10).strip();
+    assertThat(SafeText.printableWords(advice + " x\ny")).isEqualTo(advice + " " + SafeText.printable("x\ny"));
+  }
 }
