@@ -136,6 +136,9 @@ public final class PerturbationFigure {
     if (!results.controls().isEmpty()) {
       entries.add(Entry.lineInBand(results.controls().size() + " random sets: mean and range", Theme.LINE, Theme.ORANGE, PALE_ORANGE));
     }
+    if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
+      entries.add(Entry.text("last row: only while the tasks differ"));
+    }
     List<Group> areas = areas(results.tasks().getFirst());
     for (int area = 0; areas.size() > 1 && area < areas.size(); area++) {
       entries.add(Entry.line(areas.get(area).name(), Theme.LINE, colour(area)));
