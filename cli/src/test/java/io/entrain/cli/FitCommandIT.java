@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Matcher;
@@ -34,6 +35,16 @@ class FitCommandIT {
     assertThat(run.out()).contains("PSTH", "What limits the result", "all results on one page: entrain page ");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();
     assertRefusesAnotherRecording(directory.resolve("network"));
+    assertPerturbsOnTheClockOfTheRecording(directory.resolve("network"));
+  }
+
+  /** The window of the session begins 500 ms before the tone. */
+  private static void assertPerturbsOnTheClockOfTheRecording(Path network) throws IOException {
+    CommandRun run = CommandRun.of("test", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
+    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "; your units ").doesNotContain("excitatory");
+    List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
+    assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");
+    assertThat(rows.get(1)).startsWith("1,0,").endsWith(",-500");
   }
 
   private void assertRefusesAnotherRecording(Path network) throws IOException {

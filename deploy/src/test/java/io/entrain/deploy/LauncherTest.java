@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,16 @@ class LauncherTest {
   @Test
   void shouldTakeTheHomeDirectoryFromTheEnvironment() throws IOException, InterruptedException {
     assertThat(start(Map.of("HOME", "/home/of my own"), "nodes")).contains("-Duser.home=/home/of my own");
+  }
+
+  /** The program {@code script} provides the terminal. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldTellHowItWasCalledOnlyInATerminal() throws IOException, InterruptedException {
+    assertThat(start(Map.of(), "param", "x")).noneMatch(argument -> argument.startsWith("-Dentrain.typed"));
+    Files.move(folder.resolve("bin/entrain"), folder.resolve("bin/moved"));
+    script("bin/entrain", "#!/bin/sh\ncd " + folder + " && exec script -qec 'bin/moved param x' /dev/null\n");
+    assertThat(start(Map.of("PATH", "/usr/bin:/bin"))).contains("-Dentrain.typed=bin/moved");
   }
 
   /** Runs the script in a source tree, with a replacement of Maven that ends its output as Maven does: without a new line. */
