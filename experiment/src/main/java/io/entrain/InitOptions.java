@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 /**
  * Options of an initialisation: where the targets and the wiring come from. Begin with {@link #generated}, {@link #currents} or {@link
  * #rates}; the other methods change these options and return them.
+ *
+ * <p>For users of the Java API. It only fills in {@link io.entrain.initialisation.InitOptions}, which commands use too.
  */
 public final class InitOptions {
   private enum Kind {

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Options of a test. Begin with {@link #trials}; the other methods change these options and return them. By default, the newest checkpoint
  * is tested, or the untrained network if there is none, and the first {@code example_neurons} neurons and some that figures show are
  * recorded.
+ *
+ * <p>For users of the Java API. It only fills in {@link io.entrain.training.TestOptions}, which commands and clusters use too.
  */
 public final class TestOptions {
   private final int trials;

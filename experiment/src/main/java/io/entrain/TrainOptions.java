@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Options of a training run. Begin with {@link #loops}; the other methods change these options and return them. By default, training starts
- * with the initial weights, measures the correlation in every loop, and saves a checkpoint every 5 minutes and at the end.
+ * with the initial weights, measures the correlation in every loop, and saves a checkpoint every few minutes and at the end.
+ *
+ * <p>For users of the Java API. It only fills in {@link io.entrain.training.TrainOptions}, which commands and clusters use too.
  */
 public final class TrainOptions {
   private final int loops;

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Formats runs, which the API returns as JSON, and the results of their loops. */
+/** Formats the table of loops that {@code train} and {@code watch} print, and runs, which the API returns as JSON. */
 final class RunText {
   private RunText() {}
 

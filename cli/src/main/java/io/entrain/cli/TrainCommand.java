@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
       "  entrain train my-data -n 100 -r latest      continue from the latest checkpoint",
       "  entrain train my-data --until 500           train or continue up to loop 500, for jobs that are started again",
       "  entrain train my-data -n 100 --gpu          use GPUs if there are any; the results are the same",
-      "A checkpoint is saved at the end and every 5 minutes. On Ctrl-C, SIGTERM, a closed terminal (SIGHUP, unless started with nohup), "
+      "A checkpoint is saved at the end and every " + TrainOptions.CHECKPOINT_MINUTES + " minutes. "
+          + "On Ctrl-C, SIGTERM, a closed terminal (SIGHUP, unless started with nohup), "
           + "and the signals of batch systems (SIGUSR1, SIGUSR2, SIGXCPU), training stops after the current loop and saves a checkpoint."
     })
 final class TrainCommand extends BaseCommand {

@@ -128,7 +128,7 @@ public record TrainOptions(
     ConfigException.requireAtLeast(0, "checkpoint loops", checkpointLoops);
   }
 
-  /** Options with defaults: the run starts from the beginning, measures each loop, and saves a checkpoint every 5 minutes. */
+  /** Options with defaults: the run starts from the beginning, measures each loop, and saves a checkpoint every few minutes. */
   public static TrainOptions ofLoops(int loops) {
     return new TrainOptions(loops, 1, false, null, Duration.ofMinutes(CHECKPOINT_MINUTES), 0);
   }
