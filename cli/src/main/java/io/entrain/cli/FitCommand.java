@@ -149,7 +149,9 @@ final class FitCommand extends BaseCommand {
 
     private static final int PATIENCE = 2;
     private static final double LEAST_GAIN = 0.005;
-    private static final int VALIDATION_TRIALS = 10;
+
+    /** More than {@code train} takes by default, because the least gain is small. */
+    private static final int TRIALS_TO_STOP = 10;
 
     /**
      * Initialises, trains, tests and compares. An interrupted fit continues from its last checkpoint.
@@ -227,7 +229,7 @@ final class FitCommand extends BaseCommand {
       int interval = interval(tasks);
       return new TrainOptions(
           lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
-          new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),
+          new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), TRIALS_TO_STOP),
           new TrainOptions.Patience(PATIENCE * interval, FEWEST * interval, LEAST_GAIN));
     }
 

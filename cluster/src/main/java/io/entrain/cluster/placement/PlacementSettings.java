@@ -10,6 +10,6 @@ import java.time.Duration;
  *        cause only one
  * @param sharedDirectoryTimeout how long it may take until a node sees a file that another node has written (NFS caches directories). After
  *        that, the node is left out
- * @param slowestFactor a node is left out if loops take so many times longer because of it; 0: never
+ * @param slowestFactor a node is left out if loops take so many times longer because of it, as {@link SlowNodes} measures; 0: never
  */
 public record PlacementSettings(int minNodes, Duration rebalanceAfter, Duration sharedDirectoryTimeout, double slowestFactor) {}

@@ -11,7 +11,7 @@ import java.util.Map;
  * median over the last loops ignores single long ones, for example while code is compiled. Not thread-safe.
  */
 final class SlowNodes {
-  /** Number of loops that must be measured. */
+  /** Number of loops that must be measured; odd, because of the median. */
   static final int LOOPS = 7;
 
   private final Deque<Map<String, Double>> shares = new ArrayDeque<>();
