@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * How much of the recorded responses a network explains: in trials that it was fitted to and in others, for neurons that were trained and
- * for others.
+ * for others. The components are the fields of the JSON that {@code entrain compare} prints.
  *
  * @param trials which trials
  * @param neurons which neurons
