@@ -30,8 +30,8 @@ import org.jfree.chart.ui.Layer;
 import org.jfree.data.Range;
 
 /**
- * The effects of a perturbation over time, with a column for each task: the rate with and without it, its change in each area,
- * the share of neurons that changed, the correlation with the targets, and the position between the tasks.
+ * The effects of a perturbation over time, with a column for each task: the rate with and without it, its change in each area, the share of
+ * neurons that changed, the correlation with the targets, and the position between the tasks.
  */
 public final class PerturbationFigure {
   private static final double COLUMN_WIDTH = 245;

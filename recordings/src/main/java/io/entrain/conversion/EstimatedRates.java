@@ -238,8 +238,9 @@ public final class EstimatedRates implements RatesToLearn {
   /** Says that neurons know the condition before the first event, as in the delay before a movement, or if the event is a wrong one. */
   private Optional<String> knownBefore() {
     return events().stream().findFirst().filter(first -> differBetweenTasks(first.earliestMs())).map(
-        first -> ("note: before %1$s, the neurons already fire differently in the conditions. Do nothing if the animal knows the condition by "
-            + "then, as before a movement. If it cannot, the times of %1$s in your table may be too late.").formatted(first.column()));
+        first -> ("note: before %1$s, the neurons already fire differently in the conditions. Do nothing if the animal knows the "
+            + "condition by then, as before a movement. If it cannot, the times of %1$s in your table may be too late.")
+            .formatted(first.column()));
   }
 
   @Override

@@ -99,7 +99,8 @@ public final class RecordingNotes {
             String.format(
                 Locale.ROOT,
                 "the window ends with the shortest trial, after %.3g s, but half of the trials last %.3g s or longer; what happens later is"
-                    + " left out. Leave out short trials with --keep-trials, or choose a longer --window if the recording goes on between trials",
+                    + " left out. Leave out short trials with --keep-trials, or choose a longer --window if the recording goes on "
+                    + "between trials",
                 window, median))
         : Optional.empty();
   }
