@@ -22,6 +22,7 @@ public final class BindPolicy {
 
   /** Whether a node may listen on the given addresses. */
   public sealed interface Decision {
+    /** The addresses are allowed. */
     record Allowed() implements Decision {}
 
     /**
