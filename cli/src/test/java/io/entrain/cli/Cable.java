@@ -6,14 +6,14 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Passes connections on to a port of this machine, until they are cut. */
 final class Cable implements AutoCloseable {
   private final int target;
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-  private final List<Socket> connections = new CopyOnWriteArrayList<>();
+  private final List<Socket> connections = new ArrayList<>();
 
   Cable(int target) throws IOException {
     this.target = target;
@@ -25,7 +25,7 @@ final class Cable implements AutoCloseable {
   }
 
   /** Ends all connections. New ones are passed on. */
-  void cut() throws IOException {
+  synchronized void cut() throws IOException {
     for (Socket socket : connections) {
       socket.close();
     }
@@ -35,15 +35,23 @@ final class Cable implements AutoCloseable {
   private void accept() {
     try {
       while (true) {
-        Socket client = server.accept();
-        Socket node = new Socket(InetAddress.getLoopbackAddress(), target);
-        connections.addAll(List.of(client, node));
-        pass(client, node);
-        pass(node, client);
+        connect(server.accept());
       }
     } catch (IOException _) {
       // The cable was closed.
     }
+  }
+
+  /** A connection that was accepted just before the cable was closed must not outlive it. */
+  private synchronized void connect(Socket client) throws IOException {
+    if (server.isClosed()) {
+      client.close();
+      return;
+    }
+    Socket node = new Socket(InetAddress.getLoopbackAddress(), target);
+    connections.addAll(List.of(client, node));
+    pass(client, node);
+    pass(node, client);
   }
 
   private static void pass(Socket from, Socket to) {
