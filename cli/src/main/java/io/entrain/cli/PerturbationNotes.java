@@ -32,9 +32,9 @@ final class PerturbationNotes {
 
   /**
    * Names the neurons that were silenced or driven, and the areas of the others; empty if there are none, or if they are feed-forward
-   * neurons. Their kind is left out if it is only a name.
+   * neurons. Their kind is left out if it is only a name, as in a network that has learned {@code recorded} trials with free signs.
    */
-  static Optional<String> neurons(PerturbationResults results, ExperimentConfig config, AttributeTable attributes) {
+  static Optional<String> neurons(PerturbationResults results, ExperimentConfig config, AttributeTable attributes, boolean recorded) {
     PopulationConfig population = config.population();
     int[] neurons = results.perturbed().neurons();
     if (results.synapses() > 0 || neurons.length == 0 || neurons[neurons.length - 1] >= population.neurons()) {
@@ -43,7 +43,7 @@ final class PerturbationNotes {
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
     StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
     text.append(SafeText.list(perturbed, MOST_NAMES, neuron -> String.valueOf(neuron + 1)));
-    if (!attributes.has(TestResults.ID) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+    if (!recorded || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
       long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
       text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
     }

@@ -74,7 +74,7 @@ record PerturbationReport(Path directory, @Nullable Format figures, Backend back
           if (spikes != null) {
             screen.line("wrote " + PerturbationResultsFile.folder(directory, results.choice()).resolve(spikes.fileName()));
           }
-          PerturbationNotes.neurons(results, local.config(), attributes).ifPresent(screen::text);
+          PerturbationNotes.neurons(results, local.config(), attributes, recorded.isPresent()).ifPresent(screen::text);
           last.set(results);
         });
         return true;
