@@ -9,9 +9,11 @@ import io.entrain.metrics.RecordedTrials;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
   private static final int LONGEST_NAME = 80;
 
   private static final Pattern TEXT = Pattern.compile("(\\w+) (.*?)(?: from (-?[\\d.E-]+) ms)?(?: to (-?[\\d.E-]+) ms)?", Pattern.DOTALL);
+
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{Nd}_]+");
 
   /** Mean times of an event in several tasks that differ by less are the same time. */
   private static final double SAME_MS = 20;
@@ -138,7 +142,8 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     Double fromMs = from == null ? null : (Double) timeMs(prefix + "from", from, trials);
     Double toMs = to == null ? null : (Double) timeMs(prefix + "to", to, trials);
     String times = (from == null ? "" : " from " + from) + (to == null ? "" : " to " + to);
-    boolean afterEvent = trials.stream().flatMap(known -> known.names().stream()).anyMatch(times::contains);
+    List<String> events = trials.map(RecordedTrials::names).orElse(List.of());
+    boolean afterEvent = Stream.of(from, to).filter(Objects::nonNull).flatMap(BETWEEN_WORDS::splitAsStream).anyMatch(events::contains);
     String signs = times.replace("+", " plus ").replace("-", " minus ").replace("*", " times ").replace("/", " over ");
     return new PerturbationChoice(name.isEmpty() && afterEvent ? fileName(change.text() + signs) : name, change, fromMs, toMs);
   }

@@ -88,6 +88,15 @@ class PerturbationChoiceTest {
   }
 
   @Test
+  void shouldTakeNoPartOfAWordForAnEvent() {
+    RecordedTrials known = TRIALS.orElseThrow();
+    RecordedTrials withShortName = new RecordedTrials(known.conditions(), "m", 0, known.smoothing(), known.events(), known.endsMs());
+
+    assertThat(PerturbationChoice.of("", new Change.Silence("10%"), "400ms", null, "--", Optional.of(withShortName)).fileName())
+        .isEqualTo("silence-10-percent-from-400-ms");
+  }
+
+  @Test
   void shouldNameTheEventsThatATimeCanHave() {
     assertThatThrownBy(() -> PerturbationChoice.timeMs("--from", "cue+1s", TRIALS)).isInstanceOf(ConfigException.class)
         .hasMessageEndingWith("or after one of the events tone, go_cue, reward, such as tone+200ms");
