@@ -97,7 +97,8 @@ final class InspectCommand extends BaseCommand {
           table(AttributeCsv.read(path, note -> out.println("note: " + note)), e);
           return;
         } else if (other.isEmpty() && e instanceof ConfigException) {
-          out.println(RecordingFormat.of(path).name() + "; to read it, more information is needed: " + e.getMessage());
+          out.println(RecordingFormat.of(path).name() + "; 'entrain convert' needs more information: " + e.getMessage());
+          out.println("'entrain inspect' needs it, too, to show what the file contains.");
           return;
         } else if (other.isEmpty()) {
           throw e;
