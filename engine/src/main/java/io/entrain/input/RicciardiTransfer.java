@@ -46,6 +46,7 @@ public final class RicciardiTransfer {
   /** - zeta(1/2) / sqrt(2) */
   private static final double SYNAPTIC_SHIFT = 1.0326;
 
+  private static final double NEGLECTED_LEAK = 0.02;
   private static final double TOLERANCE = 1e-12;
   private static final int ORDER = 5;
   private static final int MAX_EVALUATIONS = 500;
@@ -101,6 +102,15 @@ public final class RicciardiTransfer {
    */
   public static double missedByStep(double sigma, double tauMs, double stepMs) {
     return BARRIER_SHIFT * sigma * Math.sqrt(stepMs / tauMs);
+  }
+
+  /**
+   * Returns the part of sigma that remains if each step first adds noise to the potential and then lets it leak. Steps up to a fiftieth of
+   * {@code tauMs} take less than 2 % of it, which is neglected.
+   */
+  public static double leftByLeak(double tauMs, double stepMs) {
+    double leak = stepMs / tauMs;
+    return leak <= NEGLECTED_LEAK || leak >= 1 ? 1 : (1 - leak) / Math.sqrt(1 - leak / 2);
   }
 
   /**

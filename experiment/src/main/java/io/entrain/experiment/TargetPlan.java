@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.LifConfig;
+import io.entrain.config.NoiseModel;
 import io.entrain.config.PluginCellConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.input.RateTargets;
@@ -199,7 +200,10 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     LifConfig cell = config.dynamics().cell().lif();
     boolean stepwise = config.dynamics().learning().rule().correctsForTimeStep() && config.dynamics().synapses().k() == 0;
     List<RicciardiTransfer> transfers = new ArrayList<>();
-    for (double sigma : sigmas) {
+    boolean leaks = stepwise && config.dynamics().noise().model() == NoiseModel.VOLTAGE;
+    double left = leaks ? RicciardiTransfer.leftByLeak(cell.tauMemeMs(), config.time().dtMs()) : 1;
+    for (double given : sigmas) {
+      double sigma = left * given;
       double missed = stepwise ? RicciardiTransfer.missedByStep(sigma, cell.tauMemeMs(), config.time().dtMs()) : 0;
       transfers.add(new RicciardiTransfer(sigma, cell.tauMemeMs(), cell.threshe() + missed, cell.vre(), cell.refracMs()));
     }
