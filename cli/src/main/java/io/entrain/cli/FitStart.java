@@ -4,6 +4,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.EstimatedRates;
+import io.entrain.conversion.LongSteps;
 import io.entrain.conversion.RecordedNetwork;
 import io.entrain.conversion.RehearsedTargets;
 import io.entrain.files.SafeText;
@@ -15,6 +16,7 @@ import io.entrain.recording.TargetSource.Sigma;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The beginning of {@code entrain fit}: parameters, rates to learn and couplings, all from the recording.
@@ -45,14 +47,15 @@ record FitStart(Path directory, Path recording, GivenSettings given, SharedOptio
   void initialise(int heldOut, Told told, RecordedCouplings.Wanted wanted, int loops) {
     EstimatedRates rates = estimate(heldOut, told.events()).predicting(told.predicted());
     RecordedCouplings couplings = new RecordedCouplings(recording, heldOut, wanted, told.predicted(), screen);
-    if (NewParameterFile.writeIfMissing(directory, () -> couplings.parameters(rates, told.inputs()))) {
+    Supplier<String> parameters = () -> LongSteps.addTo(couplings.parameters(rates, told.inputs()), rates, given, directory);
+    if (NewParameterFile.writeIfMissing(directory, parameters)) {
       screen.line("created " + directory.resolve(ConfigLoader.FILE_NAME) + " for the recording");
       rates.describeEvents().stream().map(SafeText::printableWords).forEach(screen::text);
     }
     ExperimentConfig config = ConfigLoader.inspect(directory, given).experiment();
     TargetSource targets = targets(rates, heldOut);
     int count = threads.count(config.population().neurons());
-    RehearsedTargets rehearsal = new RehearsedTargets(rates.afterMs(), loops);
+    RehearsedTargets rehearsal = new RehearsedTargets(rates.afterMs(), loops, threads.count());
     InitOptions options = couplings.addTo(new InitOptions(0, targets, count).with(given).with(rehearsal), config, loops);
     InitCommand.Initialisation.run(directory, options, screen);
     String rated = "--rates=" + targets.files().getFirst();

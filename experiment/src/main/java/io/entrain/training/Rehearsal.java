@@ -32,9 +32,10 @@ public final class Rehearsal {
    *
    * @param loops number of training loops for each task
    * @param trials number of trials for each task
-   * @param threads number of threads; does not change the result
+   * @param threads number of threads that train; does not change the result
+   * @param parallel number of trials that run at the same time; does not change the result
    */
-  public static List<Spikes> run(Experiment experiment, int loops, int trials, int threads, ProgressListener progress) {
+  public static List<Spikes> run(Experiment experiment, int loops, int trials, int threads, int parallel, ProgressListener progress) {
     ExperimentConfig config = experiment.config();
     int tasks = experiment.tasks().size();
     NetworkTrainer trainer = NetworkTrainer.whole(Backend.processors(), experiment, threads);
@@ -48,7 +49,7 @@ public final class Rehearsal {
     copy(trainer.state().weights(), network.learned().weights(), config.population().neurons());
     int total = trials * tasks;
     AtomicInteger done = new AtomicInteger();
-    return new ParallelTrials(network, Math.min(threads, total)).run(total, (copy, trial) -> {
+    return new ParallelTrials(network, Math.min(parallel, total)).run(total, (copy, trial) -> {
       int task = trial % tasks;
       Recorder recorder = new Recorder(config);
       copy.run(

@@ -37,14 +37,17 @@ public final class RehearsedTargets implements TargetRefinement {
 
   private final double afterMs;
   private final int loops;
+  private final int parallel;
 
   /**
    * @param afterMs time of the rates to be learned after the centres of their rows
    * @param loops number of loops of each task that the network will be trained; the rehearsal has no more
+   * @param parallel number of trials without learning that run at the same time; does not change the result
    */
-  public RehearsedTargets(double afterMs, int loops) {
+  public RehearsedTargets(double afterMs, int loops, int parallel) {
     this.afterMs = afterMs;
     this.loops = Math.clamp(loops, 1, MOST_LOOPS);
+    this.parallel = parallel;
   }
 
   @Override
@@ -58,7 +61,7 @@ public final class RehearsedTargets implements TargetRefinement {
     List<NeuronTable> targets = draft.tasks().stream().map(task -> task.targets()).toList();
     List<float[]> wantedHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
     List<SpikeTrains.Trial> trials =
-        Rehearsal.run(draft, loops, Math.max(FEWEST_TRIALS, TRIALS / draft.tasks().size()), threads, progress).stream()
+        Rehearsal.run(draft, loops, Math.max(FEWEST_TRIALS, TRIALS / draft.tasks().size()), threads, parallel, progress).stream()
             .map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
     SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials);
     List<float[]> excess = ResponseEstimate.excess(spikes, wantedHz, config.time().learnEveryMs(), afterMs);

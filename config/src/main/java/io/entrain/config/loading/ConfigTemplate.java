@@ -16,7 +16,9 @@ public enum ConfigTemplate {
   /** A network that learns a recording; see {@link #text(Map)}. */
   RECORDING,
   /** Feed-forward neurons that respond to events, to be added to {@link #RECORDING}. */
-  EVENTS;
+  EVENTS,
+  /** Longer time steps, to be added to {@link #RECORDING}. */
+  STEPS;
 
   /** Column in which comments begin. */
   private static final int COMMENTS = 33;
