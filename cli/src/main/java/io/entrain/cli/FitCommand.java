@@ -192,20 +192,26 @@ final class FitCommand extends BaseCommand {
       // If the targets do not vary, because the recording is only noise, no loop is the best.
       boolean best = checkpoints(experiment).best(screen::notice).isPresent();
       TestResults tested = test(best ? new RestorePoint.Best() : new RestorePoint.Latest());
-      ComparisonFigure.Results compared = null;
-      Path picture;
       try (ExecutorService drawing = Executors.newSingleThreadExecutor()) {
-        CompletableFuture<Path> drawn = CompletableFuture.supplyAsync(() -> draw(tested, format), drawing);
-        if (ConvertedRecording.hasTrials(recording)) {
-          compared = CompareCommand.Report.compare(directory, recording, CompareCommand.BIN_MS, heldOut, format, screen);
-        } else {
-          screen.line("The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
-        }
-        picture = ProgressDisplay.during(screen, "drawing figures", () -> result(drawn));
+        CompletableFuture<Path> typical =
+            CompletableFuture.supplyAsync(() -> TypicalNeuronsFigure.write(tested, directory, format), drawing);
+        CompletableFuture<Void> others = typical.thenRunAsync(() -> drawOthers(tested, format), drawing);
+        ComparisonFigure.Results compared = compare(heldOut, format);
+        Path picture = ProgressDisplay.during(screen, "drawing figures", () -> result(typical));
+        new FitSummary(directory, heldOut, picture, Optional.of(trials), RecordedNetwork.inputs(experiment.config()), screen)
+            .print(compared, format);
+        ProgressDisplay.during(screen, "drawing further figures", () -> result(others));
       }
-      new FitSummary(directory, heldOut, picture, Optional.of(trials), RecordedNetwork.inputs(experiment.config()), screen)
-          .print(compared, format);
       return true;
+    }
+
+    /** Null if the recording has nothing to compare with. */
+    private ComparisonFigure.@Nullable Results compare(int heldOut, Format format) {
+      if (ConvertedRecording.hasTrials(recording)) {
+        return CompareCommand.Report.compare(directory, recording, CompareCommand.BIN_MS, heldOut, format, screen);
+      }
+      screen.line("The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
+      return null;
     }
 
     private static <T> T result(CompletableFuture<T> step) {
@@ -241,11 +247,10 @@ final class FitCommand extends BaseCommand {
       }
     }
 
-    /** Returns the figure with typical neurons. */
-    private Path draw(TestResults results, Format format) {
+    /** Draws the figures that the verdict need not wait for. */
+    private void drawOthers(TestResults results, Format format) {
       TestFigures.write(results, directory, format, null);
       LearningCurveFigure.write(LearningCurveFile.read(directory), results, directory, format);
-      return TypicalNeuronsFigure.write(results, directory, format);
     }
   }
 }
