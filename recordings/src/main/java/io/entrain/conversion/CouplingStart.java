@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * the couplings are. The mean responses are learned in the other directions.
  */
 public final class CouplingStart {
-  /** S. Results hardly differ between 1 and 5. */
-  private static final double STRENGTH = 5;
+  /** S. With less, predicted effects of perturbations are too small; with more, mean responses are learned less well. */
+  private static final double STRENGTH = 10;
 
   private CouplingStart() {}
 

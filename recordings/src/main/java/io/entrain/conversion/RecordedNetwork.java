@@ -70,7 +70,14 @@ public final class RecordedNetwork {
 
   /** The largest number of plastic inputs from each population in larger networks. */
   private static final int MAX_INPUTS = 100;
+
   private static final double RECURRENT_FACTOR = 2;
+
+  /**
+   * The same if weights begin with couplings, and tiled inputs can carry the mean responses. Otherwise learning would weaken the couplings
+   * along these responses, where they amplify perturbations most.
+   */
+  private static final double COUPLED_FACTOR = 100;
 
   /**
    * Limits of the time constant of the responses. The plastic current decays at most as slowly, or half as fast if it has to bridge cues.
@@ -86,6 +93,7 @@ public final class RecordedNetwork {
   private final double timescaleMs;
   private final double decayMs;
   private final int excitatory;
+  private final double penaltyFactor;
 
   private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known) {
     if (rates.neurons() < 2) {
@@ -97,6 +105,7 @@ public final class RecordedNetwork {
     excitatory =
         couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
+    penaltyFactor = couplings.isPresent() && inputs == Inputs.TILED ? COUPLED_FACTOR : RECURRENT_FACTOR;
   }
 
   /** The parameter file of a network that learns these rates, with nothing known of its couplings. */
@@ -131,7 +140,7 @@ public final class RecordedNetwork {
     values.put("frominhibitory", String.valueOf(fromInhibitory));
     values.put("group", String.valueOf(neurons));
     values.put("decay", ms(decayMs));
-    values.put("penalty", rounded(RECURRENT_FACTOR * (fromExcitatory + fromInhibitory) * mean(ratesHz, rate -> power(rate, decayMs)), 1));
+    values.put("penalty", rounded(penaltyFactor * (fromExcitatory + fromInhibitory) * mean(ratesHz, rate -> power(rate, decayMs)), 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
     values.put("external", rounded(externalInput(ratesHz, config), 2));

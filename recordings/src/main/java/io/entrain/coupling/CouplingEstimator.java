@@ -30,6 +30,8 @@ public final class CouplingEstimator {
   private static final int MOST_TARGETS = 256;
   /** By how many standard errors the couplings must predict better than nothing. */
   private static final double CERTAINTY = 3;
+  /** Bins of the windows, 240 ms, in which the time constant is judged: about as long as perturbations. */
+  private static final int WINDOW_BINS = 24;
   /** Neurons whose counts in the same bins correlate more are taken for one neuron that was sorted twice. */
   private static final double SAME_NEURON = 0.5;
   /** Variance of a trace that is a rounding error, 1/ms^2. */
@@ -102,7 +104,7 @@ public final class CouplingEstimator {
       return new NotDetermined("too few trials of a task were recorded to know how single trials differ from the mean");
     }
     Choice best = choose(expected, leftOut);
-    if (!(best.explained.value() > CERTAINTY * best.explained.error())) {
+    if (best == null) {
       return new NotDetermined(
           "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response; they may be "
               + "uncoupled, but weak couplings show only in some hundred trials");
@@ -131,13 +133,14 @@ public final class CouplingEstimator {
         .toArray(double[][]::new);
   }
 
-  private record Choice(double tauMs, boolean oneSign, Prediction.Estimate explained) {}
+  private record Choice(double tauMs, boolean oneSign, Prediction.Estimate explained, double inWindows) {}
 
   /**
-   * The time constant that predicts the left-out trials best. Each neuron gets one sign, unless couplings of both signs clearly predict
-   * better.
+   * Of the time constants that certainly predict the left-out trials, the one that does so best in long windows; null if there is none.
+   * Where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a spike. Each neuron
+   * gets one sign, unless couplings of both signs clearly predict better.
    */
-  private Choice choose(ExpectedCounts expected, int[] leftOut) {
+  private @Nullable Choice choose(ExpectedCounts expected, int[] leftOut) {
     int[] targets = targets(trials.neurons());
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
     @Nullable Choice best = null;
@@ -150,11 +153,15 @@ public final class CouplingEstimator {
       Prediction.Estimate gain = ofFree.gainOver(ofSigned);
       boolean oneSign = !(gain.value() > gain.error());
       Prediction.Estimate explained = (oneSign ? ofSigned : ofFree).explained();
-      if (best == null || explained.value() > best.explained.value()) {
-        best = new Choice(tauMs, oneSign, explained);
+      if (explained.value() > CERTAINTY * explained.error()) {
+        List<SynapticWeights> weights = List.of(new SynapticWeights(tauMs, oneSign ? signed : free));
+        double inWindows = Prediction.of(expected, leftOut, targets, weights, WINDOW_BINS).explained().value();
+        if (best == null || inWindows > best.inWindows) {
+          best = new Choice(tauMs, oneSign, explained, inWindows);
+        }
       }
     }
-    return Optional.ofNullable(best).orElseThrow();
+    return best;
   }
 
   /** The neurons that are predicted to judge couplings: all, or some at equal distances if there are many. */

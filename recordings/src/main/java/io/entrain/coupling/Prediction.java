@@ -21,6 +21,11 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
    * @param weights rate per trace, or current per trace if only the correlation matters; one row for each target. All are summed
    */
   static Prediction of(ExpectedCounts expected, int[] trials, int[] targets, List<SynapticWeights> weights) {
+    return of(expected, trials, targets, weights, 1);
+  }
+
+  /** The same for the sums of {@code together} successive bins. */
+  static Prediction of(ExpectedCounts expected, int[] trials, int[] targets, List<SynapticWeights> weights, int together) {
     Prediction sums =
         new Prediction(
             new double[trials.length][targets.length], new double[trials.length][targets.length],
@@ -41,11 +46,24 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         }
       }
       for (int i = 0; i < targets.length; i++) {
-        sums.squares[trial][i] = Vectors.dot(actual[targets[i]], actual[targets[i]]);
-        sums.ofPredicted[trial][i] = Vectors.dot(predicted[i], predicted[i]);
-        sums.products[trial][i] = Vectors.dot(predicted[i], actual[targets[i]]);
+        double[] fluctuation = summed(actual[targets[i]], together);
+        double[] prediction = summed(predicted[i], together);
+        sums.squares[trial][i] = Vectors.dot(fluctuation, fluctuation);
+        sums.ofPredicted[trial][i] = Vectors.dot(prediction, prediction);
+        sums.products[trial][i] = Vectors.dot(prediction, fluctuation);
       }
     });
+    return sums;
+  }
+
+  private static double[] summed(double[] bins, int together) {
+    if (together == 1) {
+      return bins;
+    }
+    double[] sums = new double[Math.ceilDiv(bins.length, together)];
+    for (int bin = 0; bin < bins.length; bin++) {
+      sums[bin / together] += bins[bin];
+    }
     return sums;
   }
 
