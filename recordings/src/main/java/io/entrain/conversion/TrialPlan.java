@@ -107,7 +107,9 @@ record TrialPlan(
       throw new ConfigException(given + "has more than " + MAX_ROWS + " bins" + bins + "; choose a shorter window");
     }
     if (!(rows > 0.5) || Math.abs(rows - Math.rint(rows)) > 1e-6) {
-      throw new ConfigException(given + "must consist of whole bins" + bins);
+      double toS = window.fromS() + Math.max(1, Math.floor(rows)) * binWidthS;
+      String example = AttributeTable.cell(window.fromS()) + "s:" + AttributeTable.cell(Math.rint(1e9 * toS) / 1e9) + "s";
+      throw new ConfigException(given + "must consist of whole bins" + bins + ", such as " + example);
     }
     return (int) Math.rint(rows);
   }
