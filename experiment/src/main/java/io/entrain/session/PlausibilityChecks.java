@@ -165,7 +165,9 @@ public final class PlausibilityChecks {
       add(starts.length, "equal-trials", "all %d trials begin at the same time; do they use the clock of the spikes?");
       overlapping = 0;
     }
-    add(overlapping, "overlapping-trials", "%d trials begin before the previous one ends");
+    add(
+        overlapping, "overlapping-trials",
+        "%d trials begin before the previous one ends; check stop_time, unless they are meant to share spikes");
     add(reversed, "reversed-trials", "%d trials end before they begin");
     add(outside, "trials-without-spikes", "%d trials are before the first or after the last spike; do both use the same clock?");
   }
