@@ -49,7 +49,7 @@ jobs:
           unset JAVA_HOME
           if [ "$RUNNER_OS" = Windows ]; then command=bin/entrain.cmd; else command=bin/entrain; fi
           "$command" quickstart --recording "$RUNNER_TEMP/quickstart"
-          ls "$RUNNER_TEMP"/quickstart/*.pdf
+          ls "$RUNNER_TEMP"/quickstart/network/*.pdf
       - name: Build and install the Python package
         run: |
           pip install wheel
