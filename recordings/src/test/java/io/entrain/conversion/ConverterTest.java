@@ -188,7 +188,7 @@ class ConverterTest {
   void shouldRefuseWindowsThatAreNotWholeBins() {
     Optional<Window> window = Optional.of(new Window(0, 0.8));
     assertThatThrownBy(() -> convert(settings(window, Optional.empty(), List.of(), 1))).isInstanceOf(ConfigException.class)
-        .hasMessage("--window 0s:0.8s: must consist of whole bins of 500 ms");
+        .hasMessage("--window 0s:0.8s: must consist of whole bins of 500 ms, such as 0s:0.5s");
   }
 
   @Test
