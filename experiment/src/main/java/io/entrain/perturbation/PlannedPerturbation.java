@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -122,7 +123,7 @@ record PlannedPerturbation(
 
   /**
    * Groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the first ones by
-   * area if there are several.
+   * area if the network has several.
    */
   List<Members> groups(AttributeTable attributes) {
     int[] others = others(neurons, attributes.rows());
@@ -133,11 +134,11 @@ record PlannedPerturbation(
       groups.add(new Members("perturbed", false, own));
     }
     if (attributes.has(TestResults.AREA)) {
-      Map<String, List<Integer>> areas = Arrays.stream(others).boxed()
-          .collect(
-              Collectors.groupingBy(neuron -> attributes.textOr(TestResults.AREA, neuron, "unknown"), TreeMap::new, Collectors.toList()));
-      if (areas.size() > 1) {
-        areas.forEach((area, members) -> groups.add(new Members(area, true, members.stream().mapToInt(Integer::intValue).toArray())));
+      Function<Integer, String> area = neuron -> attributes.textOr(TestResults.AREA, neuron, "unknown");
+      Map<String, List<Integer>> areas =
+          Arrays.stream(others).boxed().collect(Collectors.groupingBy(area, TreeMap::new, Collectors.toList()));
+      if (IntStream.range(0, attributes.rows()).mapToObj(area::apply).distinct().count() > 1) {
+        areas.forEach((name, members) -> groups.add(new Members(name, true, members.stream().mapToInt(Integer::intValue).toArray())));
       }
     }
     return groups;

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,15 @@ class PerturbationRunnerTest {
     TaskEffects.Group perturbed = effects.groups().get(1);
     double change = perturbed.changeHz().stream().mapToDouble(Estimate::mean).average().orElseThrow();
     assertThat(change).isCloseTo(rateHz(2) - rateHz(1.5), Offset.offset(2.0));
+  }
+
+  @Test
+  void shouldNameTheOnlyAreaThatIsLeft() throws IOException {
+    String areas = IntStream.range(0, 100).mapToObj(i -> (i + 1) + (i < 50 ? ",ALM\n" : ",M1\n")).collect(Collectors.joining());
+    Files.writeString(directory.resolve("neurons.csv"), "neuron,area\n" + areas);
+    new SmallExperiment(directory, FEED_FORWARD).init();
+    TaskEffects effects = test(new Change.Silence("area == 'ALM'"), null, null, pairs(2, 1)).tasks().getFirst();
+    assertThat(effects.groups()).extracting(TaskEffects.Group::name).containsExactly("others", "perturbed", "M1");
   }
 
   /** In each of two tasks, another half of the neurons fires. */
