@@ -23,6 +23,9 @@ public final class PlausibilityChecks {
 
   private static final double HOUR_S = 3600;
 
+  /** Times that differ by less are the same, s. */
+  private static final double ROUNDING_S = 1e-6;
+
   /** No neuron fires faster than this for long, Hz. */
   private static final double HIGHEST_HZ = 500;
 
@@ -156,7 +159,7 @@ public final class PlausibilityChecks {
     int reversed = 0;
     int outside = 0;
     for (int trial = 0; trial < starts.length; trial++) {
-      overlapping += trial > 0 && starts[trial] < stops[trial - 1] && starts[trial] >= starts[trial - 1] ? 1 : 0;
+      overlapping += trial > 0 && starts[trial] < stops[trial - 1] - ROUNDING_S && starts[trial] >= starts[trial - 1] ? 1 : 0;
       reversed += stops[trial] <= starts[trial] ? 1 : 0;
       outside += recording instanceof SpikeRecording && !Double.isNaN(starts[trial] + stops[trial])
           && !recording.covers(trial, starts[trial], stops[trial]) ? 1 : 0;

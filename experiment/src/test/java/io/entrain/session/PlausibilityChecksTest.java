@@ -37,6 +37,13 @@ class PlausibilityChecksTest {
   }
 
   @Test
+  void shouldNotTakeRoundingForAnOverlap() {
+    AttributeTable trials =
+        AttributeTable.ofRows(2).with(Trials.START, new double[] {1, 3.3}).with(Trials.STOP, new double[] {1.1 + 2.2, 5});
+    assertThat(PlausibilityChecks.of(recording(1, new Trials(trials)))).isEmpty();
+  }
+
+  @Test
   void shouldFindNothingInAGoodRecording() {
     double[] starts = {1, 3, 5};
     AttributeTable trials = AttributeTable.ofRows(3).with(Trials.START, starts)
