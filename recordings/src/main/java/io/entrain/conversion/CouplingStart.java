@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * the couplings are. The mean responses are learned in the other directions.
  */
 public final class CouplingStart {
-  /** S. With less, predicted effects of perturbations are too small; with more, mean responses are learned less well. */
-  private static final double STRENGTH = 10;
+  /** S. With 10, networks overshoot if the recorded neurons share strong changes of their gain. */
+  private static final double STRENGTH = 5;
 
   private CouplingStart() {}
 

@@ -77,7 +77,7 @@ public final class RecordedNetwork {
    * The same if weights begin with couplings, and tiled inputs can carry the mean responses. Otherwise learning would weaken the couplings
    * along these responses, where they amplify perturbations most.
    */
-  private static final double COUPLED_FACTOR = 100;
+  private static final double COUPLED_FACTOR = 1000;
 
   /**
    * Limits of the time constant of the responses. The plastic current decays at most as slowly, or half as fast if it has to bridge cues.

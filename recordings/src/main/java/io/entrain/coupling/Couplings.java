@@ -4,9 +4,9 @@ package io.entrain.coupling;
  * Couplings between recorded neurons: by how much the rate of a neuron changes with the earlier spikes of another, while the others are
  * given.
  *
- * @param tauMs time constant of the spike traces that predict single trials best, ms
+ * @param tauMs time constant of the spike traces, ms
  * @param incoming couplings {@code [postsynaptic][presynaptic neuron]}: change of the rate (1/ms) for each unit of the spike trace (1/ms)
- *     of a     plastic synapse
+ *     of a plastic synapse
  * @param signs of each presynaptic neuron: 1 excites, -1 inhibits, 0 not known. The sum of its couplings decides, or what the user knows
  * @param oneSign whether all couplings of a neuron have its sign; otherwise couplings of both signs predict better
  * @param traceCovariance covariance of the fluctuations of the spike traces, 1/ms^2

@@ -8,6 +8,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.coupling.Couplings;
 import io.entrain.input.EventResponses;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +72,17 @@ class RecordedNetworkTest {
     assertThat(config.population().neurons()).isEqualTo(30);
     assertThat(config.time().trainDurationMs()).isEqualTo(2000);
     assertThat(config.time().learnEveryMs()).isEqualTo(20);
+  }
+
+  @Test
+  void shouldKeepCouplingsOnlyIfTiledInputsCanCarryTheResponses() {
+    float[] table = new float[100 * 2];
+    Arrays.fill(table, 5);
+    RateTables rates = new RateTables(2, 100, 20, List.of(table));
+    double[][] zeros = new double[2][2];
+    Optional<Couplings> couplings = Optional.of(new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {5, 5}, zeros, 0.01, 0.001));
+    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0004 ");
+    assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
   }
 
   @Test

@@ -53,6 +53,19 @@ final class CouplingEstimatorTest {
     assertThat(found.signs()[4]).isEqualTo(-1);
   }
 
+  /** With the time constant that predicts single bins best, much less of the slow couplings is found. */
+  @Test
+  void shouldFindMostOfSlowCouplingsBesideFastOnes() {
+    PoissonNetwork network = coupled();
+    network.tausMs[0] = 100;
+    network.tausMs[4] = 15;
+    for (int to = 1; to <= 3; to++) {
+      network.couplings[to][0] = 0.8;
+    }
+    Couplings found = determined(CouplingEstimator.estimate(network.trials(1000)));
+    assertThat(IntStream.rangeClosed(1, 3).mapToDouble(to -> found.coupling(0, to)).average().orElseThrow()).isCloseTo(0.8, within(0.2));
+  }
+
   @Test
   void shouldFindNoCouplingsBetweenIndependentNeurons() {
     assertThat(CouplingEstimator.estimate(new PoissonNetwork(NEURONS).trials(200))).isInstanceOf(NotDetermined.class);

@@ -19,11 +19,15 @@ final class PoissonNetwork {
   final double[] ratesHz;
   /** By how much each rate changes from the first trial to the last, relative to the mean. */
   final double[] drift;
+  /** Time constant of the trace of each neuron. */
+  final double[] tausMs;
 
   PoissonNetwork(int neurons) {
     couplings = new double[neurons][neurons];
     ratesHz = IntStream.range(0, neurons).mapToDouble(i -> 12 + i % 5).toArray();
     drift = new double[neurons];
+    tausMs = new double[neurons];
+    Arrays.fill(tausMs, TAU_MS);
   }
 
   /** Trials of these tasks. The response differs between tasks, but not between trials of a task. */
@@ -60,7 +64,7 @@ final class PoissonNetwork {
         }
       }
       for (int i = 0; i < neurons; i++) {
-        traces[i] = traces[i] * Math.exp(-STEP_MS / TAU_MS) + (fired[i] ? 1 / TAU_MS : 0);
+        traces[i] = traces[i] * Math.exp(-STEP_MS / tausMs[i]) + (fired[i] ? 1 / tausMs[i] : 0);
       }
     }
     int fold = random.nextInt(5);
