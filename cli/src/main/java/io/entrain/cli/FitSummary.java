@@ -38,7 +38,10 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
     String network = SafeText.shellWord(directory);
     screen.line("recorded and model rates of typical neurons: " + picture);
     screen.line("all results on one page: " + Screen.program() + " page " + network);
-    if (DeterminedWeights.read(directory).areDetermined()) {
+    boolean determined = DeterminedWeights.read(directory).areDetermined();
+    if (determined && alignment().isPresent()) {
+      screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
+    } else if (determined) {
       screen.text(
           "The weights also predict which neurons fluctuate together, as well as this recording allows. Input that they share from "
               + "neurons that were not recorded looks the same. Next, silence some neurons:");
