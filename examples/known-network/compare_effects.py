@@ -67,7 +67,7 @@ def main(figure: str, teacher: str, networks: Sequence[str]) -> None:
         row[0].set_ylabel(f"{kind}\npredicted change (Hz)")
     for action, colour in COLOURS.items():
         panels[0, 0].plot([], [], "o", markersize=4, color=colour, label=action)
-    panels[0, 0].legend(frameon=False, loc="upper left", handletextpad=0.2)
+    panels[0, 0].legend(frameon=False, loc="lower right", handletextpad=0.2)
     drawing.savefig(figure, dpi=200)
 
 
