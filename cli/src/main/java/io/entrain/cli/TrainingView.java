@@ -21,7 +21,8 @@ record TrainingView(boolean everyLoop, List<String> conditions, @Nullable String
 
   /** What the columns of the short table mean in a network that learns a recording. */
   static final String COLUMNS =
-      "The network learns currents that give the recorded rates. Its rate below includes a lead-in before the recorded time.";
+      "The network learns currents that give the recorded rates. Its rate below includes a lead-in before the recorded time. "
+          + "The table shows progress; the verdict follows it.";
 
   /** Widest names of conditions that leave the table within 80 columns. */
   private static final int WIDEST = 32;
