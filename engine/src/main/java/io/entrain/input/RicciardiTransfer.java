@@ -105,12 +105,14 @@ public final class RicciardiTransfer {
   }
 
   /**
-   * Returns the part of sigma that remains if each step first adds noise to the potential and then lets it leak. Steps up to a fiftieth of
-   * {@code tauMs} take less than 2 % of it, which is neglected.
+   * Returns the factor by which Euler steps change sigma. Steps up to a fiftieth of {@code tauMs} change it by less than 2 %, which is
+   * neglected.
+   *
+   * @param leaksAtOnce whether each step first adds noise to the potential and then lets it leak
    */
-  public static double leftByLeak(double tauMs, double stepMs) {
+  public static double scaledBySteps(double tauMs, double stepMs, boolean leaksAtOnce) {
     double leak = stepMs / tauMs;
-    return leak <= NEGLECTED_LEAK || leak >= 1 ? 1 : (1 - leak) / Math.sqrt(1 - leak / 2);
+    return leak <= NEGLECTED_LEAK || leak >= 1 ? 1 : (leaksAtOnce ? 1 - leak : 1) / Math.sqrt(1 - leak / 2);
   }
 
   /**

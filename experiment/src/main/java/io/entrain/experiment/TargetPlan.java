@@ -200,10 +200,10 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     LifConfig cell = config.dynamics().cell().lif();
     boolean stepwise = config.dynamics().learning().rule().correctsForTimeStep() && config.dynamics().synapses().k() == 0;
     List<RicciardiTransfer> transfers = new ArrayList<>();
-    boolean leaks = stepwise && config.dynamics().noise().model() == NoiseModel.VOLTAGE;
-    double left = leaks ? RicciardiTransfer.leftByLeak(cell.tauMemeMs(), config.time().dtMs()) : 1;
+    boolean voltage = config.dynamics().noise().model() == NoiseModel.VOLTAGE;
+    double scale = stepwise ? RicciardiTransfer.scaledBySteps(cell.tauMemeMs(), config.time().dtMs(), voltage) : 1;
     for (double given : sigmas) {
-      double sigma = left * given;
+      double sigma = scale * given;
       double missed = stepwise ? RicciardiTransfer.missedByStep(sigma, cell.tauMemeMs(), config.time().dtMs()) : 0;
       transfers.add(new RicciardiTransfer(sigma, cell.tauMemeMs(), cell.threshe() + missed, cell.vre(), cell.refracMs()));
     }
