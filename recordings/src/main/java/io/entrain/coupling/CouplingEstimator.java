@@ -133,12 +133,12 @@ public final class CouplingEstimator {
         .toArray(double[][]::new);
   }
 
-  private record Choice(double tauMs, boolean oneSign, Prediction.Estimate explained, double inWindows) {}
+  private record Choice(double tauMs, boolean oneSign, Prediction.Estimate explained, Prediction inWindows) {}
 
   /**
-   * Of the time constants that certainly predict the left-out trials, the one that does so best in long windows; null if there is none.
-   * Where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a spike. Each neuron
-   * gets one sign, unless couplings of both signs clearly predict better.
+   * The time constant that predicts the left-out trials best; null if none certainly does. A longer one also wins if it is clearly better
+   * in long windows: where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a
+   * spike. Each neuron gets one sign, unless couplings of both signs clearly predict better.
    */
   private @Nullable Choice choose(ExpectedCounts expected, int[] leftOut) {
     int[] targets = targets(trials.neurons());
@@ -150,18 +150,21 @@ public final class CouplingEstimator {
       double[][] signed = regression.couplings(targets, regression.signs(free));
       Prediction ofFree = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, free)));
       Prediction ofSigned = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, signed)));
-      Prediction.Estimate gain = ofFree.gainOver(ofSigned);
-      boolean oneSign = !(gain.value() > gain.error());
+      boolean oneSign = !isClear(ofFree.gainOver(ofSigned));
       Prediction.Estimate explained = (oneSign ? ofSigned : ofFree).explained();
       if (explained.value() > CERTAINTY * explained.error()) {
         List<SynapticWeights> weights = List.of(new SynapticWeights(tauMs, oneSign ? signed : free));
-        double inWindows = Prediction.of(expected, leftOut, targets, weights, WINDOW_BINS).explained().value();
-        if (best == null || inWindows > best.inWindows) {
+        Prediction inWindows = Prediction.of(expected, leftOut, targets, weights, WINDOW_BINS);
+        if (best == null || explained.value() > best.explained.value() || isClear(inWindows.gainOver(best.inWindows))) {
           best = new Choice(tauMs, oneSign, explained, inWindows);
         }
       }
     }
     return best;
+  }
+
+  private static boolean isClear(Prediction.Estimate gain) {
+    return gain.value() > gain.error();
   }
 
   /** The neurons that are predicted to judge couplings: all, or some at equal distances if there are many. */

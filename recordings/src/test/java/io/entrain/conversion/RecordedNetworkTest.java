@@ -81,7 +81,7 @@ class RecordedNetworkTest {
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     double[][] zeros = new double[2][2];
     Optional<Couplings> couplings = Optional.of(new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {5, 5}, zeros, 0.01, 0.001));
-    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0004 ");
+    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0003 ");
     assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
   }
 

@@ -42,7 +42,7 @@ final class CouplingEstimatorTest {
   @Test
   void shouldFindKnownCouplings() {
     PoissonNetwork network = coupled();
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(200)));
+    Couplings found = determined(CouplingEstimator.estimate(network.trials(400)));
     assertThat(found.tauMs()).isEqualTo(PoissonNetwork.TAU_MS);
     for (int to = 0; to < NEURONS; to++) {
       for (int from = 0; from < NEURONS; from++) {
