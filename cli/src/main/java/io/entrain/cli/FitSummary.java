@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTrials> trials, Inputs inputs, Screen screen) {
   /** {@code results}: null if the recording has only mean rates, with which the network cannot be compared. */
   void print(ComparisonFigure.@Nullable Results results, Format format) {
+    Optional<String> alignment = alignment();
     if (results != null) {
       VarianceShare judged = results.shares().getLast();
       share(judged);
       if (!Double.isNaN(judged.explainable().value())) {
-        screen.text(FitVerdict.of(judged, results.comparison(), heldOut > 0, trials, inputs, alignment()).text());
+        screen.text(FitVerdict.of(judged, results.comparison(), heldOut > 0, trials, inputs, alignment).text());
         if (Math.max(judged.explained().value(), judged.explainedByMean().value()) > 1.005) {
           screen.text("More than 100 % is chance: the noise of single trials is subtracted.");
         }
@@ -39,7 +40,7 @@ record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTr
     screen.line("recorded and model rates of typical neurons: " + picture);
     screen.line("all results on one page: " + Screen.program() + " page " + network);
     boolean determined = DeterminedWeights.read(directory).areDetermined();
-    if (determined && alignment().isPresent()) {
+    if (determined && alignment.isPresent()) {
       screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (determined) {
       screen.text(
