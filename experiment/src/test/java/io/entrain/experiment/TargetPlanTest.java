@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TargetPlanTest {
-  /** Without the correction for the leak, the formula is 15 and 35 % too high at the input 0. */
+  /** Without the correction for the leak, the formula is 15 % too high in the first case. */
   @ParameterizedTest
   @CsvSource({"0.5, 0, voltage", "0.5, 0.9, voltage", "1, 0, voltage", "0.5, 0, current"})
   void shouldKnowTheRateOfNeuronsThatAreSimulatedInLongSteps(double dtMs, double input, String noise) {

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  *
  * <p>The penalties on weights are proportional to the mean of r'r over a trial, where r are the spike traces of the inputs: then an update
  * corrects a similar part of the error, whatever the rates and the number of inputs. The factors were chosen on synthetic and recorded
- * sessions; results hardly depend on them.
+ * sessions; mean responses hardly depend on them.
  */
 public final class RecordedNetwork {
   /** What tells the network the time and the condition. */
@@ -74,8 +74,8 @@ public final class RecordedNetwork {
   private static final double RECURRENT_FACTOR = 2;
 
   /**
-   * The same if weights begin with couplings, and tiled inputs can carry the mean responses. Otherwise learning would weaken the couplings
-   * along these responses, where they amplify perturbations most.
+   * The factor of the penalty if weights begin with couplings, and tiled inputs can carry the mean responses. With the usual one, learning
+   * would weaken the couplings along these responses, where they amplify perturbations most.
    */
   private static final double COUPLED_FACTOR = 1000;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LongStepsTest {
-  /** The step of a network with ten neurons, which fire at 5 Hz but for one peak. */
+  /** Returns the time step that is chosen for ten neurons. All fire at 5 Hz, except that one reaches the peak rate once. */
   private static double stepMs(float peakHz, double rowMs, String setting) {
     float[] table = new float[50 * 10];
     Arrays.fill(table, 5);
