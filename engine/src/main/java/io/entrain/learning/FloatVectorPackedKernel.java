@@ -9,10 +9,9 @@ import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * {@link FloatPackedKernel} with the Vector API. Rows are processed in pairs, as they are stored, so that P is read as one contiguous
- * stream, which the hardware prefetches. A vector of x, of y or of a pending update is loaded once for two vectors of P, and the sums of
- * both rows stay in registers from the first column to the diagonal. If the vectors of the machine are shorter than a batch, a pair of rows
- * is processed once for each part of the batch, while it is in the first-level cache.
+ * {@link FloatPackedKernel} with the Vector API. Products go through pairs of rows: a vector of x or y is loaded once for two vectors of
+ * P, and the sums of both rows stay in registers from the first column to the diagonal. If the vectors of the machine are shorter than a
+ * batch, two parts of it are computed side by side, so that one sum need not wait for its last addition, and whole cache lines are used.
  *
  * <p>Indices a and b of inputs include the lane. Three details make the compiled code fast: {@code fromArray} is called directly, because
  * the compiler inlines it even into large methods, but not a wrapper around it; where registers run out, a vector multiplied by -1 is kept
@@ -23,51 +22,89 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   private static final VectorSpecies<Float> SPECIES = FloatLanes.SPECIES;
   private static final int LANES = LaneLayout.LANES;
 
+  /** Distance to the second part of a batch that is computed in the same pass; 0 if one vector has all lanes. */
+  static final int NEXT = SPECIES.length() % LANES;
+
   @Override
   public void multiply(float[] p, int n, float[] x, float[] y) {
     int paired = PackedTriangle.pairedRows(n);
     for (int a = 0; a < paired; a += PackedTriangle.ROWS) {
-      int first = FloatPackedKernel.index(n, a, 0);
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        multiplyTwoRows(p, first - lane, x, y, a * LANES + lane, lane);
+      for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+        multiplyTwoRows(p, n, x, y, a * LANES + lane, lane);
       }
     }
     if (paired < n) {
       for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        multiplyLastRow(p, FloatPackedKernel.index(n, paired, 0), x, y, paired * LANES + lane, lane);
+        multiplyLastRow(p, n, x, y, paired * LANES + lane, lane);
       }
     }
   }
 
-  /** Rows a and a+1, a pair; column b is at {@code first + 2 b}. */
-  private static void multiplyTwoRows(float[] p, int first, float[] x, float[] y, int a, int lane) {
+  /** Rows a and a+1, a pair. */
+  private static void multiplyTwoRows(float[] p, int n, float[] x, float[] y, int a, int lane) {
     FloatVector x0 = fromArray(SPECIES, x, BEGIN + a);
     FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + LANES);
+    FloatVector x2 = fromArray(SPECIES, x, BEGIN + NEXT + a);
+    FloatVector x3 = fromArray(SPECIES, x, BEGIN + NEXT + a + LANES);
     FloatVector y0 = FloatVector.zero(SPECIES);
     FloatVector y1 = y0;
-    for (int b = lane; b < a; b += LANES) {
-      int element = first + PackedTriangle.ROWS * b;
-      FloatVector xb = fromArray(SPECIES, x, BEGIN + b);
-      FloatVector p0 = fromArray(SPECIES, p, element);
-      FloatVector p1 = fromArray(SPECIES, p, element + LANES);
-      y0 = p0.fma(xb, y0);
-      y1 = p1.fma(xb, y1);
-      p1.fma(x1, p0.fma(x0, fromArray(SPECIES, y, BEGIN + b))).intoArray(y, BEGIN + b);
+    FloatVector y2 = y0;
+    FloatVector y3 = y0;
+    int upper = FloatPackedKernel.index(n, a / LANES, 0) + lane;
+    int lower = FloatPackedKernel.index(n, a / LANES + 1, 0) + lane;
+    int upperOdd = FloatPackedKernel.index(n, a / LANES, 1) + lane;
+    int lowerOdd = FloatPackedKernel.index(n, a / LANES + 1, 1) + lane;
+    int length = (a - lane) / 2;
+    for (int i = 0; i < length; i += LANES) {
+      int b = BEGIN + lane + 2 * i;
+      FloatVector left = fromArray(SPECIES, x, b);
+      FloatVector right = fromArray(SPECIES, x, b + LANES);
+      FloatVector p00 = fromArray(SPECIES, p, upper + i);
+      FloatVector p10 = fromArray(SPECIES, p, lower + i);
+      FloatVector p01 = fromArray(SPECIES, p, upperOdd + i);
+      FloatVector p11 = fromArray(SPECIES, p, lowerOdd + i);
+      y0 = p01.fma(right, p00.fma(left, y0));
+      y1 = p11.fma(right, p10.fma(left, y1));
+      p10.fma(x1, p00.fma(x0, fromArray(SPECIES, y, b))).intoArray(y, b);
+      p11.fma(x1, p01.fma(x0, fromArray(SPECIES, y, b + LANES))).intoArray(y, b + LANES);
+      if (NEXT > 0) {
+        left = fromArray(SPECIES, x, b + NEXT);
+        right = fromArray(SPECIES, x, b + LANES + NEXT);
+        p00 = fromArray(SPECIES, p, upper + i + NEXT);
+        p10 = fromArray(SPECIES, p, lower + i + NEXT);
+        p01 = fromArray(SPECIES, p, upperOdd + i + NEXT);
+        p11 = fromArray(SPECIES, p, lowerOdd + i + NEXT);
+        y2 = p01.fma(right, p00.fma(left, y2));
+        y3 = p11.fma(right, p10.fma(left, y3));
+        p10.fma(x3, p00.fma(x2, fromArray(SPECIES, y, b + NEXT))).intoArray(y, b + NEXT);
+        p11.fma(x3, p01.fma(x2, fromArray(SPECIES, y, b + LANES + NEXT))).intoArray(y, b + LANES + NEXT);
+      }
     }
-    int corner = first + PackedTriangle.ROWS * a;
-    FloatVector p10 = fromArray(SPECIES, p, corner + LANES);
-    p10.fma(x1, fromArray(SPECIES, p, corner).fma(x0, y0)).intoArray(y, BEGIN + a);
-    fromArray(SPECIES, p, corner + 2 * LANES).fma(x1, p10.fma(x0, y1)).intoArray(y, BEGIN + a + LANES);
+    upper += length;
+    lower += length;
+    lowerOdd += length;
+    FloatVector p10 = fromArray(SPECIES, p, lower);
+    p10.fma(x1, fromArray(SPECIES, p, upper).fma(x0, y0)).intoArray(y, BEGIN + a);
+    fromArray(SPECIES, p, lowerOdd).fma(x1, p10.fma(x0, y1)).intoArray(y, BEGIN + a + LANES);
+    if (NEXT > 0) {
+      p10 = fromArray(SPECIES, p, lower + NEXT);
+      p10.fma(x3, fromArray(SPECIES, p, upper + NEXT).fma(x2, y2)).intoArray(y, BEGIN + NEXT + a);
+      fromArray(SPECIES, p, lowerOdd + NEXT).fma(x3, p10.fma(x2, y3)).intoArray(y, BEGIN + NEXT + a + LANES);
+    }
   }
 
-  /** Row a, the last of an odd number of rows; column b is at {@code row + b}. The loop includes column a, see {@link #applyToTwoRows}. */
-  private static void multiplyLastRow(float[] p, int row, float[] x, float[] y, int a, int lane) {
+  /** Row a, the last of an odd number of rows. The loop includes column a, see {@link #applyToRow}. */
+  private static void multiplyLastRow(float[] p, int n, float[] x, float[] y, int a, int lane) {
     FloatVector xa = fromArray(SPECIES, x, BEGIN + a);
     FloatVector ya = FloatVector.zero(SPECIES);
+    int element = FloatPackedKernel.index(n, a / LANES, 0) + lane;
+    int step = PackedTriangle.toOddColumn(n, a / LANES) * LANES;
     for (int b = lane; b < a + LANES; b += LANES) {
-      FloatVector value = fromArray(SPECIES, p, row + b);
+      FloatVector value = fromArray(SPECIES, p, element);
       ya = value.fma(fromArray(SPECIES, x, BEGIN + b), ya);
       value.fma(xa, fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
+      element += step;
+      step = LANES - step;
     }
     ya.intoArray(y, BEGIN + a);
   }
@@ -75,174 +112,102 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   @Override
   public void subtractPending(int n, float[] pending, int at, int steps, float[] x, float[] y) {
     int length = n * LANES;
-    for (int step = 0; step + 1 < steps; step += 2) {
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        subtractTwo(pending, at + step * length, length, x, y, lane);
+    for (int q = at; q < at + steps * length; q += length) {
+      for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+        FloatVector sum = FloatVector.zero(SPECIES);
+        FloatVector next = sum;
+        for (int b = lane; b < length; b += LANES) {
+          sum = fromArray(SPECIES, pending, q + b).fma(fromArray(SPECIES, x, BEGIN + b), sum);
+          next = fromArray(SPECIES, pending, q + b + NEXT).fma(fromArray(SPECIES, x, BEGIN + NEXT + b), next);
+        }
+        sum = sum.neg();
+        next = next.neg();
+        for (int b = lane; b < length; b += LANES) {
+          sum.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
+          if (NEXT > 0) {
+            next.fma(fromArray(SPECIES, pending, q + b + NEXT), fromArray(SPECIES, y, BEGIN + NEXT + b)).intoArray(y, BEGIN + NEXT + b);
+          }
+        }
       }
-    }
-    for (int lane = 0; steps % 2 == 1 && lane < LANES; lane += SPECIES.length()) {
-      subtractOne(pending, at + (steps - 1) * length, length, x, y, lane);
-    }
-  }
-
-  private static void subtractOne(float[] pending, int q, int length, float[] x, float[] y, int lane) {
-    FloatVector sum = FloatVector.zero(SPECIES);
-    for (int b = lane; b < length; b += LANES) {
-      sum = fromArray(SPECIES, pending, q + b).fma(fromArray(SPECIES, x, BEGIN + b), sum);
-    }
-    sum = sum.neg();
-    for (int b = lane; b < length; b += LANES) {
-      sum.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
-    }
-  }
-
-  private static void subtractTwo(float[] pending, int q, int length, float[] x, float[] y, int lane) {
-    FloatVector first = FloatVector.zero(SPECIES);
-    FloatVector second = first;
-    for (int b = lane; b < length; b += LANES) {
-      FloatVector xb = fromArray(SPECIES, x, BEGIN + b);
-      first = fromArray(SPECIES, pending, q + b).fma(xb, first);
-      second = fromArray(SPECIES, pending, q + length + b).fma(xb, second);
-    }
-    first = first.neg();
-    second = second.neg();
-    for (int b = lane; b < length; b += LANES) {
-      second
-          .fma(
-              fromArray(SPECIES, pending, q + length + b),
-              first.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, y, BEGIN + b)))
-          .intoArray(y, BEGIN + b);
     }
   }
 
   @Override
   public void applyPendingAndMultiply(float[] p, int n, float[] pending, int at, float[] x, float[] y) {
-    int length = n * LANES;
-    int paired = PackedTriangle.pairedRows(n);
-    for (int a = 0; a < paired; a += PackedTriangle.ROWS) {
-      int first = FloatPackedKernel.index(n, a, 0);
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        applyToTwoRows(p, first - lane, pending, at, length, x, y, a * LANES + lane, lane);
-      }
-    }
-    if (paired < n) {
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        applyToLastRow(p, FloatPackedKernel.index(n, paired, 0), pending, at, length, x, y, paired * LANES + lane, lane);
+    for (int row = 0; row < n; row++) {
+      for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+        applyToRow(p, n, pending, at, x, y, row, lane);
       }
     }
   }
 
-  /**
-   * Rows a and a+1, a pair; column b is at {@code first + 2 b}. The loop includes column a of both rows, which also writes an intermediate
-   * value to y[a]; the sum of row a replaces it.
-   */
-  private static void applyToTwoRows(
-      float[] p, int first, float[] pending, int q, int length, float[] x, float[] y, int a, int lane) {
-    int r = q + length;
-    int s = r + length;
-    int t = s + length;
+  /** One row at a time, for lack of registers. The loop includes the diagonal, where it writes a value to y that the sum replaces. */
+  private static void applyToRow(float[] p, int n, float[] pending, int q, float[] x, float[] y, int row, int lane) {
+    int r = q + n * LANES;
+    int s = r + n * LANES;
+    int t = s + n * LANES;
+    int a = row * LANES + lane;
     FloatVector minus = FloatVector.broadcast(SPECIES, -1);
     FloatVector q0 = fromArray(SPECIES, pending, q + a).mul(minus);
-    FloatVector q1 = fromArray(SPECIES, pending, q + a + LANES).mul(minus);
+    FloatVector q1 = fromArray(SPECIES, pending, q + a + NEXT).mul(minus);
     FloatVector r0 = fromArray(SPECIES, pending, r + a).mul(minus);
-    FloatVector r1 = fromArray(SPECIES, pending, r + a + LANES).mul(minus);
+    FloatVector r1 = fromArray(SPECIES, pending, r + a + NEXT).mul(minus);
     FloatVector s0 = fromArray(SPECIES, pending, s + a).mul(minus);
-    FloatVector s1 = fromArray(SPECIES, pending, s + a + LANES).mul(minus);
+    FloatVector s1 = fromArray(SPECIES, pending, s + a + NEXT).mul(minus);
     FloatVector t0 = fromArray(SPECIES, pending, t + a).mul(minus);
-    FloatVector t1 = fromArray(SPECIES, pending, t + a + LANES).mul(minus);
+    FloatVector t1 = fromArray(SPECIES, pending, t + a + NEXT).mul(minus);
     FloatVector x0 = fromArray(SPECIES, x, BEGIN + a);
-    FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + LANES);
+    FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + NEXT);
     FloatVector y0 = FloatVector.zero(SPECIES);
     FloatVector y1 = y0;
+    int element = FloatPackedKernel.index(n, row, 0) + lane;
+    int step = PackedTriangle.toOddColumn(n, row) * LANES;
     for (int b = lane; b < a + LANES; b += LANES) {
-      int element = first + PackedTriangle.ROWS * b;
-      FloatVector qb = fromArray(SPECIES, pending, q + b);
-      FloatVector rb = fromArray(SPECIES, pending, r + b);
-      FloatVector sb = fromArray(SPECIES, pending, s + b);
-      FloatVector tb = fromArray(SPECIES, pending, t + b);
-      FloatVector xb = fromArray(SPECIES, x, BEGIN + b);
-      FloatVector p0 = t0.fma(tb, s0.fma(sb, r0.fma(rb, q0.fma(qb, fromArray(SPECIES, p, element)))));
-      FloatVector p1 = t1.fma(tb, s1.fma(sb, r1.fma(rb, q1.fma(qb, fromArray(SPECIES, p, element + LANES)))));
-      p0.intoArray(p, element);
-      p1.intoArray(p, element + LANES);
-      y0 = p0.fma(xb, y0);
-      y1 = p1.fma(xb, y1);
-      p1.fma(x1, p0.fma(x0, fromArray(SPECIES, y, BEGIN + b))).intoArray(y, BEGIN + b);
+      FloatVector value = q0.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, p, element));
+      value = r0.fma(fromArray(SPECIES, pending, r + b), value);
+      value = s0.fma(fromArray(SPECIES, pending, s + b), value);
+      value = t0.fma(fromArray(SPECIES, pending, t + b), value);
+      value.intoArray(p, element);
+      y0 = value.fma(fromArray(SPECIES, x, BEGIN + b), y0);
+      value.fma(x0, fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
+      if (NEXT > 0) {
+        value = q1.fma(fromArray(SPECIES, pending, q + b + NEXT), fromArray(SPECIES, p, element + NEXT));
+        value = r1.fma(fromArray(SPECIES, pending, r + b + NEXT), value);
+        value = s1.fma(fromArray(SPECIES, pending, s + b + NEXT), value);
+        value = t1.fma(fromArray(SPECIES, pending, t + b + NEXT), value);
+        value.intoArray(p, element + NEXT);
+        y1 = value.fma(fromArray(SPECIES, x, BEGIN + b + NEXT), y1);
+        value.fma(x1, fromArray(SPECIES, y, BEGIN + b + NEXT)).intoArray(y, BEGIN + b + NEXT);
+      }
+      element += step;
+      step = LANES - step;
     }
-    int corner = first + PackedTriangle.ROWS * a + LANES;
-    FloatVector two = r1.fma(
-        fromArray(SPECIES, pending, r + a + LANES),
-        q1.fma(fromArray(SPECIES, pending, q + a + LANES), fromArray(SPECIES, p, corner + LANES)));
-    FloatVector p11 =
-        t1.fma(fromArray(SPECIES, pending, t + a + LANES), s1.fma(fromArray(SPECIES, pending, s + a + LANES), two));
-    p11.intoArray(p, corner + LANES);
-    fromArray(SPECIES, p, corner).fma(x1, y0).intoArray(y, BEGIN + a);
-    p11.fma(x1, y1).intoArray(y, BEGIN + a + LANES);
-  }
-
-  /** Row a, the last of an odd number of rows; column b is at {@code row + b}. The loop includes column a, see {@link #applyToTwoRows}. */
-  private static void applyToLastRow(
-      float[] p, int row, float[] pending, int q, int length, float[] x, float[] y, int a, int lane) {
-    int r = q + length;
-    int s = r + length;
-    int t = s + length;
-    FloatVector minus = FloatVector.broadcast(SPECIES, -1);
-    FloatVector qa = fromArray(SPECIES, pending, q + a).mul(minus);
-    FloatVector ra = fromArray(SPECIES, pending, r + a).mul(minus);
-    FloatVector sa = fromArray(SPECIES, pending, s + a).mul(minus);
-    FloatVector ta = fromArray(SPECIES, pending, t + a).mul(minus);
-    FloatVector xa = fromArray(SPECIES, x, BEGIN + a);
-    FloatVector ya = FloatVector.zero(SPECIES);
-    for (int b = lane; b < a + LANES; b += LANES) {
-      FloatVector two = ra.fma(
-          fromArray(SPECIES, pending, r + b),
-          qa.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, p, row + b)));
-      FloatVector value =
-          ta.fma(fromArray(SPECIES, pending, t + b), sa.fma(fromArray(SPECIES, pending, s + b), two));
-      value.intoArray(p, row + b);
-      ya = value.fma(fromArray(SPECIES, x, BEGIN + b), ya);
-      value.fma(xa, fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
-    }
-    ya.intoArray(y, BEGIN + a);
+    y1.intoArray(y, BEGIN + a + NEXT);
+    y0.intoArray(y, BEGIN + a);
   }
 
   @Override
   public void addOuterProduct(float[] p, int n, float[] x, float[] factors) {
-    int paired = PackedTriangle.pairedRows(n);
-    for (int a = 0; a < paired; a += PackedTriangle.ROWS) {
-      int first = FloatPackedKernel.index(n, a, 0);
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        addToTwoRows(p, first - lane, x, factors, a * LANES + lane, lane);
-      }
-    }
-    if (paired < n) {
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        addToLastRow(p, FloatPackedKernel.index(n, paired, 0), x, factors, paired * LANES + lane, lane);
+    for (int row = 0; row < n; row++) {
+      for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+        addToRow(p, n, x, factors, row, lane);
       }
     }
   }
 
-  /** Rows a and a+1, a pair; column b is at {@code first + 2 b}. The loop includes column a of both rows. */
-  private static void addToTwoRows(float[] p, int first, float[] x, float[] factors, int a, int lane) {
-    FloatVector factor = fromArray(SPECIES, factors, lane);
-    FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + LANES);
-    FloatVector f0 = factor.mul(fromArray(SPECIES, x, BEGIN + a));
-    FloatVector f1 = factor.mul(x1);
+  private static void addToRow(float[] p, int n, float[] x, float[] factors, int row, int lane) {
+    int a = row * LANES + lane;
+    FloatVector f0 = fromArray(SPECIES, factors, lane).mul(fromArray(SPECIES, x, BEGIN + a));
+    FloatVector f1 = fromArray(SPECIES, factors, lane + NEXT).mul(fromArray(SPECIES, x, BEGIN + NEXT + a));
+    int element = FloatPackedKernel.index(n, row, 0) + lane;
+    int step = PackedTriangle.toOddColumn(n, row) * LANES;
     for (int b = lane; b < a + LANES; b += LANES) {
-      int element = first + PackedTriangle.ROWS * b;
-      FloatVector xb = fromArray(SPECIES, x, BEGIN + b);
-      f0.fma(xb, fromArray(SPECIES, p, element)).intoArray(p, element);
-      f1.fma(xb, fromArray(SPECIES, p, element + LANES)).intoArray(p, element + LANES);
-    }
-    int corner = first + PackedTriangle.ROWS * (a + LANES);
-    f1.fma(x1, fromArray(SPECIES, p, corner)).intoArray(p, corner);
-  }
-
-  /** Row a, the last of an odd number of rows; column b is at {@code row + b}. The loop includes column a. */
-  private static void addToLastRow(float[] p, int row, float[] x, float[] factors, int a, int lane) {
-    FloatVector factor = fromArray(SPECIES, factors, lane).mul(fromArray(SPECIES, x, BEGIN + a));
-    for (int b = lane; b < a + LANES; b += LANES) {
-      factor.fma(fromArray(SPECIES, x, BEGIN + b), fromArray(SPECIES, p, row + b)).intoArray(p, row + b);
+      f0.fma(fromArray(SPECIES, x, BEGIN + b), fromArray(SPECIES, p, element)).intoArray(p, element);
+      if (NEXT > 0) {
+        f1.fma(fromArray(SPECIES, x, BEGIN + NEXT + b), fromArray(SPECIES, p, element + NEXT)).intoArray(p, element + NEXT);
+      }
+      element += step;
+      step = LANES - step;
     }
   }
 
@@ -266,7 +231,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     }
   }
 
-  /** Copies two columns whose rows are a pair, except for the elements of this pair at the diagonal. Above it, both alternate. */
+  /** Copies two columns whose rows are a pair, except for the elements of this pair at the diagonal. */
   private static void copyTwoColumns(
       float[] p, int n, float[] pending, int q, int column, int row, int end, float[] columns, int lane) {
     int r = q + n * LANES;
@@ -283,20 +248,19 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     FloatVector t0 = fromArray(SPECIES, pending, t + own).mul(minus);
     FloatVector t1 = fromArray(SPECIES, pending, t + own + LANES).mul(minus);
     int target = column % COLUMNS * LANES - row * WIDTH + lane;
-    int above = FloatPackedKernel.index(n, column, 0) + lane;
     for (int a = row; a < Math.min(end, column); a++) {
-      int pair = above + a * PackedTriangle.ROWS * LANES;
+      int left = FloatPackedKernel.index(n, column, a) + lane;
+      int right = FloatPackedKernel.index(n, column + 1, a) + lane;
       FloatVector qa = fromArray(SPECIES, pending, q + a * LANES);
       FloatVector ra = fromArray(SPECIES, pending, r + a * LANES);
       FloatVector sa = fromArray(SPECIES, pending, s + a * LANES);
       FloatVector ta = fromArray(SPECIES, pending, t + a * LANES);
-      t0.fma(ta, s0.fma(sa, r0.fma(ra, q0.fma(qa, fromArray(SPECIES, p, pair))))).intoArray(columns, target + a * WIDTH);
-      t1.fma(ta, s1.fma(sa, r1.fma(ra, q1.fma(qa, fromArray(SPECIES, p, pair + LANES))))).intoArray(columns, target + a * WIDTH + LANES);
+      t0.fma(ta, s0.fma(sa, r0.fma(ra, q0.fma(qa, fromArray(SPECIES, p, left))))).intoArray(columns, target + a * WIDTH);
+      t1.fma(ta, s1.fma(sa, r1.fma(ra, q1.fma(qa, fromArray(SPECIES, p, right))))).intoArray(columns, target + a * WIDTH + LANES);
     }
-    int paired = PackedTriangle.pairedRows(n);
     for (int a = Math.max(row, column + PackedTriangle.ROWS); a < end; a++) {
       int element = FloatPackedKernel.index(n, a, column) + lane;
-      int next = element + (a < paired ? PackedTriangle.ROWS : 1) * LANES;
+      int next = element + PackedTriangle.toOddColumn(n, a) * LANES;
       FloatVector qa = fromArray(SPECIES, pending, q + a * LANES);
       FloatVector ra = fromArray(SPECIES, pending, r + a * LANES);
       FloatVector sa = fromArray(SPECIES, pending, s + a * LANES);
@@ -324,14 +288,21 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
 
   @Override
   public void defer(int n, float[] x, float[] y, float[] pending, int at) {
-    for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-      FloatVector sum = FloatVector.broadcast(SPECIES, 1);
+    FloatVector one = FloatVector.broadcast(SPECIES, 1);
+    for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+      FloatVector sum = one;
+      FloatVector next = one;
       for (int b = lane; b < n * LANES; b += LANES) {
         sum = fromArray(SPECIES, x, BEGIN + b).fma(fromArray(SPECIES, y, BEGIN + b), sum);
+        next = fromArray(SPECIES, x, BEGIN + NEXT + b).fma(fromArray(SPECIES, y, BEGIN + NEXT + b), next);
       }
-      FloatVector scale = FloatVector.broadcast(SPECIES, 1).div(sum).sqrt();
+      FloatVector scale = one.div(sum).sqrt();
+      FloatVector nextScale = one.div(next).sqrt();
       for (int b = lane; b < n * LANES; b += LANES) {
         fromArray(SPECIES, y, BEGIN + b).mul(scale).intoArray(pending, at + b);
+        if (NEXT > 0) {
+          fromArray(SPECIES, y, BEGIN + NEXT + b).mul(nextScale).intoArray(pending, at + b + NEXT);
+        }
       }
     }
   }

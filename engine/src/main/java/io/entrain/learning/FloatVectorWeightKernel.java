@@ -10,14 +10,18 @@ final class FloatVectorWeightKernel implements FloatWeightKernel {
   private static final VectorSpecies<Float> SPECIES = FloatLanes.SPECIES;
   private static final int LANES = LaneLayout.LANES;
   private static final int BEGIN = FloatPackedKernel.BEGIN;
+  private static final int NEXT = FloatVectorPackedKernel.NEXT;
 
   @Override
   public void addOutput(float[] weights, int at, int n, float[] r, float[] error) {
-    for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
+    for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
       FloatVector sum = load(error, lane);
+      FloatVector next = load(error, lane + NEXT);
       for (int b = lane; b < n * LANES; b += LANES) {
         sum = load(weights, at + b).fma(load(r, BEGIN + b), sum);
+        next = load(weights, at + b + NEXT).fma(load(r, BEGIN + NEXT + b), next);
       }
+      next.intoArray(error, lane + NEXT);
       sum.intoArray(error, lane);
     }
   }

@@ -1,9 +1,9 @@
 package io.entrain.learning;
 
 /**
- * Order in which the lower triangle of a symmetric matrix is stored. Rows are stored in pairs: first the columns left of the diagonal, with
- * the elements of both rows next to each other, then the three elements at the diagonal. The last of an odd number of rows is stored alone.
- * A kernel that processes the pairs in order reads one contiguous stream, which the hardware prefetches.
+ * Order in which the lower triangle of a symmetric matrix is stored: in four sections, for even and odd rows, and within them for even and
+ * odd columns. Each section is stored row by row. A kernel that goes through pairs of rows therefore reads four contiguous streams. The
+ * hardware prefetches each of them, and delivers more in the same time than from a single one.
  */
 final class PackedTriangle {
   /** Rows in a pair. */
@@ -13,22 +13,22 @@ final class PackedTriangle {
 
   /** Number of elements of a triangle of {@code n} rows. */
   static int size(int n) {
-    return Math.multiplyExact(n, n + 1) / 2;
+    return Math.multiplyExact(n, n + 1) >> 1;
   }
 
-  /** Number of rows, out of {@code n}, that are stored in pairs. */
+  /** Number of rows, out of {@code n}, that belong to pairs. */
   static int pairedRows(int n) {
-    return n / ROWS * ROWS;
+    return n & -ROWS;
   }
 
   /** Index of element (row, column) in the triangle of {@code n} rows; column must not exceed row. */
   static int index(int n, int row, int column) {
-    if (row >= pairedRows(n)) {
-      return size(row) + column;
-    }
-    int first = pairedRows(row);
-    int within = row - first;
-    int left = size(first) + ROWS * Math.min(column, first);
-    return column < first ? left + within : left + size(within) + column - first;
+    int evenRows = (n + 1) >> 1;
+    return (row & 1) * evenRows * evenRows + size(row >> 1) + (column & 1) * toOddColumn(n, row) + (column >> 1);
+  }
+
+  /** Distance from an even column of a row to the next column. From there to the next even one, it is 1 minus this number. */
+  static int toOddColumn(int n, int row) {
+    return (row & 1) == 0 ? size((n + 1) >> 1) - (row >> 1) : size(n >> 1);
   }
 }

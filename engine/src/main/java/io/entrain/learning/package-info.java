@@ -14,17 +14,16 @@
  *
  * Neurons with fewer inputs than their batch are padded with inputs from a neuron that never fires.
  *
- * <p>P (ms^2) has one array per batch, with the lower triangle of each neuron. Rows are stored in pairs ({@code
+ * <p>P (ms^2) has one array per batch, with the lower triangle of each neuron. It has four sections ({@code
  * PackedTriangle}), here for 5 inputs. Each element (row, column) stands for 16 numbers, one per lane:
  *
  * <pre>
- *  unused | 00 10 11 | 20 30 21 31 22 32 33 | 40 41 42 43 44
+ *  unused | 00 20 22 40 42 44 | 21 41 43 | 10 30 32 | 11 31 33
  *           ^ FloatPackedKernel.BEGIN
- *           rows 0, 1  rows 2, 3              row 4
  * </pre>
  *
  * <p>Up to four rank-1 updates of P per batch are pending before they are applied together ({@link io.entrain.learning.FloatCovariance}).
- * With {@code PCompute = rows}, each lane has an array with the whole square instead, and up to 16 updates are pending
+ * With {@code PCompute = rows}, each lane has the whole square instead, and up to 16 updates are pending
  * ({@link io.entrain.learning.FloatRowCovariance}).
  */
 @NullMarked
