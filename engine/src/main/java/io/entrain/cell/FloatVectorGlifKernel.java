@@ -27,26 +27,27 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
   @Override
   public int advance(
       FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count) {
-    long[] masks = above.masks(block);
+    above.begin(block);
     boolean uniform = cells.uniform && currents.uniform && !currents.noisy;
     if (uniform && cells.afterSpike.length == 2) {
-      advanceUniformWithTwoCurrents(cells, currents, block, external, step, masks);
+      advanceUniformWithTwoCurrents(cells, currents, block, external, step, above);
       return above.list(block, fired, count);
     }
     if (uniform && cells.afterSpike.length == 0) {
-      advanceUniform(cells, currents, block, external, step, masks);
+      advanceUniform(cells, currents, block, external, step, above);
     } else {
-      advanceVaried(cells, currents, block, external, step, masks);
+      advanceVaried(cells, currents, block, external, step, above);
     }
     if (cells.adapting) {
-      adaptThresholds(cells, block, step, masks);
+      above.begin(block); // the thresholds were not final
+      adaptThresholds(cells, block, step, above);
     }
     return above.list(block, fired, count);
   }
 
   /** Synaptic currents and potentials of neurons that have the same constants and no after-spike currents. */
   private static void advanceUniform(
-      FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, long[] masks) {
+      FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] ue = currents.ue;
@@ -72,13 +73,13 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
       FloatVector v = load(potential, i);
       FloatVector moved = gain.fma(leak.fma(v.sub(resting), input), v);
       v.blend(moved, active).intoArray(potential, i);
-      masks[group] = moved.compare(VectorOperators.GT, threshold, active).toLong();
+      above.add(group, moved.compare(VectorOperators.GT, threshold, active).toLong());
     }
   }
 
   /** All of the step for neurons that have the same constants and two after-spike currents, like the published GLIF3, 4 and 5. */
   private static void advanceUniformWithTwoCurrents(
-      FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, long[] masks) {
+      FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] ue = currents.ue;
@@ -120,7 +121,7 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
       t = t.blend(coupling.fma(moved, voltageLeak.fma(t, t)), active);
       s.intoArray(spikeThreshold, i);
       t.intoArray(voltageThreshold, i);
-      masks[group] = moved.compare(VectorOperators.GT, threshold.add(s).add(t), active).toLong();
+      above.add(group, moved.compare(VectorOperators.GT, threshold.add(s).add(t), active).toLong());
     }
   }
 
@@ -133,7 +134,7 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
   }
 
   private void advanceVaried(
-      FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, long[] masks) {
+      FloatGlifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, FloatFiredLanes above) {
     if (input.length != cells.v.length) {
       input = new float[cells.v.length];
     }
@@ -141,7 +142,7 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
     for (int j = 0; j < cells.afterSpike.length; j++) {
       addAfterSpikeCurrent(cells, j, block, step, input);
     }
-    updatePotentials(cells, block, input, step, masks);
+    updatePotentials(cells, block, input, step, above);
   }
 
   private static void addAfterSpikeCurrent(FloatGlifCells cells, int j, NeuronBlock block, int step, float[] input) {
@@ -158,7 +159,7 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
     }
   }
 
-  private static void updatePotentials(FloatGlifCells cells, NeuronBlock block, float[] input, int step, long[] masks) {
+  private static void updatePotentials(FloatGlifCells cells, NeuronBlock block, float[] input, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] potential = cells.v;
@@ -175,11 +176,11 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
       FloatVector moved = load(gain, i).fma(drive, v);
       VectorMask<Float> active = load(refractoryUntil, i).compare(VectorOperators.LT, now);
       v.blend(moved, active).intoArray(potential, i);
-      masks[group] = moved.compare(VectorOperators.GT, load(threshold, i), active).toLong();
+      above.add(group, moved.compare(VectorOperators.GT, load(threshold, i), active).toLong());
     }
   }
 
-  private static void adaptThresholds(FloatGlifCells cells, NeuronBlock block, int step, long[] masks) {
+  private static void adaptThresholds(FloatGlifCells cells, NeuronBlock block, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] potential = cells.v;
@@ -201,7 +202,7 @@ final class FloatVectorGlifKernel implements FloatGlifKernel {
       t = t.blend(load(coupling, i).fma(v, load(voltageLeak, i).fma(t, t)), active);
       s.intoArray(spikeThreshold, i);
       t.intoArray(voltageThreshold, i);
-      masks[group] = v.compare(VectorOperators.GT, load(threshold, i).add(s).add(t), active).toLong();
+      above.add(group, v.compare(VectorOperators.GT, load(threshold, i).add(s).add(t), active).toLong());
     }
   }
 

@@ -26,26 +26,26 @@ final class FloatVectorLifKernel implements FloatLifKernel {
   @Override
   public int advance(
       FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count) {
-    long[] masks = above.masks(block);
+    above.begin(block);
     if (cells.uniform && currents.uniform && !currents.noisy) {
       if (currents.balanced) {
-        advanceUniform(cells, currents, block, external, step, masks);
+        advanceUniform(cells, currents, block, external, step, above);
       } else {
-        advanceUniformPlastic(cells, currents, block, external, step, masks);
+        advanceUniformPlastic(cells, currents, block, external, step, above);
       }
     } else {
       if (input.length != cells.v.length) {
         input = new float[cells.v.length];
       }
       currentKernel.advance(currents, block, external, step, input);
-      updatePotentials(cells, block, input, step, masks);
+      updatePotentials(cells, block, input, step, above);
     }
     return above.list(block, fired, count);
   }
 
   /** Currents and potentials of neurons with the same constants. */
   private static void advanceUniform(
-      FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, long[] masks) {
+      FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] ue = currents.ue;
@@ -65,13 +65,13 @@ final class FloatVectorLifKernel implements FloatLifKernel {
       int i = begin + group * SPECIES.length();
       FloatVector input = load(external, i)
           .add(FloatVectorCurrentKernel.advance(ue, inE, i, leakE, gainE).add(FloatVectorCurrentKernel.advance(up, inP, i, leakP, gainP)));
-      masks[group] = move(potential, i, input, gain, load(refractoryUntil, i), now, threshold);
+      above.add(group, move(potential, i, input, gain, load(refractoryUntil, i), now, threshold));
     }
   }
 
   /** The same without balanced currents, which are zero. */
   private static void advanceUniformPlastic(
-      FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, long[] masks) {
+      FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] up = currents.up;
@@ -86,11 +86,11 @@ final class FloatVectorLifKernel implements FloatLifKernel {
     for (int group = 0; group < groups; group++) {
       int i = begin + group * SPECIES.length();
       FloatVector input = load(external, i).add(FloatVectorCurrentKernel.advance(up, inP, i, leak, chargeGain));
-      masks[group] = move(potential, i, input, gain, load(refractoryUntil, i), now, threshold);
+      above.add(group, move(potential, i, input, gain, load(refractoryUntil, i), now, threshold));
     }
   }
 
-  private static void updatePotentials(FloatLifCells cells, NeuronBlock block, float[] input, int step, long[] masks) {
+  private static void updatePotentials(FloatLifCells cells, NeuronBlock block, float[] input, int step, FloatFiredLanes above) {
     int begin = BEGIN + block.from();
     int groups = block.size() / SPECIES.length();
     float[] potential = cells.v;
@@ -100,7 +100,7 @@ final class FloatVectorLifKernel implements FloatLifKernel {
     FloatVector now = FloatVector.broadcast(SPECIES, (float) step);
     for (int group = 0; group < groups; group++) {
       int i = begin + group * SPECIES.length();
-      masks[group] = move(potential, i, load(input, i), load(gain, i), load(refractoryUntil, i), now, load(threshold, i));
+      above.add(group, move(potential, i, load(input, i), load(gain, i), load(refractoryUntil, i), now, load(threshold, i)));
     }
   }
 
