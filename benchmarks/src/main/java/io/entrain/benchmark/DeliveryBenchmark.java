@@ -10,6 +10,7 @@ import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
@@ -40,7 +41,7 @@ public class DeliveryBenchmark extends KernelBenchmark {
     Random random = new Random(1);
     int[] offsets = new int[NEURONS + 1];
     Arrays.setAll(offsets, i -> i * OUT_DEGREE);
-    int[] partners = random.ints((long) NEURONS * OUT_DEGREE, 0, NEURONS).toArray();
+    int[] partners = IntStream.range(0, NEURONS).flatMap(_ -> random.ints(0, NEURONS).distinct().limit(OUT_DEGREE)).toArray();
     float[] weights = new float[partners.length];
     for (int i = 0; i < weights.length; i++) {
       int sign = i / OUT_DEGREE < NEURONS / 2 ? 1 : -1;
@@ -61,6 +62,7 @@ public class DeliveryBenchmark extends KernelBenchmark {
 
   @Benchmark
   public float[] deliver() {
+    currents.prefetched = synapses.prefetch(spikes[next]);
     synapses.deliver(spikes[next], currents, 0);
     next = (next + 1) % LISTS;
     return currents.inE[0];

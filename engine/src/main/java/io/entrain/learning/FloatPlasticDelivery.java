@@ -31,6 +31,21 @@ public final class FloatPlasticDelivery {
     this.synapses = synapses;
   }
 
+  /** Reads from the lists of single synapses that {@link #deliver} will need, so that their cache lines are loaded in parallel. */
+  public void prefetch(SpikeList spikes) {
+    int[] begin = synapses.single.begin;
+    int[] targets = synapses.single.target;
+    int[] indices = synapses.single.weight;
+    int sum = 0;
+    for (int i = 0; targets.length > 0 && i < spikes.size(); i++) {
+      int last = Math.max(begin[spikes.neuron(i) + 1] - 1, 0);
+      int first = Math.min(begin[spikes.neuron(i)], last);
+      int middle = (first + last) >>> 1;
+      sum += targets[first] + indices[first] + targets[middle] + indices[middle] + targets[last] + indices[last];
+    }
+    loaded = sum;
+  }
+
   /** Adds the charge of the spikes to {@code charge}, an array in the layout of {@link FloatNeuronArrays}. */
   public void deliver(SpikeList spikes, float[] charge) {
     for (int i = 0; i < spikes.size(); i++) {

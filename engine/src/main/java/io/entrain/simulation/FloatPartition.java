@@ -154,14 +154,21 @@ class FloatPartition implements Partition, RangeView {
     return spikes[step % spikes.length];
   }
 
+  /** Most of the time goes into waiting for memory, so the lists of both kinds of synapses are requested before any is used. */
   @Override
   public final void deliver(int step, SpikeList list) {
     int slot = step % delay;
+    if (kind != TrialKind.INITIAL) {
+      plasticDelivery.prefetch(list);
+    }
     if (staticSynapses != null) {
-      staticSynapses.deliver(list, currents, slot);
+      currents.prefetched = staticSynapses.prefetch(list);
     }
     if (kind != TrialKind.INITIAL) {
       plasticDelivery.deliver(list, currents.inP[slot]);
+    }
+    if (staticSynapses != null) {
+      staticSynapses.deliver(list, currents, slot);
     }
   }
 

@@ -21,6 +21,9 @@ final class Lockstep implements LocalSpikes {
   /** Steps after which connected partitions look for an abort. */
   private static final int LONGEST_ROUND = 1000;
 
+  /** Spikes of several ranges are delivered together up to this number. */
+  private static final int MOST_JOINED = 64;
+
   private final List<? extends Partition> partitions;
   private final @Nullable RemoteSpikes remote;
   private final int remoteRanges;
@@ -132,6 +135,7 @@ final class Lockstep implements LocalSpikes {
     private final TrialInputs inputs;
     private final ThreadTeam.Member member;
     private final long begin = System.nanoTime();
+    private final SpikeList joined = new SpikeList(MOST_JOINED);
     private long paused;
     private long threads;
     private long processes;
@@ -193,7 +197,7 @@ final class Lockstep implements LocalSpikes {
         exchange(remote, first, last);
       }
       for (int partition = thread; partition < end && !connected; partition++) {
-        deliver(partitions.get(partition), first, last, kind);
+        deliver(partitions.get(partition), first, last, kind, joined);
       }
     }
 
@@ -254,11 +258,23 @@ final class Lockstep implements LocalSpikes {
     }
   }
 
-  private void deliver(Partition own, int first, int last, TrialKind kind) {
+  /** Delivers short lists together, in {@code joined}, so that the waits for their synapses overlap. */
+  private void deliver(Partition own, int first, int last, TrialKind kind, SpikeList joined) {
     for (int step = first; step <= last; step++) {
       for (int number : deliveryOrder) {
-        own.deliver(step, spikesOf(number, step));
+        SpikeList list = spikesOf(number, step);
+        if (joined.size() + list.size() <= MOST_JOINED) {
+          for (int i = 0; i < list.size(); i++) {
+            joined.add(list.neuron(i));
+          }
+        } else {
+          own.deliver(step, joined);
+          joined.clear();
+          own.deliver(step, list);
+        }
       }
+      own.deliver(step, joined);
+      joined.clear();
       if (feedForward != null && kind != TrialKind.INITIAL) {
         own.deliverFeedForward(step, feedForward.spikes(step));
       }

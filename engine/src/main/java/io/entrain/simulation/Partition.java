@@ -44,8 +44,8 @@ public interface Partition {
   SpikeList spikes(int step);
 
   /**
-   * Delivers the spikes that one range fired in {@code step}. Must be called for all ranges in ascending order, before a synaptic delay has
-   * passed.
+   * Delivers spikes of {@code step}. Must be called for all of them in ascending order, before a synaptic delay has passed. The list may
+   * change after the call.
    */
   void deliver(int step, SpikeList spikes);
 

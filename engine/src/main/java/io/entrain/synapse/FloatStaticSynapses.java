@@ -2,17 +2,19 @@
 package io.entrain.synapse;
 
 import io.entrain.linalg.CacheLine;
+import io.entrain.linalg.VectorSupport;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The static synapses onto a range of neurons, in order of presynaptic neuron: first those of positive weight, which add to the excitatory
  * current, then those of negative weight, which add to the inhibitory current (to
  * the same one if both decay equally). Memory bandwidth limits the delivery of spikes. Synapses are
- * therefore stored in runs of equal weight, with 16-bit indices. If there are too many different weights for this, each synapse has its own
- * weight. Parallel trials may share an instance.
+ * therefore stored in runs of equal weight, with 16-bit indices or, if they are dense, as {@link FloatSynapseBits}. If there are too many
+ * different weights for this, each synapse has its own weight. Parallel trials may share an instance.
  */
 public final class FloatStaticSynapses {
   private static final int MIN_MEAN_RUN_LENGTH = 4;
@@ -20,7 +22,11 @@ public final class FloatStaticSynapses {
 
   private final int[] firstRun;
   private final int[] firstNegativeRun;
+
+  /** Empty if there are {@link #bits}. */
   private final char[] postsynaptic;
+
+  private final @Nullable FloatSynapseBits bits;
 
   /** Weight of each synapse; null if every synapse has the weight of its run. */
   private final float @Nullable [] weight;
@@ -39,25 +45,28 @@ public final class FloatStaticSynapses {
     }
     firstRun = new int[neurons + 1];
     firstNegativeRun = new int[neurons];
-    postsynaptic = new char[size];
+    char[] targets = new char[size];
     float[] weights = new float[size];
-    buildRuns(table, range, true, weights);
+    buildRuns(table, range, true, targets, weights);
     boolean uniform = (long) runs * MIN_MEAN_RUN_LENGTH <= size;
     if (!uniform) {
-      buildRuns(table, range, false, weights);
+      buildRuns(table, range, false, targets, weights);
     }
     weight = uniform ? null : weights;
     runBegin = Arrays.copyOf(runBegin, runs + 1);
     runBegin[runs] = size;
     runOffset = Arrays.copyOf(runOffset, runs);
     runWeight = Arrays.copyOf(runWeight, runs);
+    boolean finite = IntStream.range(0, runs).allMatch(run -> Float.isFinite(runWeight[run]));
+    bits = uniform && finite && VectorSupport.available() ? FloatSynapseBits.of(targets, runBegin, runOffset) : null;
+    postsynaptic = bits == null ? targets : new char[0];
   }
 
   /**
    * Fills in all synapses and divides them into runs. If {@code byWeight}, synapses in one run have the same weight; otherwise only the
    * same sign.
    */
-  private void buildRuns(SynapseTable table, NeuronRange range, boolean byWeight, float[] weights) {
+  private void buildRuns(SynapseTable table, NeuronRange range, boolean byWeight, char[] targets, float[] weights) {
     StaticRow row = new StaticRow(table, range);
     runs = 0;
     runBegin = new int[1 << 10];
@@ -77,7 +86,7 @@ public final class FloatStaticSynapses {
         if (runs == firstRun[neuron] || startsRun(value, offset, byWeight)) {
           startRun(next, value, offset);
         }
-        postsynaptic[next] = (char) (row.postsynaptic(i) - offset);
+        targets[next] = (char) (row.postsynaptic(i) - offset);
         weights[next++] = value;
       }
       if (firstNegativeRun[neuron] < 0) {
@@ -108,7 +117,6 @@ public final class FloatStaticSynapses {
     float[] inE = currents.inE[slot];
     float[] inI = currents.sharedBalancedDecay ? inE : currents.inI[slot];
     currents.balanced |= spikes.size() > 0;
-    currents.prefetched = prefetch(spikes);
     for (int i = 0; i < spikes.size(); i++) {
       int neuron = spikes.neuron(i);
       addRuns(inE, firstRun[neuron], firstNegativeRun[neuron]);
@@ -117,14 +125,18 @@ public final class FloatStaticSynapses {
   }
 
   /**
-   * Reads one index from each cache line that the delivery will need, so that these lines are loaded in parallel. The delivery itself would
+   * Reads from each cache line that the delivery will need, so that these lines are loaded in parallel. The delivery itself would
    * wait for them one by one. Returns a value that the caller must store, so that the compiler does not remove the reads.
    */
-  private int prefetch(SpikeList spikes) {
+  public int prefetch(SpikeList spikes) {
     char[] targets = postsynaptic;
     int sum = 0;
     for (int i = 0; i < spikes.size(); i++) {
       int neuron = spikes.neuron(i);
+      if (bits != null) {
+        sum += bits.prefetch(firstRun[neuron], firstRun[neuron + 1]) + firstNegativeRun[neuron];
+        continue;
+      }
       int end = runBegin[firstRun[neuron + 1]];
       for (int synapse = runBegin[firstRun[neuron]]; synapse < end; synapse += INDICES_PER_CACHE_LINE) {
         sum += targets[synapse];
@@ -136,7 +148,9 @@ public final class FloatStaticSynapses {
   private void addRuns(float[] charge, int from, int to) {
     float[] weights = weight;
     for (int run = from; run < to; run++) {
-      if (weights == null) {
+      if (bits != null) {
+        bits.add(charge, run, runWeight[run]);
+      } else if (weights == null) {
         addEqual(charge, FloatNeuronArrays.BEGIN + runOffset[run], runWeight[run], runBegin[run], runBegin[run + 1]);
       } else {
         addEach(charge, FloatNeuronArrays.BEGIN + runOffset[run], weights, runBegin[run], runBegin[run + 1]);

@@ -6,17 +6,23 @@ import io.entrain.synapse.SpikeList;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A partition that computes nothing: its first neuron fires in every step. It records the calls of its thread. */
+/** A partition that computes nothing: its first neurons fire in every step. It records the calls of its thread. */
 final class RecordingPartition implements TrainablePartition {
   private final NeuronRange range;
+  private final int firing;
   private final SpikeList[] spikes;
   private final List<String> calls = new ArrayList<>();
 
   RecordingPartition(int from, int to, int delay) {
+    this(from, to, delay, 1);
+  }
+
+  RecordingPartition(int from, int to, int delay, int firing) {
+    this.firing = firing;
     range = new NeuronRange(from, to);
     spikes = new SpikeList[2 * delay];
     for (int i = 0; i < spikes.length; i++) {
-      spikes[i] = new SpikeList(1);
+      spikes[i] = new SpikeList(firing);
     }
   }
 
@@ -40,7 +46,9 @@ final class RecordingPartition implements TrainablePartition {
     calls.add("steps " + first + "-" + last);
     for (int step = first; step <= last; step++) {
       spikes(step).clear();
-      spikes(step).add(range.from());
+      for (int i = 0; i < firing; i++) {
+        spikes(step).add(range.from() + i);
+      }
     }
   }
 
@@ -56,7 +64,9 @@ final class RecordingPartition implements TrainablePartition {
 
   @Override
   public void deliver(int step, SpikeList list) {
-    calls.add("deliver " + step + ": neuron " + list.neuron(0));
+    for (int i = 0; i < list.size(); i++) {
+      calls.add("deliver " + step + ": neuron " + list.neuron(i));
+    }
   }
 
   @Override

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +97,38 @@ class StaticSynapsesTest {
     new DoubleStaticSynapses(table, all).deliver(list, whole, 0);
     new DoubleStaticSynapses(table, part).deliver(list, cut, 0);
     assertThat(charges(cut.inE[0], part.size())).isEqualTo(Arrays.copyOfRange(charges(whole.inE[0], NEURONS), 48, NEURONS));
+  }
+
+  /** Dense runs without repeated partners are stored as bits. Each neuron reaches the neurons from its own on, with two weights. */
+  @ParameterizedTest
+  @CsvSource({"0,83", "16,48", "32,83"})
+  void shouldAddDenseSynapsesWithTheBitsOfAPlainSum(int from, int to) {
+    Random random = new Random(from);
+    int[] offsets = new int[NEURONS + 1];
+    List<Integer> partners = new ArrayList<>();
+    List<Double> weights = new ArrayList<>();
+    SpikeList list = new SpikeList(NEURONS);
+    for (int neuron = 0; neuron < NEURONS; neuron++) {
+      double weight = random.nextGaussian();
+      for (int partner = neuron; partner < NEURONS; partner += 1 + random.nextInt(2)) {
+        partners.add(partner);
+        weights.add(partner < 43 ? weight : -0.3 * weight);
+      }
+      offsets[neuron + 1] = partners.size();
+      list.add(neuron);
+    }
+    SynapseTable table =
+        new SynapseTable(
+            new NeuronRange(0, NEURONS), offsets, partners.stream().mapToInt(Integer::intValue).toArray(),
+            new RealArray.Float64(weights.stream().mapToDouble(Double::doubleValue).toArray()));
+    NeuronRange range = new NeuronRange(from, to);
+    DoubleSynapticCurrents currents = currents(4, range);
+    DoubleStaticSynapses synapses = new DoubleStaticSynapses(table, range);
+    currents.prefetched = synapses.prefetch(list);
+    synapses.deliver(list, currents, 0);
+    int[] all = IntStream.range(0, NEURONS).toArray();
+    assertThat(charges(currents.inE[0], range.size())).isEqualTo(charge(table, all, range, 1));
+    assertThat(charges(currents.inI[0], range.size())).isEqualTo(charge(table, all, range, -1));
   }
 
   /** Charge that arrived at the first {@code neurons} neurons of a range. */
