@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,17 +55,17 @@ final class Lockstep implements LocalSpikes {
       @Nullable FeedForwardSpikes feedForward,
       List<TraceUpdater> remoteTraces,
       TimeConfig time) {
-    this(partitions, remote, feedForward, remoteTraces, time, new ThreadChoice(time.learningInterval()));
+    this(partitions, remote, feedForward, remoteTraces, time, () -> new ThreadChoice(time.learningInterval()));
   }
 
-  /** As the other constructor, with the choice of the number of partitions per thread. */
+  /** As the other constructor, with a source of choices of the number of partitions per thread. */
   Lockstep(
       List<? extends Partition> partitions,
       @Nullable RemoteSpikes remote,
       @Nullable FeedForwardSpikes feedForward,
       List<TraceUpdater> remoteTraces,
       TimeConfig time,
-      ThreadChoice choice) {
+      Supplier<ThreadChoice> choices) {
     this.partitions = partitions;
     this.remote = remote;
     this.feedForward = feedForward;
@@ -73,7 +74,7 @@ final class Lockstep implements LocalSpikes {
     remoteRanges = remote == null ? 0 : remote.ranges().size();
     deliveryOrder = deliveryOrder(partitions, remote);
     connected = remote == null && feedForward == null && partitions.getFirst().connect(partitions);
-    team = new ThreadTeam(partitions.size(), choice);
+    team = new ThreadTeam(partitions.size(), choices);
     tracesReached = new int[partitions.size()];
     times = new TrialTime[partitions.size()];
     Arrays.fill(times, TrialTime.NONE);
@@ -142,7 +143,7 @@ final class Lockstep implements LocalSpikes {
 
     TrialThread(int thread, int trial, TrialKind kind, TrialInputs inputs) {
       this.thread = thread;
-      member = team.new Member(thread);
+      member = team.new Member(thread, kind == TrialKind.TRAINING ? time.nextUpdate(1) : Integer.MAX_VALUE);
       this.trial = trial;
       this.kind = kind;
       this.inputs = inputs;
@@ -162,7 +163,7 @@ final class Lockstep implements LocalSpikes {
         runRound(first, last, choosing);
         first = last + 1;
         if (choosing && first <= time.steps()) {
-          member.adoptChoice(first);
+          member.adoptChoice(first, threads);
         }
       }
       member.giveBack(first);
@@ -190,7 +191,7 @@ final class Lockstep implements LocalSpikes {
         feedForward.advance(first, last, kind, inputs);
       }
       if (thread == 0 && choosing) {
-        member.choose(last + 1);
+        member.choose(last + 1, threads);
       }
       awaitOthers();
       if (remote != null) {

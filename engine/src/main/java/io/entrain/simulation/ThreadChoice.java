@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides how many partitions a thread simulates: one, or two while the machine is busy. If another process uses a processor, threads that
  * wait for each other in every round are slower than half as many threads. The choice compares measured speeds, and repeats the comparison
- * less and less often. It never changes a result.
+ * less and less often. A comparison costs time, so there is none while all threads run and hardly wait. It never changes a result.
  */
 class ThreadChoice {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadChoice.class);
@@ -21,6 +21,9 @@ class ThreadChoice {
   private static final int PAUSE_AFTER_CHANGE = 5;
 
   private static final int LONGEST_PAUSE = 256;
+
+  /** If no thread waits for a larger part of the time, half of them cannot be faster. */
+  private static final double HARMLESS_WAITING = 0.25;
 
   /** By how much the other choice must be faster. */
   private static final double MARGIN = 1.1;
@@ -74,14 +77,18 @@ class ThreadChoice {
     return steps;
   }
 
-  /** Takes the time of the last steps, which had the present choice, and chooses for the next ones. */
-  void measured(int count, long nanos) {
+  /**
+   * Takes the time of the last steps, which had the present choice, and chooses for the next ones.
+   *
+   * @param waiting largest part of the time for which a thread waited for the others
+   */
+  void measured(int count, long nanos, double waiting) {
     double perStep = (double) nanos / count;
     steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, MOST_STEPS / fewestSteps);
     switch (phase) {
       case USUAL -> {
         usual = perStep;
-        if (++measurements % pause == 0) {
+        if ((shared || waiting > HARMLESS_WAITING) && ++measurements % pause == 0) {
           shared = !shared;
           phase = Phase.OTHER;
         }

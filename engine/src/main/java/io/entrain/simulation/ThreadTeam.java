@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,16 @@ final class ThreadTeam {
   /** For each thread: number of barriers that it has passed. */
   private final long[] rounds;
 
-  /** Partitions per thread. Thread 0 changes the choice before a barrier; the others read it between this barrier and the next. */
-  private final ThreadChoice choice;
+  /** Partitions per thread while the weights stay, and while they are updated, for which threads rarely wait for each other. */
+  private final ThreadChoice withoutLearning;
+
+  private final ThreadChoice withLearning;
+
+  /** One of the two. Thread 0 changes the choice before a barrier; the others read it between this barrier and the next. */
+  private ThreadChoice choice;
+
+  /** For each thread: the part of its last measurement for which it waited. Written before a barrier, read by thread 0 after it. */
+  private final double[] waiting;
 
   /** For each thread: it makes or adopts a choice at the next multiple of this number of steps. */
   private final int[] choiceInterval;
@@ -31,9 +40,12 @@ final class ThreadTeam {
 
   private final AtomicIntegerArray continueAt;
 
-  ThreadTeam(int size, ThreadChoice choice) {
+  ThreadTeam(int size, Supplier<ThreadChoice> choices) {
     this.size = size;
-    this.choice = choice;
+    withoutLearning = choices.get();
+    withLearning = choices.get();
+    choice = withoutLearning;
+    waiting = new double[size];
     barrier = new StepBarrier(size);
     rounds = new long[size];
     choiceInterval = new int[size];
@@ -72,15 +84,22 @@ final class ThreadTeam {
   /** A thread in one trial. It runs its own partition, or also the next one, or pauses. */
   final class Member {
     private final int thread;
-    private int share = choice.partitionsPerThread();
+    private final int learnsFrom;
+    private int share = withoutLearning.partitionsPerThread();
+    private ThreadChoice measured = withoutLearning;
 
     /** First step of the present measurement, and its time. */
     private int measuredFrom = 1;
 
     private long begin = System.nanoTime();
 
-    Member(int thread) {
+    /** How long the thread had waited in this trial when the present measurement began. */
+    private long waitedBefore;
+
+    /** {@code learnsFrom}: first step that updates the weights; after the last step if none does. */
+    Member(int thread, int learnsFrom) {
       this.thread = thread;
+      this.learnsFrom = learnsFrom;
     }
 
     /** The thread runs the partitions from its own one to the one before this. */
@@ -108,6 +127,7 @@ final class ThreadTeam {
         LockSupport.parkNanos(PAUSE_NANOS);
       }
       share = 1;
+      begin = System.nanoTime();
       return continueAt.getAndSet(thread, 0);
     }
 
@@ -116,16 +136,37 @@ final class ThreadTeam {
       return size > 1 && last / choiceInterval[thread] > (first - 1) / choiceInterval[thread];
     }
 
-    /** Chooses for all threads. Thread 0 calls it before the barrier after which the others call {@link #adoptChoice}. */
-    void choose(int nextStep) {
-      long now = System.nanoTime();
-      choice.measured(nextStep - measuredFrom, now - begin);
+    /**
+     * Chooses for all threads. Thread 0 calls it before the barrier after which the others call {@link #adoptChoice}.
+     *
+     * @param waited how long this thread has waited for the others in this trial, ns
+     */
+    void choose(int nextStep, long waited) {
+      long nanos = endMeasurement(waited);
+      double most = 0;
+      for (double part : waiting) {
+        most = Math.max(most, part);
+      }
+      measured.measured(nextStep - measuredFrom, nanos, most);
       measuredFrom = nextStep;
-      begin = now;
+      measured = nextStep + withoutLearning.steps() / 2 >= learnsFrom ? withLearning : withoutLearning;
+      choice = measured;
     }
 
-    /** Adopts the choice of thread 0, which must not choose again before all threads have read it. */
-    void adoptChoice(int nextStep) {
+    /** Returns how long the measurement took. */
+    private long endMeasurement(long waited) {
+      long nanos = System.nanoTime() - begin;
+      waiting[thread] = (double) (waited - waitedBefore) / Math.max(nanos, 1);
+      waitedBefore = waited;
+      begin += nanos;
+      return nanos;
+    }
+
+    /** Adopts the choice of thread 0, which must not choose again before all threads have read it. {@code waited}: as there. */
+    void adoptChoice(int nextStep, long waited) {
+      if (thread > 0) {
+        endMeasurement(waited);
+      }
       int chosen = choice.partitionsPerThread();
       choiceInterval[thread] = choice.steps();
       awaitOthers();

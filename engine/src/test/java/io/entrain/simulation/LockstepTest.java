@@ -111,6 +111,19 @@ class LockstepTest {
   }
 
   @Test
+  void shouldKeepTheOrderOfShortAndLongListsOfSpikes() {
+    int[] firing = {3, 100, 40, 40, 0, 2};
+    List<RecordingPartition> partitions =
+        IntStream.range(0, firing.length).mapToObj(i -> new RecordingPartition(112 * i, 112 * i + 112, 1, firing[i])).toList();
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(0, 1));
+    PartitionThreads.run(0, firing.length, lockstep, index -> lockstep.run(index, 1, TrialKind.TEST, null, TrialObserver.NONE));
+    List<String> expected =
+        IntStream.range(0, firing.length).flatMap(i -> IntStream.range(112 * i, 112 * i + firing[i]))
+            .mapToObj(neuron -> "deliver 2: neuron " + neuron).toList();
+    assertThat(partitions.getLast().calls()).filteredOn(call -> call.startsWith("deliver 2")).isEqualTo(expected);
+  }
+
+  @Test
   void shouldUpdateTheTracesOfRemoteNeuronsAfterEveryExchange() {
     Lockstep lockstep =
         new Lockstep(List.of(new RecordingPartition(0, 16, 8)), new OneRemoteRange(), null, List.of(new RecordingTraces()), time(3, 8));
@@ -143,7 +156,7 @@ class LockstepTest {
     }
 
     @Override
-    void measured(int count, long nanos) {
+    void measured(int count, long nanos, double waiting) {
       partitionsPerThread = 3 - partitionsPerThread;
     }
   }
@@ -153,7 +166,7 @@ class LockstepTest {
   void shouldRunEveryPartitionThroughAllStepsIfThreadsShareTheWork(int threads, int choiceInterval) {
     List<RecordingPartition> partitions =
         IntStream.range(0, threads).mapToObj(index -> new RecordingPartition(16 * index, 16 * index + 16, 1)).toList();
-    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(2, 1), new Alternating(choiceInterval));
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(2, 1), () -> new Alternating(choiceInterval));
     for (int trial = 1; trial <= 20; trial++) {
       int number = trial;
       partitions.forEach(partition -> partition.calls().clear());
@@ -167,6 +180,31 @@ class LockstepTest {
       assertThat(partitions).allSatisfy(
           partition -> assertThat(partition.calls()).filteredOn(call -> call.startsWith("deliver")).hasSize(8 * threads));
     }
+  }
+
+  /** Keeps all threads, and counts the steps of which it is told. */
+  private static final class Counting extends ThreadChoice {
+    private int counted;
+
+    Counting() {
+      super(1);
+    }
+
+    @Override
+    void measured(int count, long nanos, double waiting) {
+      counted += count;
+    }
+  }
+
+  /** Half of the threads can be faster between updates and much slower during them. */
+  @ParameterizedTest
+  @CsvSource({"TRAINING, 5, 3", "TEST, 8, 0"})
+  void shouldChooseThreadsSeparatelyForStepsWithLearning(TrialKind kind, int without, int with) {
+    List<RecordingPartition> partitions = List.of(new RecordingPartition(0, 16, 1), new RecordingPartition(16, 32, 1));
+    List<Counting> choices = List.of(new Counting(), new Counting());
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(3, 1), choices.iterator()::next);
+    PartitionThreads.run(0, 2, lockstep, index -> lockstep.run(index, 1, kind, null, TrialObserver.NONE));
+    assertThat(choices).extracting(choice -> choice.counted).containsExactly(without, with);
   }
 
   @Test

@@ -11,11 +11,12 @@ class ThreadChoiceTest {
   private static final long MILLISECOND = 1_000_000;
 
   private final ThreadChoice choice = new ThreadChoice(100);
+  private double waiting = 0.5;
 
   /** Measures once, with a time per step that depends on the choice. Returns whether threads had two partitions. */
   private boolean measure(long nanosAlone, long nanosShared) {
     boolean shared = choice.partitionsPerThread() == 2;
-    choice.measured(choice.steps(), choice.steps() * (shared ? nanosShared : nanosAlone));
+    choice.measured(choice.steps(), choice.steps() * (shared ? nanosShared : nanosAlone), waiting);
     return shared;
   }
 
@@ -27,6 +28,14 @@ class ThreadChoiceTest {
   @Test
   void shouldUseAllThreadsOnAnIdleMachine() {
     assertThat(sharedOf1000(10, 19)).isBetween(1L, 10L);
+  }
+
+  @Test
+  void shouldNotCompareWhileThreadsHardlyWait() {
+    waiting = 0.1;
+    assertThat(sharedOf1000(10, 19)).isZero();
+    waiting = 0.5;
+    assertThat(sharedOf1000(60, 35)).isGreaterThan(970);
   }
 
   @Test
@@ -43,6 +52,7 @@ class ThreadChoiceTest {
   @Test
   void shouldUseAllThreadsAgainWhenTheMachineIsIdle() {
     sharedOf1000(60, 35);
+    waiting = 0;
     sharedOf1000(10, 19);
     assertThat(sharedOf1000(10, 19)).isLessThan(10);
   }
