@@ -20,7 +20,10 @@ import io.entrain.synapse.SpikeList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A partition in single precision, for trials without learning. */
+/**
+ * A partition in single precision, for trials without learning. Other threads read its fields in every step, to find its spikes. A step
+ * therefore writes none of them unless it is observed: they would have to be fetched from another processor each time.
+ */
 class FloatPartition implements Partition, RangeView {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
@@ -46,8 +49,7 @@ class FloatPartition implements Partition, RangeView {
   private @Nullable FloatGuidance guidance;
   private @Nullable NeuronPerturbation perturbation;
   private @Nullable FloatDrive drive;
-  private int firedCount;
-  /** Spikes of the last step. */
+  /** Spikes of the last step that was observed. */
   private SpikeList latest;
 
   /** The synapses may be shared with other partitions that do not learn. */
@@ -109,21 +111,22 @@ class FloatPartition implements Partition, RangeView {
   @Override
   public void advance(int first, int last, boolean connected) {
     for (int step = first; step <= last; step++) {
-      integrate(step);
-      latest = spikes(step);
-      list(step, latest);
+      int firedCount = integrate(step);
+      SpikeList list = spikes(step);
+      list(step, firedCount, list);
       if (observer.observes(step)) {
+        latest = list;
         observer.stepped(step, this);
       }
       cells.reset(step, fired, firedCount);
-      fired(step, latest);
+      fired(step, list);
       if (connected) {
-        deliver(step, latest);
+        deliver(step, list);
       }
     }
   }
 
-  private void list(int step, SpikeList list) {
+  private void list(int step, int firedCount, SpikeList list) {
     list.clear();
     for (int i = 0; i < firedCount; i++) {
       int neuron = range().from() + fired[i];
@@ -134,9 +137,10 @@ class FloatPartition implements Partition, RangeView {
     }
   }
 
-  private void integrate(int step) {
+  /** Returns the number of neurons in {@link #fired}. */
+  private int integrate(int step) {
     float[] input = drive == null ? external.at(step) : drive.add(step, external.at(step));
-    firedCount = 0;
+    int firedCount = 0;
     for (NeuronBlock block : blocks) {
       if (noise != null && noiseSource != null) {
         noise.add(noiseSource, step, block, cells.potentials(), currents.noise);
@@ -144,6 +148,7 @@ class FloatPartition implements Partition, RangeView {
       float[] seen = guidance == null ? input : guidance.add(step, block, input);
       firedCount = cells.advance(currents, block, seen, step, fired, firedCount);
     }
+    return firedCount;
   }
 
   /** Called after each step with the neurons that fired. */

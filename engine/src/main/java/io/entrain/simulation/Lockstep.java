@@ -39,7 +39,7 @@ final class Lockstep implements LocalSpikes {
   private final ThreadTeam team;
 
   /** For each partition: step to which its spike traces are updated. */
-  private final int[] tracesReached;
+  private final ThreadCounters tracesReached;
 
   /** For each thread: what it did in its last trial. Written by this thread. */
   private final TrialTime[] times;
@@ -75,7 +75,7 @@ final class Lockstep implements LocalSpikes {
     deliveryOrder = deliveryOrder(partitions, remote);
     connected = remote == null && feedForward == null && partitions.getFirst().connect(partitions);
     team = new ThreadTeam(partitions.size(), choices);
-    tracesReached = new int[partitions.size()];
+    tracesReached = new ThreadCounters(partitions.size());
     times = new TrialTime[partitions.size()];
     Arrays.fill(times, TrialTime.NONE);
   }
@@ -111,7 +111,7 @@ final class Lockstep implements LocalSpikes {
           feedForward.beginTraces();
         }
       }
-      tracesReached[partition] = 0;
+      tracesReached.set(partition, 0);
       TrialThread thread = new TrialThread(partition, trial, kind, inputs);
       team.awaitAll(partition);
       thread.run();
@@ -208,7 +208,7 @@ final class Lockstep implements LocalSpikes {
      */
     private void advanceTraces(int step, int end) {
       int interval = time.learningInterval();
-      for (int next = (tracesReached[thread] / interval + 1) * interval; next <= step; next += interval) {
+      for (int next = ((int) tracesReached.get(thread) / interval + 1) * interval; next <= step; next += interval) {
         for (int partition = thread; partition < end; partition++) {
           ((TrainablePartition) partitions.get(partition)).advanceTraces(next);
         }
@@ -219,7 +219,9 @@ final class Lockstep implements LocalSpikes {
           feedForward.advanceTraces(next, inputs);
         }
       }
-      Arrays.fill(tracesReached, thread, end, step);
+      for (int partition = thread; partition < end; partition++) {
+        tracesReached.set(partition, step);
+      }
       if (time.updatesWeights(step)) {
         awaitOthers();
       }

@@ -19,7 +19,7 @@ final class ThreadTeam {
   private final StepBarrier barrier;
 
   /** For each thread: number of barriers that it has passed. */
-  private final long[] rounds;
+  private final ThreadCounters rounds;
 
   /** Partitions per thread while the weights stay, and while they are updated, for which threads rarely wait for each other. */
   private final ThreadChoice withoutLearning;
@@ -47,7 +47,7 @@ final class ThreadTeam {
     choice = withoutLearning;
     waiting = new double[size];
     barrier = new StepBarrier(size);
-    rounds = new long[size];
+    rounds = new ThreadCounters(size);
     choiceInterval = new int[size];
     Arrays.fill(choiceInterval, choice.steps());
     pausing = new AtomicReferenceArray<>(size);
@@ -61,7 +61,9 @@ final class ThreadTeam {
 
   /** Waits for every {@code share}-th thread. */
   private void await(int thread, int share) {
-    if (!barrier.await(thread, share, ++rounds[thread])) {
+    long round = rounds.get(thread) + 1;
+    rounds.set(thread, round);
+    if (!barrier.await(thread, share, round)) {
       throw aborted();
     }
   }
@@ -180,7 +182,7 @@ final class ThreadTeam {
     void giveBack(int nextStep) {
       int next = thread + 1;
       if (share > 1 && next < size) {
-        rounds[next] = rounds[thread];
+        rounds.set(next, rounds.get(thread));
         choiceInterval[next] = choiceInterval[thread];
         continueAt.set(next, nextStep);
         LockSupport.unpark(pausing.get(next));
