@@ -165,9 +165,9 @@ __device__ void subtractPending(const Lane<Real>& lane) {
   }
 }
 
-/** Adds a pending vector: q = k / sqrt(1 + r'k). */
+/** Adds a pending vector: q = k / sqrt(1 + r'k). Returns the factor of k. */
 template <typename Real>
-__device__ void defer(const Lane<Real>& lane) {
+__device__ Real defer(const Lane<Real>& lane) {
   Real sum = 1;
   for (int i = 0; i < lane.inputs; i++) {
     sum = fma(lane.r[i * LANES], lane.k[i * LANES], sum);
@@ -177,6 +177,7 @@ __device__ void defer(const Lane<Real>& lane) {
   for (int i = 0; i < lane.inputs; i++) {
     q[i * LANES] = lane.k[i * LANES] * scale;
   }
+  return scale;
 }
 
 /** State is the precision of the network, and Real that of P. */

@@ -8,8 +8,8 @@ template <typename Real>
 struct ChangeArguments {
   /** Its r has the traces of the last update at first. */
   GainArguments<Real, Real> gain;
-  /** Product of the stored P with the traces of the last update; modified. */
-  Real* products;
+  /** 1 / sqrt(1 + r'k) of each lane in the last update; modified. */
+  Real* scales;
   /** Factor by which a trace decays from one update to the next. */
   double decay;
 };
@@ -23,7 +23,7 @@ __device__ void applyInPasses(const Lane<Real>& lane) {
 }
 
 /**
- * As updateGain, with the bits of FloatRowCovariance: the product with the stored P decays, and P is multiplied by the changes of the traces
+ * As updateGain, with the bits of FloatRowCovariance: the last gain decays, and P is multiplied by the changes of the traces
  * only. Processors skip the rows whose change is zero. Here P stays a triangle and is read as a whole, because the threads of a warp would
  * need different rows; the zeros change nothing.
  */
@@ -55,14 +55,21 @@ __device__ void updateGainFromChanges(const ChangeArguments<Real>& arguments) {
     a.r[at + i * LANES] = trace;
   });
   multiply<false, COLUMNS>(lane);
+  Real& scale = arguments.scales[size_t(blockIdx.x) * LANES + threadIdx.x];
+  for (int step = 0; step < lane.steps; step++) {
+    const Real* q = lane.vector(step);
+    Real factor = step == lane.steps - 1 ? decay * scale : 0;
+    for (int i = 0; i < inputs; i++) {
+      factor = fma(-r[i * LANES], q[i * LANES], factor);
+    }
+    for (int i = 0; i < inputs; i++) {
+      k[i * LANES] = fma(factor, q[i * LANES], k[i * LANES]);
+    }
+  }
   for (int i = 0; i < inputs; i++) {
-    Real& product = arguments.products[at + i * LANES];
-    product = fma(product, decay, k[i * LANES]);
-    k[i * LANES] = product;
     r[i * LANES] = a.r[at + i * LANES];
   }
-  subtractPending(lane);
-  defer(lane);
+  scale = defer(lane);
   for (int i = 0; i < inputs; i++) {
     a.k[at + i * LANES] = k[i * LANES];
   }

@@ -1,55 +1,82 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.learning;
 
+import static io.entrain.learning.FloatRowBatch.BEGIN;
+import static io.entrain.learning.FloatRowBatch.DEPTH;
+import static io.entrain.learning.FloatRowBatch.LANES;
+import static io.entrain.learning.FloatRowBatch.inTiles;
+
 import java.util.Arrays;
 
 /** {@link FloatRowKernel} in plain Java, lane by lane. */
 final class FloatScalarRowKernel implements FloatRowKernel {
-  private static final int LANES = LaneLayout.LANES;
-
   /** One number for each input of a lane. */
+  private final float[] changes;
+
   private final float[] values;
 
   FloatScalarRowKernel(int maxInputs) {
+    changes = new float[maxInputs];
     values = new float[maxInputs];
   }
 
   @Override
-  public void advanceProduct(float[][] squares, int n, float decay, float[] x, float[] last, float[] y) {
+  public void update(FloatRowBatch batch, float decay, float[] r, float[] k) {
+    if (batch.steps == DEPTH) {
+      applyPending(batch);
+    }
     for (int lane = 0; lane < LANES; lane++) {
-      Arrays.fill(values, 0, n, 0);
-      for (int a = 0; a < n; a++) {
-        int at = BEGIN + a * LANES + lane;
-        float change = x[at] - last[at] * decay;
-        last[at] = x[at];
-        if (change != 0) {
-          addRow(squares[lane], BEGIN + a * FloatRowKernel.width(n), change, n);
-        }
+      Arrays.fill(values, 0);
+      if (lane < batch.lanes) {
+        multiply(batch, lane, batch.steps == 0 ? 0 : decay, r);
       }
-      for (int b = 0; b < n; b++) {
-        y[BEGIN + b * LANES + lane] = Math.fma(y[BEGIN + b * LANES + lane], decay, values[b]);
+      float sum = 1;
+      for (int b = 0; b < batch.inputs; b++) {
+        k[BEGIN + b * LANES + lane] = values[b];
+        sum = Math.fma(r[BEGIN + b * LANES + lane], values[b], sum);
+      }
+      batch.scales[lane] = (float) Math.sqrt(1 / sum);
+      for (int b = 0; b < batch.inputs; b++) {
+        batch.pending[batch.vector(batch.steps) + inTiles(lane, b)] = values[b] * batch.scales[lane];
       }
     }
+    System.arraycopy(r, BEGIN, batch.traces, BEGIN, batch.inputs * LANES);
+    batch.steps++;
   }
 
-  private void addRow(float[] p, int row, float factor, int n) {
-    for (int b = 0; b < n; b++) {
-      values[b] = Math.fma(p[row + b], factor, values[b]);
+  /** Adds the gain of a lane to {@link #values}. */
+  private void multiply(FloatRowBatch batch, int lane, float decay, float[] r) {
+    for (int a = 0; a < batch.inputs; a++) {
+      changes[a] = r[BEGIN + a * LANES + lane] - batch.traces[BEGIN + a * LANES + lane] * decay;
+      for (int b = 0; changes[a] != 0 && b < batch.inputs; b++) {
+        values[b] = Math.fma(batch.squares[batch.row(lane, a) + b], changes[a], values[b]);
+      }
+    }
+    for (int step = 0; step < batch.steps; step++) {
+      int q = batch.vector(step);
+      float factor = step == batch.steps - 1 ? decay * batch.scales[lane] : 0;
+      for (int a = 0; a < batch.inputs; a++) {
+        factor = Math.fma(-changes[a], batch.pending[q + inTiles(lane, a)], factor);
+      }
+      for (int b = 0; b < batch.inputs; b++) {
+        values[b] = Math.fma(factor, batch.pending[q + inTiles(lane, b)], values[b]);
+      }
     }
   }
 
   @Override
-  public void applyPending(float[][] squares, int n, float[] pending, int steps) {
-    for (int lane = 0; lane < LANES; lane++) {
-      for (int step = 0; squares[lane].length > 0 && step < steps; step++) {
-        for (int b = 0; b < n; b++) {
-          values[b] = pending[BEGIN + (step * n + b) * LANES + lane];
+  public void applyPending(FloatRowBatch batch) {
+    for (int lane = 0; lane < batch.lanes; lane++) {
+      for (int step = 0; step < batch.steps; step++) {
+        for (int b = 0; b < batch.inputs; b++) {
+          values[b] = batch.pending[batch.vector(step) + inTiles(lane, b)];
         }
-        for (int a = 0; a < n; a++) {
-          addToRow(squares[lane], BEGIN + a * FloatRowKernel.width(n), -values[a], n);
+        for (int a = 0; a < batch.inputs; a++) {
+          addToRow(batch.squares, batch.row(lane, a), -values[a], batch.inputs);
         }
       }
     }
+    batch.steps = 0;
   }
 
   private void addToRow(float[] p, int row, float factor, int n) {
@@ -59,15 +86,16 @@ final class FloatScalarRowKernel implements FloatRowKernel {
   }
 
   @Override
-  public void columns(float[][] squares, int n, float[] pending, int steps, int first, int row, int end, float[] columns) {
+  public void columns(FloatRowBatch batch, int first, int row, int end, float[] columns) {
     for (int i = 0; i < (end - row) * FloatPackedKernel.WIDTH; i++) {
       int lane = i % LANES;
       int a = row + i / FloatPackedKernel.WIDTH;
       int b = first + i % FloatPackedKernel.WIDTH / LANES;
-      float value = b < n && squares[lane].length > 0 ? squares[lane][BEGIN + b * FloatRowKernel.width(n) + a] : 0;
-      for (int step = 0; b < n && step < steps; step++) {
-        int q = BEGIN + step * n * LANES + lane;
-        value = Math.fma(-pending[q + b * LANES], pending[q + a * LANES], value);
+      boolean exists = b < batch.inputs && lane < batch.lanes;
+      float value = exists ? batch.squares[batch.row(lane, b) + a] : 0;
+      for (int step = 0; exists && step < batch.steps; step++) {
+        int q = batch.vector(step);
+        value = Math.fma(-batch.pending[q + inTiles(lane, b)], batch.pending[q + inTiles(lane, a)], value);
       }
       columns[i] = value;
     }

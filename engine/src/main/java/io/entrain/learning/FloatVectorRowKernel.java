@@ -1,6 +1,13 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.learning;
 
+import static io.entrain.learning.FloatRowBatch.BEGIN;
+import static io.entrain.learning.FloatRowBatch.DEPTH;
+import static io.entrain.learning.FloatRowBatch.LANES;
+import static io.entrain.learning.FloatRowBatch.TILE;
+import static io.entrain.learning.FloatRowBatch.inTiles;
+import static io.entrain.learning.FloatRowBatch.laneAt;
+import static jdk.incubator.vector.FloatVector.broadcast;
 import static jdk.incubator.vector.FloatVector.fromArray;
 
 import io.entrain.linalg.CacheLine;
@@ -11,253 +18,285 @@ import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * {@link FloatRowKernel} with the Vector API. Where P is read, a vector holds neighbouring elements of a row; elsewhere it holds one input
- * of several lanes. Plain loops convert between both: gather instructions are no faster, and on some processors much slower.
- *
- * <p>Blocks of P that would reach beyond its last row or column repeat one of their own. They compute the same numbers twice, and need no
- * code of their own.
+ * {@link FloatRowKernel} with the Vector API. The inputs that fired are listed for the whole batch, not lane by lane: loops over this list
+ * are long, have no branches that the processor could guess wrongly, and wait for many rows of P at a time.
  */
 final class FloatVectorRowKernel implements FloatRowKernel {
   private static final VectorSpecies<Float> SPECIES = FloatLanes.SPECIES;
-  private static final int LANES = LaneLayout.LANES;
   private static final int CACHE_LINE = CacheLine.BYTES / Float.BYTES;
+  private static final int NEXT = FloatVectorPackedKernel.NEXT;
 
-  /** A tile has 16 inputs of all pending vectors of one lane, so that the distance between two vectors is a constant. */
-  private static final int TILE = PENDING_STEPS * LANES;
+  /** Pending vectors that are read in one pass, and inputs whose bits fill a long. */
+  private static final int TOGETHER = 4;
 
-  private final FiredInputs changed;
+  private final FloatVectorSquareKernel squareKernel;
 
-  /** A vector: the changes d, their product with P, or a pending vector. */
-  private final float[] vector;
+  /** The changes d, a vector of {@link FloatPackedKernel}, and for each input a bit for each lane in which d is not zero. */
+  private final float[] changes;
 
-  /** For each lane, the product of P with d. */
-  private final float[][] sums;
+  private final char[] notZero;
 
-  /** Tiles of each lane, and those of the present lane with the other sign. */
-  private final float[][] tiles;
+  /** For each change that is not zero: its value, its row of P, and its place in tiles. */
+  private final float[] firedChange;
 
-  private final float[] negated;
+  private final int[] firedRow;
+  private final int[] firedPlace;
+  private int fired;
+
+  /** The gain, in tiles. */
+  private final float[] gain;
+
+  /** For each lane, the factors of the pending vectors that are read together. */
+  private final float[] factors = new float[LANES * TOGETHER];
 
   /** Sum of numbers that were read only to load their cache lines. It is stored, so that the compiler does not remove the reads. */
   @SuppressWarnings("UnusedVariable")
   private float loaded;
 
   FloatVectorRowKernel(int maxInputs) {
-    int width = FloatRowKernel.width(maxInputs);
-    changed = new FiredInputs(maxInputs);
-    vector = new float[FloatPackedKernel.vectorLength(width)];
-    sums = new float[LANES][BEGIN + width];
-    tiles = new float[LANES][BEGIN + width * PENDING_STEPS];
-    negated = new float[tiles[0].length];
+    int width = FloatRowBatch.width(maxInputs);
+    squareKernel = new FloatVectorSquareKernel(width);
+    changes = new float[FloatPackedKernel.vectorLength(width)];
+    notZero = new char[width];
+    firedChange = new float[width * LANES];
+    firedRow = new int[firedChange.length];
+    firedPlace = new int[firedChange.length];
+    gain = new float[changes.length];
   }
 
   @Override
-  public void advanceProduct(float[][] squares, int n, float decay, float[] x, float[] last, float[] y) {
-    int width = FloatRowKernel.width(n);
-    changed.clear();
-    findChanges(n, decay, x, last);
-    if (decay != 0) { // otherwise, most rows are needed, and the processor reads ahead by itself
-      loaded = loadRows(squares, width);
-    }
-    for (int lane = 0; lane < LANES; lane++) {
-      for (int column = 0; column < width; column += 4 * SPECIES.length()) {
-        sumRows(squares[lane], width, lane, column);
+  public void update(FloatRowBatch batch, float decay, float[] r, float[] k) {
+    Arrays.fill(gain, BEGIN, BEGIN + batch.width * LANES, 0);
+    if (batch.steps % DEPTH == 0) {
+      for (int step = 0; step < batch.steps; step += TOGETHER) {
+        loaded = loadPending(batch, step);
+      }
+      for (int lane = 0; lane < batch.lanes; lane++) {
+        squareKernel.applyPending(batch, lane);
+        squareKernel.multiply(batch, lane, r, gain);
+      }
+      System.arraycopy(r, BEGIN, batch.traces, BEGIN, batch.inputs * LANES);
+      batch.steps = 0;
+    } else {
+      findChanges(batch, decay, r);
+      listChanges(batch);
+      loaded = loadRows(batch);
+      sumRows(batch);
+      for (int step = 0; step < batch.steps; step += TOGETHER) {
+        loaded = loadPending(batch, step);
+        findFactors(batch, step, decay);
+        addPending(batch, step);
       }
     }
-    addSums(n, decay, y);
+    copyToLanes(batch.inputs, k);
+    defer(batch, r, k);
+    batch.steps++;
   }
 
-  private void findChanges(int n, float decay, float[] x, float[] last) {
-    float[] changes = vector;
-    FloatVector factor = FloatVector.broadcast(SPECIES, decay);
-    for (int i = 0; i < n * LANES; i += SPECIES.length()) {
-      FloatVector now = fromArray(SPECIES, x, BEGIN + i);
-      FloatVector change = now.sub(fromArray(SPECIES, last, BEGIN + i).mul(factor));
-      now.intoArray(last, BEGIN + i);
-      change.intoArray(changes, BEGIN + i);
-      for (long lanes = change.compare(VectorOperators.NE, FloatVector.zero(SPECIES)).toLong(); lanes != 0; lanes &= lanes - 1) {
-        changed.add(i % LANES + Long.numberOfTrailingZeros(lanes), i / LANES);
+  private void findChanges(FloatRowBatch batch, float decay, float[] r) {
+    float[] traces = batch.traces;
+    float[] differences = changes;
+    char[] bits = notZero;
+    int inputs = batch.inputs;
+    FloatVector factor = broadcast(SPECIES, decay);
+    FloatVector zero = FloatVector.zero(SPECIES);
+    for (int input = 0; input < inputs; input++) {
+      long lanes = 0;
+      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
+        int i = BEGIN + input * LANES + lane;
+        FloatVector now = fromArray(SPECIES, r, i);
+        FloatVector change = now.sub(fromArray(SPECIES, traces, i).mul(factor));
+        now.intoArray(traces, i);
+        change.intoArray(differences, i);
+        lanes |= change.compare(VectorOperators.NE, zero).toLong() << lane;
       }
+      bits[input] = (char) lanes;
+    }
+    Arrays.fill(bits, inputs, batch.width, (char) 0);
+  }
+
+  private void listChanges(FloatRowBatch batch) {
+    int next = 0;
+    for (int first = 0; first < batch.inputs; first += TOGETHER) {
+      long bits = notZero[first] | (long) notZero[first + 1] << 16 | (long) notZero[first + 2] << 32 | (long) notZero[first + 3] << 48;
+      for (; bits != 0; bits &= bits - 1) {
+        firedPlace[next++] = first * LANES + Long.numberOfTrailingZeros(bits);
+      }
+    }
+    fired = next;
+    for (int i = 0; i < next; i++) {
+      int lane = firedPlace[i] & (LANES - 1);
+      int input = firedPlace[i] / LANES;
+      firedChange[i] = changes[BEGIN + firedPlace[i]];
+      firedRow[i] = batch.row(lane, input);
+      firedPlace[i] = inTiles(lane, input);
     }
   }
 
   /** Reads one number from each cache line of the rows that are needed, so that these lines are loaded in parallel. */
-  private float loadRows(float[][] squares, int width) {
+  private float loadRows(FloatRowBatch batch) {
+    float[] p = batch.squares;
+    int[] rows = firedRow;
+    int count = fired;
     float sum = 0;
-    for (int lane = 0; lane < LANES; lane++) {
-      float[] p = squares[lane];
-      for (int i = changed.begin(lane); i < changed.end(lane); i++) {
-        int row = BEGIN + changed.inputs[i] * width;
-        float ofRow = 0;
-        for (int column = 0; column < width; column += CACHE_LINE) {
-          ofRow += p[row + column];
-        }
-        sum += ofRow;
+    for (int column = 0; column < batch.width; column += 2 * CACHE_LINE) {
+      int second = Math.min(column + CACHE_LINE, batch.width - 1);
+      for (int i = 0; i < count; i++) {
+        sum += p[rows[i] + column] + p[rows[i] + second];
       }
     }
     return sum;
   }
 
-  /** Four vectors of {@code P d} of a lane, from column {@code first} on. */
-  private void sumRows(float[] p, int width, int lane, int first) {
-    int second = Math.min(first + SPECIES.length(), width - SPECIES.length());
-    int third = Math.min(second + SPECIES.length(), width - SPECIES.length());
-    int fourth = Math.min(third + SPECIES.length(), width - SPECIES.length());
-    int[] inputs = changed.inputs;
-    float[] changes = vector;
-    FloatVector s0 = FloatVector.zero(SPECIES);
-    FloatVector s1 = s0;
-    FloatVector s2 = s0;
-    FloatVector s3 = s0;
-    int end = changed.end(lane);
-    for (int i = changed.begin(lane); i < end; i++) {
-      int row = BEGIN + inputs[i] * width;
-      FloatVector change = FloatVector.broadcast(SPECIES, changes[BEGIN + inputs[i] * LANES + lane]);
-      s0 = fromArray(SPECIES, p, row + first).fma(change, s0);
-      s1 = fromArray(SPECIES, p, row + second).fma(change, s1);
-      s2 = fromArray(SPECIES, p, row + third).fma(change, s2);
-      s3 = fromArray(SPECIES, p, row + fourth).fma(change, s3);
-    }
-    s0.intoArray(sums[lane], BEGIN + first);
-    s1.intoArray(sums[lane], BEGIN + second);
-    s2.intoArray(sums[lane], BEGIN + third);
-    s3.intoArray(sums[lane], BEGIN + fourth);
-  }
-
-  /** {@code y = decay y + P d}. */
-  private void addSums(int n, float decay, float[] y) {
-    float[] product = vector;
-    for (int lane = 0; lane < LANES; lane++) {
-      float[] ofLane = sums[lane];
-      for (int b = 0; b < n; b++) {
-        product[BEGIN + lane + b * LANES] = ofLane[BEGIN + b];
-      }
-    }
-    FloatVector factor = FloatVector.broadcast(SPECIES, decay);
-    for (int i = BEGIN; i < BEGIN + n * LANES; i += SPECIES.length()) {
-      fromArray(SPECIES, y, i).fma(factor, fromArray(SPECIES, product, i)).intoArray(y, i);
-    }
-  }
-
-  @Override
-  public void applyPending(float[][] squares, int n, float[] pending, int steps) {
-    int width = FloatRowKernel.width(n);
-    for (int step = 0; step < PENDING_STEPS; step++) {
-      int length = step < steps ? n * LANES : 0;
-      System.arraycopy(pending, BEGIN + step * n * LANES, vector, BEGIN, length);
-      Arrays.fill(vector, BEGIN + length, BEGIN + width * LANES, 0);
-      for (int lane = 0; lane < LANES && squares[lane].length > 0; lane++) {
-        fillTiles(tiles[lane], width, step, lane);
-      }
-    }
-    for (int lane = 0; lane < LANES && squares[lane].length > 0; lane++) {
-      negate(tiles[lane], width);
-      for (int row = 0; row < Math.ceilDiv(n, 4); row++) {
-        for (int column = 0; column < width; column += 2 * SPECIES.length()) {
-          applyToBlock(squares[lane], n, tiles[lane], negated, row, column);
-        }
-      }
-    }
-  }
-
-  /** Index of an input of the oldest pending vector in the tiles of a lane. */
-  private static int inTiles(int input) {
-    return BEGIN + input / LANES * TILE + input % LANES;
-  }
-
-  private void fillTiles(float[] ofLane, int width, int step, int lane) {
-    float[] from = vector;
-    for (int tile = BEGIN; tile < BEGIN + width * LANES; tile += TILE) {
-      for (int b = 0; b < LANES; b++) {
-        ofLane[tile + step * LANES + b] = from[tile + lane + b * LANES];
-      }
-    }
-  }
-
-  private void negate(float[] ofLane, int width) {
-    for (int i = BEGIN; i < BEGIN + width * PENDING_STEPS; i += SPECIES.length()) {
-      fromArray(SPECIES, ofLane, i).neg().intoArray(negated, i);
-    }
-  }
-
   /**
-   * Applies all pending vectors to two vectors of four rows of P, which stay in registers. The rows are a quarter of P apart, because the
-   * processor reads ahead in one stream for each page of memory.
+   * Adds the rows that are needed, times their changes, to the gain. The compiler would unroll a {@code for} loop, which rows are too
+   * short for.
    */
-  private static void applyToBlock(float[] p, int n, float[] q, float[] minusQ, int row, int left) {
-    int width = FloatRowKernel.width(n);
-    int right = Math.min(left + SPECIES.length(), width - SPECIES.length());
-    int quarter = Math.ceilDiv(n, 4);
-    int second = row + quarter < n ? row + quarter : row;
-    int third = row + 2 * quarter < n ? row + 2 * quarter : row;
-    int fourth = row + 3 * quarter < n ? row + 3 * quarter : row;
-    int row0 = BEGIN + row * width;
-    int row1 = BEGIN + second * width;
-    int row2 = BEGIN + third * width;
-    int row3 = BEGIN + fourth * width;
-    FloatVector l0 = fromArray(SPECIES, p, row0 + left);
-    FloatVector r0 = fromArray(SPECIES, p, row0 + right);
-    FloatVector l1 = fromArray(SPECIES, p, row1 + left);
-    FloatVector r1 = fromArray(SPECIES, p, row1 + right);
-    FloatVector l2 = fromArray(SPECIES, p, row2 + left);
-    FloatVector r2 = fromArray(SPECIES, p, row2 + right);
-    FloatVector l3 = fromArray(SPECIES, p, row3 + left);
-    FloatVector r3 = fromArray(SPECIES, p, row3 + right);
-    int of0 = inTiles(row);
-    int of1 = inTiles(second);
-    int of2 = inTiles(third);
-    int of3 = inTiles(fourth);
-    int ofLeft = inTiles(left);
-    int ofRight = inTiles(right);
-    for (int step = 0; step < TILE; step += LANES) {
-      FloatVector ql = fromArray(SPECIES, q, ofLeft + step);
-      FloatVector qr = fromArray(SPECIES, q, ofRight + step);
-      FloatVector f0 = FloatVector.broadcast(SPECIES, minusQ[of0 + step]);
-      l0 = f0.fma(ql, l0);
-      r0 = f0.fma(qr, r0);
-      FloatVector f1 = FloatVector.broadcast(SPECIES, minusQ[of1 + step]);
-      l1 = f1.fma(ql, l1);
-      r1 = f1.fma(qr, r1);
-      FloatVector f2 = FloatVector.broadcast(SPECIES, minusQ[of2 + step]);
-      l2 = f2.fma(ql, l2);
-      r2 = f2.fma(qr, r2);
-      FloatVector f3 = FloatVector.broadcast(SPECIES, minusQ[of3 + step]);
-      l3 = f3.fma(ql, l3);
-      r3 = f3.fma(qr, r3);
+  private void sumRows(FloatRowBatch batch) {
+    float[] p = batch.squares;
+    float[] sums = gain;
+    int count = fired;
+    for (int i = 0; i < count; i++) {
+      int at = BEGIN + (firedPlace[i] & (TILE - LANES));
+      int row = firedRow[i];
+      int end = row + batch.width;
+      FloatVector change = broadcast(SPECIES, firedChange[i]);
+      do {
+        for (int part = 0; part < LANES; part += SPECIES.length()) {
+          fromArray(SPECIES, p, row + part).fma(change, fromArray(SPECIES, sums, at + part)).intoArray(sums, at + part);
+        }
+        at += TILE;
+        row += LANES;
+      } while (row != end);
     }
-    l0.intoArray(p, row0 + left);
-    r0.intoArray(p, row0 + right);
-    l1.intoArray(p, row1 + left);
-    r1.intoArray(p, row1 + right);
-    l2.intoArray(p, row2 + left);
-    r2.intoArray(p, row2 + right);
-    l3.intoArray(p, row3 + left);
-    r3.intoArray(p, row3 + right);
+  }
+
+  /** The same for four pending vectors. */
+  private static float loadPending(FloatRowBatch batch, int first) {
+    float[] pending = batch.pending;
+    int from = batch.vector(first);
+    int quarter = (batch.vector(Math.min(first + TOGETHER, batch.steps)) - from) / 4;
+    float sum = 0;
+    for (int i = from; i < from + quarter; i += CACHE_LINE) {
+      sum += pending[i] + pending[i + quarter] + pending[i + 2 * quarter] + pending[i + 3 * quarter];
+    }
+    return sum;
+  }
+
+  /** Computes the factors of four pending vectors from {@code first} on. Those of vectors that do not exist are zero. */
+  private void findFactors(FloatRowBatch batch, int first, float decay) {
+    float[] pending = batch.pending;
+    float[] sums = factors;
+    int last = batch.steps - 1;
+    Arrays.fill(sums, 0);
+    for (int lane = 0; last < first + TOGETHER && lane < LANES; lane++) {
+      sums[lane * TOGETHER + last - first] = decay * batch.scales[lane];
+    }
+    int q0 = batch.vector(first);
+    int q1 = batch.vector(Math.min(first + 1, last));
+    int q2 = batch.vector(Math.min(first + 2, last));
+    int q3 = batch.vector(Math.min(first + 3, last));
+    int count = fired;
+    for (int i = 0; i < count; i++) {
+      int place = firedPlace[i];
+      int at = laneAt(place) * TOGETHER;
+      float minus = -firedChange[i];
+      sums[at] = Math.fma(minus, pending[q0 + place], sums[at]);
+      sums[at + 1] = Math.fma(minus, pending[q1 + place], sums[at + 1]);
+      sums[at + 2] = Math.fma(minus, pending[q2 + place], sums[at + 2]);
+      sums[at + 3] = Math.fma(minus, pending[q3 + place], sums[at + 3]);
+    }
+    for (int step = last + 1; step < first + TOGETHER; step++) {
+      for (int lane = 0; lane < LANES; lane++) {
+        sums[lane * TOGETHER + step - first] = 0;
+      }
+    }
+  }
+
+  /** Adds four pending vectors, times their factors, to the gain. The last vector stands in for those that do not exist. */
+  private void addPending(FloatRowBatch batch, int first) {
+    float[] pending = batch.pending;
+    float[] sums = gain;
+    float[] f = factors;
+    int last = batch.steps - 1;
+    int q0 = batch.vector(first);
+    int q1 = batch.vector(Math.min(first + 1, last));
+    int q2 = batch.vector(Math.min(first + 2, last));
+    int q3 = batch.vector(Math.min(first + 3, last));
+    for (int column = 0; column < batch.width; column += SPECIES.length() + NEXT) {
+      int begin = inTiles(0, column);
+      for (int at = 0; at < LANES * TOGETHER; at += TOGETHER) {
+        int i = begin + at * (LANES / TOGETHER);
+        FloatVector f0 = broadcast(SPECIES, f[at]);
+        FloatVector f1 = broadcast(SPECIES, f[at + 1]);
+        FloatVector f2 = broadcast(SPECIES, f[at + 2]);
+        FloatVector f3 = broadcast(SPECIES, f[at + 3]);
+        FloatVector sum = f0.fma(fromArray(SPECIES, pending, q0 + i), fromArray(SPECIES, sums, BEGIN + i));
+        sum = f2.fma(fromArray(SPECIES, pending, q2 + i), f1.fma(fromArray(SPECIES, pending, q1 + i), sum));
+        f3.fma(fromArray(SPECIES, pending, q3 + i), sum).intoArray(sums, BEGIN + i);
+        if (NEXT > 0) {
+          sum = f0.fma(fromArray(SPECIES, pending, q0 + i + NEXT), fromArray(SPECIES, sums, BEGIN + NEXT + i));
+          sum = f2.fma(fromArray(SPECIES, pending, q2 + i + NEXT), f1.fma(fromArray(SPECIES, pending, q1 + i + NEXT), sum));
+          f3.fma(fromArray(SPECIES, pending, q3 + i + NEXT), sum).intoArray(sums, BEGIN + NEXT + i);
+        }
+      }
+    }
+  }
+
+  /** A plain loop: gather instructions are no faster, and on some processors much slower. */
+  private void copyToLanes(int inputs, float[] k) {
+    float[] tiles = gain;
+    for (int input = 0; input < inputs; input++) {
+      int from = BEGIN + inTiles(0, input);
+      int to = BEGIN + input * LANES;
+      for (int lane = 0; lane < LANES; lane++) {
+        k[to + lane] = tiles[from + lane * LANES];
+      }
+    }
+  }
+
+  private void defer(FloatRowBatch batch, float[] r, float[] k) {
+    float[] scales = batch.scales;
+    int end = BEGIN + batch.inputs * LANES;
+    FloatVector one = broadcast(SPECIES, 1);
+    for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+      FloatVector sum = one;
+      FloatVector next = one;
+      for (int i = BEGIN + lane; i < end; i += LANES) {
+        sum = fromArray(SPECIES, r, i).fma(fromArray(SPECIES, k, i), sum);
+        next = fromArray(SPECIES, r, i + NEXT).fma(fromArray(SPECIES, k, i + NEXT), next);
+      }
+      one.div(next).sqrt().intoArray(scales, lane + NEXT);
+      one.div(sum).sqrt().intoArray(scales, lane);
+    }
+    float[] tiles = gain;
+    float[] pending = batch.pending;
+    int q = batch.vector(batch.steps);
+    int length = batch.width * LANES;
+    for (int i = 0; i < length; i += SPECIES.length()) {
+      fromArray(SPECIES, tiles, BEGIN + i).mul(broadcast(SPECIES, scales[laneAt(i)])).intoArray(pending, q + i);
+    }
   }
 
   @Override
-  public void columns(float[][] squares, int n, float[] pending, int steps, int first, int row, int end, float[] columns) {
-    Arrays.fill(columns, 0, (end - row) * FloatPackedKernel.WIDTH, 0);
-    for (int column = first; column < Math.min(first + FloatPackedKernel.COLUMNS, n); column++) {
-      int target = (column - first) * LANES - row * FloatPackedKernel.WIDTH;
-      for (int lane = 0; lane < LANES && squares[lane].length > 0; lane++) {
-        for (int a = row; a < end; a++) {
-          columns[target + a * FloatPackedKernel.WIDTH + lane] = squares[lane][BEGIN + column * FloatRowKernel.width(n) + a];
-        }
-      }
-      for (int step = 0; step < steps; step++) {
-        for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-          subtractFromColumn(pending, BEGIN + step * n * LANES + lane, column, row, end, columns, target + lane);
-        }
-      }
+  public void applyPending(FloatRowBatch batch) {
+    for (int lane = 0; lane < batch.lanes; lane++) {
+      squareKernel.applyPending(batch, lane);
     }
+    batch.steps = 0;
   }
 
-  private static void subtractFromColumn(float[] pending, int q, int column, int row, int end, float[] columns, int target) {
-    FloatVector factor = fromArray(SPECIES, pending, q + column * LANES).neg();
-    for (int a = row; a < end; a++) {
-      int at = target + a * FloatPackedKernel.WIDTH;
-      factor.fma(fromArray(SPECIES, pending, q + a * LANES), fromArray(SPECIES, columns, at)).intoArray(columns, at);
+  @Override
+  public void columns(FloatRowBatch batch, int first, int row, int end, float[] columns) {
+    Arrays.fill(columns, 0, (end - row) * FloatPackedKernel.WIDTH, 0);
+    for (int lane = 0; lane < batch.lanes; lane++) {
+      for (int column = first; column < Math.min(first + FloatPackedKernel.COLUMNS, batch.inputs); column++) {
+        float[] values = squareKernel.updatedRow(batch, lane, column, row, end);
+        int target = (column - first) * LANES + lane;
+        for (int a = row; a < end; a++) {
+          columns[target + (a - row) * FloatPackedKernel.WIDTH] = values[BEGIN + a];
+        }
+      }
     }
   }
 }

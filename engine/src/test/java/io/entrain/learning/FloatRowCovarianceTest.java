@@ -7,6 +7,7 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -94,18 +95,46 @@ class FloatRowCovarianceTest {
     }
   }
 
+  /** Each gain follows from the last one, so rounding errors could add up; most of all if traces decay slowly. */
+  @ParameterizedTest
+  @ValueSource(floats = {DECAY, 0.995f})
+  void shouldStayAsAccurateAsWholeProductsInALongTraining(float decay) {
+    LaneLayout layout = layout(48);
+    List<FloatGainSolver> solvers =
+        List.of(
+            initialised(new FloatRowCovariance(layout, decay), layout),
+            initialised(new FloatCovariance(layout, FloatPackedKernel.create()), layout));
+    DoubleCovariance exact = initialised(new DoubleCovariance(layout, DoublePackedKernel.create()), layout);
+    float[] r = new float[FloatPackedKernel.vectorLength(48)];
+    float[] k = new float[r.length];
+    double[] wideR = new double[DoublePackedKernel.vectorLength(48)];
+    double[] wideK = new double[wideR.length];
+    double[] errors = new double[2];
+    for (int update = 0; update < 2000; update++) {
+      advance(r, layout, decay);
+      System.arraycopy(widened(r), BEGIN, wideR, DoublePackedKernel.BEGIN, 48 * LANES);
+      exact.update(0, wideR, wideK);
+      double[] expected = Arrays.copyOfRange(wideK, DoublePackedKernel.BEGIN, wideK.length);
+      for (int i = 0; i < errors.length; i++) {
+        solvers.get(i).update(0, r, k);
+        errors[i] += distance(Arrays.copyOfRange(widened(k), BEGIN, k.length), expected);
+      }
+    }
+    assertThat(errors[0]).isLessThan(2 * errors[1]);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 5, 16, 17, 35, 70})
   void shouldGiveTheSameBitsWithScalarAndVectorKernels(int n) {
     LaneLayout layout = layout(n);
     FloatRowCovariance scalar =
-        initialised(new FloatRowCovariance(layout, DECAY, new FloatScalarRowKernel(n), new FloatScalarPackedKernel(), 1), layout);
+        initialised(new FloatRowCovariance(layout, DECAY, new FloatScalarRowKernel(n), true), layout);
     FloatRowCovariance vector =
-        initialised(new FloatRowCovariance(layout, DECAY, new FloatVectorRowKernel(n), new FloatVectorPackedKernel(), 1), layout);
+        initialised(new FloatRowCovariance(layout, DECAY, new FloatVectorRowKernel(n), true), layout);
     float[] r = new float[FloatPackedKernel.vectorLength(n)];
     float[] expected = new float[r.length];
     float[] k = new float[r.length];
-    for (int update = 0; update < FloatRowKernel.PENDING_STEPS + 5; update++) {
+    for (int update = 0; update < 2 * FloatRowCovariance.DEPTH + 5; update++) {
       advance(r, layout, DECAY);
       scalar.update(0, r, expected);
       vector.update(0, r, k);

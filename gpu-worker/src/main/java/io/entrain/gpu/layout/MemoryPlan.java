@@ -146,8 +146,7 @@ public final class MemoryPlan {
       case CovarianceConfig.Stored stored -> switch (stored.format()) {
         case FLOAT32, FLOAT64 -> {
           long number = stored.format().bytes();
-          int products = config.numerics().byRows() ? 1 : 0;
-          yield inputs * number * (PlasticLayout.pendingUpdates(config.numerics()) + products + (number == real ? 0 : 2));
+          yield inputs * number * (PlasticLayout.pendingUpdates(config.numerics()) + (number == real ? 0 : 2));
         }
         case FLOAT16, INT32, INT16 -> 0;
       };

@@ -32,8 +32,8 @@ final class DeviceCovariances implements DeviceGain {
   /** Number of updates that can be pending. */
   private final int depth;
 
-  /** With {@code PCompute = rows}, the product of P with the last traces; otherwise null. */
-  private final @Nullable DeviceBuffer products;
+  /** With {@code PCompute = rows}, {@code 1 / sqrt(1 + r'k)} of each lane in the last update; otherwise null. */
+  private final @Nullable DeviceBuffer scales;
 
   private final double decay;
   private final KernelArguments arguments = new KernelArguments();
@@ -55,7 +55,7 @@ final class DeviceCovariances implements DeviceGain {
     batches = device.copyOf(layout.batchTable());
     covariances = numbers.zeros(layout.covariances());
     pending = numbers.zeros((long) layout.inputsOfLanes() * depth);
-    products = byRows ? numbers.zeros(layout.inputsOfLanes()) : null;
+    scales = byRows ? numbers.zeros((long) layout.batches() * LANES) : null;
     rows = new DeviceRows(numbers, layout.range().size(), RowPlaces.ofCovariances(layout), covariances, "copy_covariances");
     int bytes = 2 * layout.maxInputs() * LANES * numbers.realBytes();
     boolean shared = precision == device.precision() && bytes <= device.facts().sharedBytesPerBlock();
@@ -89,8 +89,8 @@ final class DeviceCovariances implements DeviceGain {
     }
     arguments.clear().pointer(batches).pointer(covariances).pointer(pending).pointer(vectors.sources()).pointer(spikeTraces);
     arguments.pointer(vectors.r()).pointer(vectors.k()).pointer(wideR).pointer(wideK).int32(steps).int32(flush ? 1 : 0);
-    if (products != null) {
-      arguments.pointer(products).float64(decay);
+    if (scales != null) {
+      arguments.pointer(scales).float64(decay);
     }
     kernel.launch(Launch.of(layout.batches(), LANES, sharedBytes), arguments);
   }
