@@ -90,11 +90,7 @@ public final class ValidationMeter implements TrialObserver {
     double[] mean = new double[neurons.size()];
     double[] squaresOfSums = new double[neurons.size()];
     for (int row = 0; row < currents.length; row++) {
-      for (int i = 0; i < mean.length; i++) {
-        mean[i] = currents[row][i] / trialCount;
-        double sum = currents[row][i] - trialCount * targets.get(row, neurons.from() + i);
-        squaresOfSums[i] += sum * sum;
-      }
+      addRow(row, trialCount, mean, squaresOfSums);
       ofMean.complete(row, 1, mean);
     }
     double[] meanOfTrials = new double[neurons.size()];
@@ -116,5 +112,14 @@ public final class ValidationMeter implements TrialObserver {
         CorrelationDistribution.of(singleTrials),
         CorrelationDistribution.of(meanOfTrials),
         ExplainedSum.of(new ExplainedVariance(errors, ofTargets), ofResponses));
+  }
+
+  /** A method of its own, or the compiler would work on all of {@link #sums}, and take a processor from the next loop. */
+  private void addRow(int row, int trialCount, double[] mean, double[] squaresOfSums) {
+    for (int i = 0; i < mean.length; i++) {
+      mean[i] = currents[row][i] / trialCount;
+      double sum = currents[row][i] - trialCount * targets.get(row, neurons.from() + i);
+      squaresOfSums[i] += sum * sum;
+    }
   }
 }
