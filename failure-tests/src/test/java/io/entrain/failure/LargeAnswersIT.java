@@ -35,7 +35,9 @@ class LargeAnswersIT {
     Path data = cluster.init("data");
     String run = cluster.submit("data", 3, 3);
     cluster.awaitState(run, "completed");
-    int known = insertEvents(data.resolve("events.jsonl"));
+    Path file = data.resolve("events.jsonl");
+    Patience.await("the last event in the file").until(() -> Files.readString(file).contains("\"kind\":\"ended\""));
+    int known = insertEvents(file);
     for (NodeProcess node : cluster.nodes()) {
       int received = 0;
       JsonNode events = events(cluster.apiOf(node), run, 0);
