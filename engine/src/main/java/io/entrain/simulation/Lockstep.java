@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,17 +54,20 @@ final class Lockstep implements LocalSpikes {
       @Nullable FeedForwardSpikes feedForward,
       List<TraceUpdater> remoteTraces,
       TimeConfig time) {
-    this(partitions, remote, feedForward, remoteTraces, time, () -> new ThreadChoice(time.learningInterval()));
+    this(
+        partitions, remote, feedForward, remoteTraces, time, new ThreadChoice(time.learningInterval()),
+        ThreadChoice.forLearning(time.learningInterval(), time.targetRows()));
   }
 
-  /** As the other constructor, with a source of choices of the number of partitions per thread. */
+  /** As the other constructor, with the choices of the number of partitions per thread. */
   Lockstep(
       List<? extends Partition> partitions,
       @Nullable RemoteSpikes remote,
       @Nullable FeedForwardSpikes feedForward,
       List<TraceUpdater> remoteTraces,
       TimeConfig time,
-      Supplier<ThreadChoice> choices) {
+      ThreadChoice withoutLearning,
+      ThreadChoice withLearning) {
     this.partitions = partitions;
     this.remote = remote;
     this.feedForward = feedForward;
@@ -74,7 +76,7 @@ final class Lockstep implements LocalSpikes {
     remoteRanges = remote == null ? 0 : remote.ranges().size();
     deliveryOrder = deliveryOrder(partitions, remote);
     connected = remote == null && feedForward == null && partitions.getFirst().connect(partitions);
-    team = new ThreadTeam(partitions.size(), choices);
+    team = new ThreadTeam(partitions.size(), withoutLearning, withLearning);
     tracesReached = new ThreadCounters(partitions.size());
     times = new TrialTime[partitions.size()];
     Arrays.fill(times, TrialTime.NONE);

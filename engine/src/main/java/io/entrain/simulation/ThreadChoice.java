@@ -1,5 +1,6 @@
 package io.entrain.simulation;
 
+import io.entrain.learning.FloatRowCovariance;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 class ThreadChoice {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadChoice.class);
 
-  /** A measurement has at most this number of steps: about 10 ms in the default network. */
+  /** A measurement has at most this number of steps, unless learning needs more: about 10 ms in the default network. */
   private static final int MOST_STEPS = 2000;
 
   /** How long a measurement should take at most. In a large network, half of the threads must not run for longer than necessary. */
@@ -63,8 +64,21 @@ class ThreadChoice {
    * @param learningInterval steps between two updates of the weights; measurements have a multiple of this number if possible
    */
   ThreadChoice(int learningInterval) {
-    fewestSteps = Math.min(learningInterval, MOST_STEPS);
+    this(learningInterval, 1);
+  }
+
+  private ThreadChoice(int learningInterval, int updates) {
+    fewestSteps = Math.min(learningInterval, MOST_STEPS) * updates;
     steps = fewestSteps;
+  }
+
+  /**
+   * A choice for steps with learning. An update that applies the pending ones takes several times as long as others, so measurements are
+   * comparable only if each has the same share of these. They have whole periods if a trial has enough updates for a comparison.
+   */
+  static ThreadChoice forLearning(int learningInterval, int updatesOfTrial) {
+    int period = FloatRowCovariance.DEPTH;
+    return new ThreadChoice(learningInterval, updatesOfTrial >= Phase.values().length * period ? period : 1);
   }
 
   /** Partitions per thread in the next steps: 1 or 2. */
@@ -84,7 +98,7 @@ class ThreadChoice {
    */
   void measured(int count, long nanos, double waiting) {
     double perStep = (double) nanos / count;
-    steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, MOST_STEPS / fewestSteps);
+    steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, Math.max(1, MOST_STEPS / fewestSteps));
     switch (phase) {
       case USUAL -> {
         usual = perStep;

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +39,10 @@ final class ThreadTeam {
 
   private final AtomicIntegerArray continueAt;
 
-  ThreadTeam(int size, Supplier<ThreadChoice> choices) {
+  ThreadTeam(int size, ThreadChoice withoutLearning, ThreadChoice withLearning) {
     this.size = size;
-    withoutLearning = choices.get();
-    withLearning = choices.get();
+    this.withoutLearning = withoutLearning;
+    this.withLearning = withLearning;
     choice = withoutLearning;
     waiting = new double[size];
     barrier = new StepBarrier(size);
@@ -89,6 +88,9 @@ final class ThreadTeam {
     private final int learnsFrom;
     private int share = withoutLearning.partitionsPerThread();
     private ThreadChoice measured = withoutLearning;
+
+    /** Whether the last measurement, of which the other threads report their waiting, was of such steps, with all threads. */
+    private boolean sameAsBefore;
 
     /** First step of the present measurement, and its time. */
     private int measuredFrom = 1;
@@ -145,14 +147,15 @@ final class ThreadTeam {
      */
     void choose(int nextStep, long waited) {
       long nanos = endMeasurement(waited);
-      double most = 0;
-      for (double part : waiting) {
-        most = Math.max(most, part);
+      double most = waiting[thread];
+      for (int other = 0; sameAsBefore && other < size; other++) {
+        most = Math.max(most, waiting[other]);
       }
       measured.measured(nextStep - measuredFrom, nanos, most);
       measuredFrom = nextStep;
-      measured = nextStep + withoutLearning.steps() / 2 >= learnsFrom ? withLearning : withoutLearning;
-      choice = measured;
+      choice = nextStep + withoutLearning.steps() / 2 >= learnsFrom ? withLearning : withoutLearning;
+      sameAsBefore = choice == measured && share == 1;
+      measured = choice;
     }
 
     /** Returns how long the measurement took. */

@@ -166,7 +166,8 @@ class LockstepTest {
   void shouldRunEveryPartitionThroughAllStepsIfThreadsShareTheWork(int threads, int choiceInterval) {
     List<RecordingPartition> partitions =
         IntStream.range(0, threads).mapToObj(index -> new RecordingPartition(16 * index, 16 * index + 16, 1)).toList();
-    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(2, 1), () -> new Alternating(choiceInterval));
+    Lockstep lockstep =
+        new Lockstep(partitions, null, null, List.of(), time(2, 1), new Alternating(choiceInterval), new Alternating(choiceInterval));
     for (int trial = 1; trial <= 20; trial++) {
       int number = trial;
       partitions.forEach(partition -> partition.calls().clear());
@@ -202,7 +203,7 @@ class LockstepTest {
   void shouldChooseThreadsSeparatelyForStepsWithLearning(TrialKind kind, int without, int with) {
     List<RecordingPartition> partitions = List.of(new RecordingPartition(0, 16, 1), new RecordingPartition(16, 32, 1));
     List<Counting> choices = List.of(new Counting(), new Counting());
-    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(3, 1), choices.iterator()::next);
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(3, 1), choices.getFirst(), choices.getLast());
     PartitionThreads.run(0, 2, lockstep, index -> lockstep.run(index, 1, kind, null, TrialObserver.NONE));
     assertThat(choices).extracting(choice -> choice.counted).containsExactly(without, with);
   }

@@ -81,6 +81,25 @@ class ThreadChoiceTest {
     assertThat(shared).isGreaterThan(800);
   }
 
+  /** Every 16th update takes as long as ten others, and half of the threads need 1.9 times as long. */
+  @Test
+  void shouldNotBeMisledByUpdatesThatApplyPendingOnes() {
+    ThreadChoice learning = ThreadChoice.forLearning(100, 100);
+    int shared = 0;
+    for (int update = 0; update < 20_000;) {
+      long nanos = 0;
+      int updates = learning.steps() / 100;
+      boolean half = learning.partitionsPerThread() == 2;
+      for (int i = 0; i < updates; i++) {
+        nanos += (update++ % 16 == 0 ? 10 : 1) * (half ? 19 : 10) * MILLISECOND;
+      }
+      shared += half ? updates : 0;
+      assertThat(updates).isEqualTo(16);
+      learning.measured(100 * updates, nanos, waiting);
+    }
+    assertThat(shared).isLessThan(400);
+  }
+
   @Test
   void shouldMeasureFewStepsOfALargeNetwork() {
     measure(2 * MILLISECOND, 0);
