@@ -149,8 +149,8 @@ final class FloatVectorRowKernel implements FloatRowKernel {
   }
 
   /**
-   * Adds the rows that are needed, times their changes, to the gain. The compiler would unroll a {@code for} loop, which rows are too
-   * short for.
+   * Adds the rows that are needed, times their changes, to the gain. The loop over a row is a {@code do} loop because the compiler would
+   * unroll a {@code for} loop, and rows are too short to gain from that.
    */
   private void sumRows(FloatRowBatch batch) {
     float[] p = batch.squares;
@@ -171,7 +171,7 @@ final class FloatVectorRowKernel implements FloatRowKernel {
     }
   }
 
-  /** The same for four pending vectors. */
+  /** Loads the cache lines of four pending vectors, as {@link #loadRows} does for rows. */
   private static float loadPending(FloatRowBatch batch, int first) {
     float[] pending = batch.pending;
     int from = batch.vector(first);

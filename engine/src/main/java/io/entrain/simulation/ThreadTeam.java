@@ -20,7 +20,7 @@ final class ThreadTeam {
   /** For each thread: number of barriers that it has passed. */
   private final ThreadCounters rounds;
 
-  /** Partitions per thread while the weights stay, and while they are updated, for which threads rarely wait for each other. */
+  /** Partitions per thread in steps without learning and in steps with it. Threads wait for each other much less while they learn. */
   private final ThreadChoice withoutLearning;
 
   private final ThreadChoice withLearning;
@@ -89,7 +89,7 @@ final class ThreadTeam {
     private int share = withoutLearning.partitionsPerThread();
     private ThreadChoice measured = withoutLearning;
 
-    /** Whether the last measurement, of which the other threads report their waiting, was of such steps, with all threads. */
+    /** Other threads report their waiting one measurement late. It counts only if that one had the same choice, and all threads ran. */
     private boolean sameAsBefore;
 
     /** First step of the present measurement, and its time. */

@@ -114,7 +114,7 @@ public final class ValidationMeter implements TrialObserver {
         ExplainedSum.of(new ExplainedVariance(errors, ofTargets), ofResponses));
   }
 
-  /** A method of its own, or the compiler would work on all of {@link #sums}, and take a processor from the next loop. */
+  /** Keep this loop in a separate method. Inside {@link #sums}, it takes the JVM much longer to compile, which slows down training. */
   private void addRow(int row, int trialCount, double[] mean, double[] squaresOfSums) {
     for (int i = 0; i < mean.length; i++) {
       mean[i] = currents[row][i] / trialCount;
