@@ -2,7 +2,7 @@
 #include "gain.cuh"
 
 /** Updates of P that can be pending with PCompute = rows. */
-constexpr int PENDING_WITH_ROWS = 16;
+constexpr int PENDING_WITH_ROWS = 13;
 
 template <typename Real>
 struct ChangeArguments {

@@ -6,6 +6,7 @@ import io.entrain.config.Precision;
 import io.entrain.learning.FloatCovariance;
 import io.entrain.learning.FloatGainSolver;
 import io.entrain.learning.FloatHistorySolver;
+import io.entrain.learning.FloatInputTraces;
 import io.entrain.learning.FloatPackedKernel;
 import io.entrain.learning.FloatPlasticSynapses;
 import io.entrain.learning.FloatQuantizedCovariance;
@@ -24,8 +25,8 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * Measures one update of all neurons of a thread with P in different number formats: {@code k = P r} and the rank-1 update of P. With
- * {@code small}, P is not stored, and k is computed from the spike traces of the last 10 updates.
+ * Measures one update of all neurons of a thread with P in different number formats: the spike traces r of the inputs, {@code k = P r}
+ * and the rank-1 update of P. With {@code small}, P is not stored, and k is computed from the spike traces of the last 10 updates.
  */
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class CovarianceBenchmark extends KernelBenchmark {
@@ -48,6 +49,7 @@ public class CovarianceBenchmark extends KernelBenchmark {
 
   private LaneLayout layout;
   private FloatGainSolver solver;
+  private FloatInputTraces ofInputs;
   private float[][] traces;
   private int updates;
   private float[] product;
@@ -58,20 +60,23 @@ public class CovarianceBenchmark extends KernelBenchmark {
     int[] offsets = new int[neurons + 1];
     Arrays.setAll(offsets, i -> i * inputs);
     int synapses = neurons * inputs;
-    SynapseTable table = new SynapseTable(range, offsets, new int[synapses], RealArray.allocate(Precision.FLOAT32, synapses));
+    SplittableRandom random = new SplittableRandom(1);
+    int[] partners = random.ints(synapses, 0, neurons).toArray();
+    SynapseTable table = new SynapseTable(range, offsets, partners, RealArray.allocate(Precision.FLOAT32, synapses));
     layout = new LaneLayout(table, range);
+    FloatPlasticSynapses plastic = new FloatPlasticSynapses(table, layout, neurons);
     solver = switch (storage) {
       case "float16" -> stored(CovarianceFormat.FLOAT16, 1);
       case "int16" -> stored(CovarianceFormat.INT16, 4096);
-      case "rows" -> withIdentity(new FloatRowCovariance(layout, DECAY), 1);
-      case "small" -> new FloatHistorySolver(new FloatPlasticSynapses(table, layout, 1), new InputPenalties(0, 1, 0.8, 0.01), 10);
+      case "rows" -> withIdentity(new FloatRowCovariance(plastic, DECAY), 1);
+      case "small" -> new FloatHistorySolver(plastic, new InputPenalties(0, 1, 0.8, 0.01), 10);
       default -> withIdentity(new FloatCovariance(layout, FloatPackedKernel.create()), 1);
     };
     product = new float[FloatPackedKernel.vectorLength(inputs)];
-    SplittableRandom random = new SplittableRandom(1);
-    traces = new float[UPDATES][product.length];
+    ofInputs = solver.inputs(plastic);
+    traces = new float[UPDATES][neurons + 1];
     for (int update = 0; update < 2 * UPDATES; update++) {
-      for (int i = 0; i < product.length; i++) {
+      for (int i = 0; i < neurons; i++) {
         float spike = random.nextDouble() < SHARE_THAT_FIRES ? 0.01f : 0;
         traces[update % UPDATES][i] = DECAY * traces[(update + UPDATES - 1) % UPDATES][i] + spike;
       }
@@ -96,9 +101,9 @@ public class CovarianceBenchmark extends KernelBenchmark {
 
   @Benchmark
   public float[] update() {
-    float[] r = traces[updates++ % UPDATES];
+    ofInputs.begin(traces[updates++ % UPDATES]);
     for (int batch = 0; batch < layout.batches(); batch++) {
-      solver.update(batch, r, product);
+      solver.update(batch, ofInputs.of(batch), product);
     }
     return product;
   }

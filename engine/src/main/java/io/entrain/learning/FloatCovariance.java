@@ -17,6 +17,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
   private final float[][] packed;
   private final float[] pending;
   private final int[] steps;
+  private final float[] scales = new float[LANES];
 
   public FloatCovariance(LaneLayout layout, FloatPackedKernel kernel) {
     this(layout, kernel, DEPTH);
@@ -49,7 +50,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
       kernel.multiply(packed[batch], n, r, k);
     }
     kernel.subtractPending(n, pending, at, steps[batch], r, k);
-    kernel.defer(n, r, k, pending, at + steps[batch]++ * n * LANES);
+    kernel.defer(n, r, k, pending, at + steps[batch]++ * n * LANES, scales);
   }
 
   @Override

@@ -6,11 +6,16 @@ package io.entrain.learning;
  * precision.
  */
 public interface FloatGainSolver extends GainState {
+  /** Where {@link #update} gets the traces of the inputs of {@code synapses} from. */
+  default FloatInputTraces inputs(FloatPlasticSynapses synapses) {
+    return new FloatGatheredTraces(synapses);
+  }
+
   /**
    * Computes the gain of a batch of neurons, then takes the new traces into account: {@code k = P r; P = P - k k' / (1 + r'k)}.
    *
    * @param batch batch of neurons
-   * @param r spike traces of the inputs, a vector of {@link FloatPackedKernel}; not modified
+   * @param r what {@link #inputs} has just given for the batch; not modified
    * @param k P r before the update, a vector; written
    */
   void update(int batch, float[] r, float[] k);

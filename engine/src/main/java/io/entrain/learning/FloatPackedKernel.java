@@ -3,6 +3,7 @@ package io.entrain.learning;
 
 import io.entrain.linalg.CacheLine;
 import io.entrain.linalg.VectorSupport;
+import io.entrain.network.NeuronRange;
 
 /**
  * Arithmetic on 16 covariances P, one per lane. P is a packed lower triangle: element (a, b) of all lanes begins at
@@ -33,9 +34,9 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
     return Math.addExact(BEGIN, Math.multiplyExact(PackedTriangle.size(n), LaneLayout.LANES));
   }
 
-  /** Length of the array of a vector of {@code n} inputs. */
+  /** Length of the array of a vector of {@code n} inputs. It has room for whole tiles of 16 inputs. */
   static int vectorLength(int n) {
-    return Math.addExact(BEGIN, Math.multiplyExact(n, LaneLayout.LANES));
+    return Math.addExact(BEGIN, Math.multiplyExact(NeuronRange.padded(n), LaneLayout.LANES));
   }
 
   /** Index at which element (row, column) of all lanes begins in the array; column must not exceed row. */
@@ -92,8 +93,9 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
    * @param y P x, a vector; not modified
    * @param pending written from {@code at}
    * @param at index at which q begins
+   * @param scales the factor of y in each lane; written
    */
-  void defer(int n, float[] x, float[] y, float[] pending, int at);
+  void defer(int n, float[] x, float[] y, float[] pending, int at, float[] scales);
 
   /**
    * Copies columns of {@code P - sum q q'} over all pending vectors q, oldest first.

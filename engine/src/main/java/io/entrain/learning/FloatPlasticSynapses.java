@@ -7,6 +7,7 @@ import io.entrain.network.SynapseTable;
 import io.entrain.synapse.FloatNeuronArrays;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +126,28 @@ public final class FloatPlasticSynapses implements LearnedRows {
 
   public LaneLayout layout() {
     return layout;
+  }
+
+  /** Number of neurons that can be presynaptic. */
+  int presynaptic() {
+    return single.begin.length - 2;
+  }
+
+  /**
+   * Lists by presynaptic neuron whose {@link OutLists#weight} is {@link FloatPackedKernel#BEGIN} plus the index of an input in {@link
+   * LaneLayout}. If no lane is shared, weights have these indices, and no further lists are needed.
+   */
+  OutLists inputsBySource() {
+    if (IntStream.range(0, layout.batches()).allMatch(batch -> layout.maxMembers(batch) == 1)) {
+      return single;
+    }
+    return new OutLists(presynaptic(), visitor -> {
+      for (int input = 0; input < sources.length; input++) {
+        if (sources[input] < presynaptic()) {
+          visitor.entry(sources[input], 0, BEGIN + input);
+        }
+      }
+    });
   }
 
   /** The matrices in which the weights are stored. */

@@ -19,16 +19,11 @@ import org.jspecify.annotations.Nullable;
  * network uses. The external input is not part of e. Not thread-safe.
  */
 public final class FloatRlsUpdater {
-  /**
-   * Number of batches whose spike traces are gathered at a time. Between two gatherings, P passes through the first-level cache and evicts
-   * the traces of the network.
-   */
-  private static final int BATCHES_PER_GATHER = 16;
-
   private final FloatPlasticSynapses synapses;
   private final LaneLayout layout;
   private final WeightMatrices matrices;
   private final FloatGainSolver covariance;
+  private final FloatInputTraces inputs;
   private final FloatWeightKernel kernel;
   private final WeightStep weightStep;
   private final @Nullable FloatWeightBounds bounds;
@@ -41,7 +36,6 @@ public final class FloatRlsUpdater {
    */
   private boolean backward;
 
-  private final float[][] r = new float[BATCHES_PER_GATHER][];
   private final float[] k;
 
   /** Error in each column of the present matrix. */
@@ -67,10 +61,10 @@ public final class FloatRlsUpdater {
     this.kernel = kernel;
     this.weightStep = weightStep;
     this.bounds = bounds;
+    inputs = covariance.inputs(synapses);
     weights = synapses.weights();
     k = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
     error = new float[matrices.maxColumns()];
-    Arrays.setAll(r, _ -> new float[k.length]);
   }
 
   /**
@@ -93,51 +87,33 @@ public final class FloatRlsUpdater {
       @Nullable IntPredicate held,
       double @Nullable [] errors) {
     backward = !backward;
-    for (int first = 0; first < layout.batches(); first += BATCHES_PER_GATHER) {
-      int last = Math.min(first + BATCHES_PER_GATHER, layout.batches());
-      for (int next = first; next < last; next++) {
-        gather(traces, batchAt(next), r[next - first]);
+    inputs.begin(traces);
+    for (int next = 0; next < layout.batches(); next++) {
+      int batch = backward ? layout.batches() - 1 - next : next;
+      float[] r = inputs.of(batch);
+      covariance.update(batch, r, k);
+      if (weightStep == WeightStep.LEAST_SQUARES) {
+        Arrays.fill(normaliser, 1);
+        kernel.addOutput(k, FloatPackedKernel.BEGIN, layout.inputs(batch), r, normaliser);
       }
-      for (int next = first; next < last; next++) {
-        int batch = batchAt(next);
-        covariance.update(batch, r[next - first], k);
-        if (weightStep == WeightStep.LEAST_SQUARES) {
-          Arrays.fill(normaliser, 1);
-          kernel.addOutput(k, FloatPackedKernel.BEGIN, layout.inputs(batch), r[next - first], normaliser);
+      for (int matrix = matrices.firstMatrix(batch); matrix < matrices.firstMatrix(batch + 1); matrix++) {
+        initialiseErrors(matrix, currents, target, column);
+        addOutput(matrix, layout.inputs(batch), r);
+        requireFinite(matrix, step);
+        if (held != null) {
+          removeErrors(matrix, held);
         }
-        for (int matrix = matrices.firstMatrix(batch); matrix < matrices.firstMatrix(batch + 1); matrix++) {
-          initialiseErrors(matrix, currents, target, column);
-          addOutput(matrix, layout.inputs(batch), r[next - first]);
-          requireFinite(matrix, step);
-          if (held != null) {
-            removeErrors(matrix, held);
-          }
-          if (errors != null) {
-            copyErrors(matrix, errors);
-          }
-          if (weightStep != WeightStep.NONE) {
-            correct(matrix, layout.inputs(batch));
-          }
+        if (errors != null) {
+          copyErrors(matrix, errors);
         }
-        if (bounds != null && weightStep != WeightStep.NONE) {
-          bounds.apply(batch, covariance);
+        if (weightStep != WeightStep.NONE) {
+          correct(matrix, layout.inputs(batch));
         }
       }
+      if (bounds != null && weightStep != WeightStep.NONE) {
+        bounds.apply(batch, covariance);
+      }
     }
-  }
-
-  /** Collects the spike traces of the inputs of a batch. Gather instructions are no faster, and on some processors much slower. */
-  private void gather(float[] traces, int batch, float[] vector) {
-    int[] sources = synapses.sources();
-    int at = layout.offset(batch);
-    int length = layout.inputs(batch) * LaneLayout.LANES;
-    for (int i = 0; i < length; i++) {
-      vector[FloatPackedKernel.BEGIN + i] = traces[sources[at + i]];
-    }
-  }
-
-  private int batchAt(int next) {
-    return backward ? layout.batches() - 1 - next : next;
   }
 
   private void addOutput(int matrix, int n, float[] r) {

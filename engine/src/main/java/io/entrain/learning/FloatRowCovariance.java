@@ -8,30 +8,30 @@ import java.util.Arrays;
 /**
  * Covariances P of a range of neurons, of which most updates read only the rows of the inputs that fired. The traces of all other inputs
  * have decayed by the same factor since the last update, so their part of the gain follows from the last one. P itself stays as it is until
- * 16 updates are pending; then they are applied, and the gain is computed from all rows.
+ * 13 updates are pending; then they are applied, and the gain is computed from all rows.
  *
- * <p>The result is right for any traces: one that decays by another factor counts as an input that fired. Not thread-safe.
+ * <p>Not thread-safe.
  */
 public final class FloatRowCovariance extends StoredCovariance implements FloatGainSolver {
   /** Number of updates that can be pending. */
   public static final int DEPTH = FloatRowBatch.DEPTH;
 
-  /** Numbers that are kept for each input besides P: the pending updates and a trace. */
-  public static final int NUMBERS_OF_INPUT = DEPTH + 1;
+  /** Numbers that are kept for each input besides P: the pending updates, a trace, and room to list its change. */
+  public static final int NUMBERS_OF_INPUT = DEPTH + 2;
 
-  private final float decay;
+  private final FloatChangedTraces traces;
   private final FloatRowKernel kernel;
   private final FloatRowBatch[] batches;
 
   /** {@code decay}: factor by which a spike trace decays from one update to the next. */
-  public FloatRowCovariance(LaneLayout layout, float decay) {
-    this(layout, decay, FloatRowKernel.create(layout.maxInputs()), true);
+  public FloatRowCovariance(FloatPlasticSynapses synapses, float decay) {
+    this(synapses.layout(), new FloatChangedTraces(synapses, decay), FloatRowKernel.create(synapses.layout().maxInputs()), true);
   }
 
   /** {@code learns}: false for a copy. */
-  FloatRowCovariance(LaneLayout layout, float decay, FloatRowKernel kernel, boolean learns) {
+  FloatRowCovariance(LaneLayout layout, FloatChangedTraces traces, FloatRowKernel kernel, boolean learns) {
     super(layout);
-    this.decay = decay;
+    this.traces = traces;
     this.kernel = kernel;
     batches = new FloatRowBatch[layout.batches()];
     Arrays.setAll(batches, batch -> new FloatRowBatch(layout, batch, learns));
@@ -39,7 +39,7 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
 
   /** How many numbers P has for {@code n} inputs. */
   public static long numbers(int n) {
-    return (long) n * FloatRowBatch.width(n);
+    return (long) FloatRowBatch.height(n) * FloatRowBatch.width(n);
   }
 
   @Override
@@ -47,9 +47,15 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
     return Precision.FLOAT32;
   }
 
+  /** Those of the synapses for which this was created. */
+  @Override
+  public FloatInputTraces inputs(FloatPlasticSynapses synapses) {
+    return traces;
+  }
+
   @Override
   public void update(int batch, float[] r, float[] k) {
-    kernel.update(batches[batch], decay, r, k);
+    kernel.update(batches[batch], traces, r, k);
   }
 
   @Override
@@ -71,7 +77,7 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
 
   @Override
   public LearnedRows allocateCopy() {
-    return new FloatRowCovariance(layout, decay, kernel, false);
+    return new FloatRowCovariance(layout, traces, kernel, false);
   }
 
   @Override
@@ -87,7 +93,10 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
     float[] values = ((RealArray.Float32) target).values();
     for (int row = 0; row < layout.inDegree(local); row++) {
       FloatRowBatch batch = batches[layout.batch(local)];
-      System.arraycopy(batch.squares, batch.row(layout.lane(local), row), values, at + PackedTriangle.size(row), row + 1);
+      for (int column = 0; column <= row; column += LaneLayout.LANES) {
+        int from = batch.index(layout.lane(local), row, column);
+        System.arraycopy(batch.squares, from, values, at + PackedTriangle.size(row) + column, Math.min(LaneLayout.LANES, row + 1 - column));
+      }
     }
   }
 
@@ -99,8 +108,8 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
     for (int row = 0; row < layout.inDegree(local); row++) {
       FloatRowBatch batch = batches[layout.batch(local)];
       for (int column = 0; column <= row; column++) {
-        batch.squares[batch.row(lane, row) + column] = values[next];
-        batch.squares[batch.row(lane, column) + row] = values[next++];
+        batch.squares[batch.index(lane, row, column)] = values[next];
+        batch.squares[batch.index(lane, column, row)] = values[next++];
       }
     }
   }

@@ -12,17 +12,18 @@ sealed interface FloatRowKernel permits FloatScalarRowKernel, FloatVectorRowKern
    * Computes the gain, and adds a pending vector. If there is no room for it, the pending ones are applied first.
    *
    * <pre>
-   * d = r - decay traces                      d = r if nothing is pending
+   * d = r - decay r_last                      d = r if nothing is pending
    * k = P d + sum (c - q'd) q                 over the pending vectors q, oldest first; c = decay scale for the last one, else 0
-   * scale = 1 / sqrt(1 + r'k);  q = scale k;  traces = r
+   * scale = 1 / sqrt(1 + r'k);  q = scale k
    * </pre>
    *
    * Sums over inputs ascend, use fused multiply-add, and begin with c or 1 where these occur. Terms in which d is zero are left out.
    *
+   * @param traces has d of this batch
    * @param r spike traces, a vector of {@link FloatPackedKernel}; not modified
    * @param k such a vector; written
    */
-  void update(FloatRowBatch batch, float decay, float[] r, float[] k);
+  void update(FloatRowBatch batch, FloatChangedTraces traces, float[] r, float[] k);
 
   /** {@code P = P - sum q q'} over the pending vectors q, oldest first; none are pending afterwards. P stays symmetric, bit for bit. */
   void applyPending(FloatRowBatch batch);

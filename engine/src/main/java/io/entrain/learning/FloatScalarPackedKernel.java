@@ -93,15 +93,15 @@ final class FloatScalarPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void defer(int n, float[] x, float[] y, float[] pending, int at) {
+  public void defer(int n, float[] x, float[] y, float[] pending, int at, float[] scales) {
     for (int lane = 0; lane < LANES; lane++) {
       float sum = 1;
       for (int b = lane; b < n * LANES; b += LANES) {
         sum = Math.fma(x[BEGIN + b], y[BEGIN + b], sum);
       }
-      float scale = (float) Math.sqrt(1 / sum);
+      scales[lane] = (float) Math.sqrt(1 / sum);
       for (int b = lane; b < n * LANES; b += LANES) {
-        pending[at + b] = y[BEGIN + b] * scale;
+        pending[at + b] = y[BEGIN + b] * scales[lane];
       }
     }
   }

@@ -287,7 +287,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void defer(int n, float[] x, float[] y, float[] pending, int at) {
+  public void defer(int n, float[] x, float[] y, float[] pending, int at, float[] scales) {
     FloatVector one = FloatVector.broadcast(SPECIES, 1);
     for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
       FloatVector sum = one;
@@ -298,6 +298,8 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
       }
       FloatVector scale = one.div(sum).sqrt();
       FloatVector nextScale = one.div(next).sqrt();
+      nextScale.intoArray(scales, lane + NEXT);
+      scale.intoArray(scales, lane);
       for (int b = lane; b < n * LANES; b += LANES) {
         fromArray(SPECIES, y, BEGIN + b).mul(scale).intoArray(pending, at + b);
         if (NEXT > 0) {

@@ -5,8 +5,6 @@ import static io.entrain.learning.FloatRowBatch.BEGIN;
 import static io.entrain.learning.FloatRowBatch.DEPTH;
 import static io.entrain.learning.FloatRowBatch.LANES;
 import static io.entrain.learning.FloatRowBatch.TILE;
-import static io.entrain.learning.FloatRowBatch.inTiles;
-import static io.entrain.learning.FloatRowBatch.laneAt;
 import static jdk.incubator.vector.FloatVector.broadcast;
 import static jdk.incubator.vector.FloatVector.fromArray;
 
@@ -14,7 +12,6 @@ import io.entrain.linalg.CacheLine;
 import io.entrain.linalg.FloatLanes;
 import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
-import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
@@ -24,30 +21,23 @@ import jdk.incubator.vector.VectorSpecies;
 final class FloatVectorRowKernel implements FloatRowKernel {
   private static final VectorSpecies<Float> SPECIES = FloatLanes.SPECIES;
   private static final int CACHE_LINE = CacheLine.BYTES / Float.BYTES;
+  private static final int WIDTH = FloatPackedKernel.WIDTH;
   private static final int NEXT = FloatVectorPackedKernel.NEXT;
 
-  /** Pending vectors that are read in one pass, and inputs whose bits fill a long. */
+  /** Pending vectors that are read in one pass. */
   private static final int TOGETHER = 4;
 
+  private final FloatVectorPackedKernel packedKernel = new FloatVectorPackedKernel();
   private final FloatVectorSquareKernel squareKernel;
 
-  /** The changes d, a vector of {@link FloatPackedKernel}, and for each input a bit for each lane in which d is not zero. */
-  private final float[] changes;
+  /** For each input that fired: its row of P. */
+  private final int[] rows;
 
-  private final char[] notZero;
+  /** The product with P, in tiles. */
+  private final float[] product;
 
-  /** For each change that is not zero: its value, its row of P, and its place in tiles. */
-  private final float[] firedChange;
-
-  private final int[] firedRow;
-  private final int[] firedPlace;
-  private int fired;
-
-  /** The gain, in tiles. */
-  private final float[] gain;
-
-  /** For each lane, the factors of the pending vectors that are read together. */
-  private final float[] factors = new float[LANES * TOGETHER];
+  /** For each of the pending vectors that are read together, its factor in each lane. */
+  private final float[] factors = new float[BEGIN + TOGETHER * LANES];
 
   /** Sum of numbers that were read only to load their cache lines. It is stored, so that the compiler does not remove the reads. */
   @SuppressWarnings("UnusedVariable")
@@ -56,117 +46,98 @@ final class FloatVectorRowKernel implements FloatRowKernel {
   FloatVectorRowKernel(int maxInputs) {
     int width = FloatRowBatch.width(maxInputs);
     squareKernel = new FloatVectorSquareKernel(width);
-    changes = new float[FloatPackedKernel.vectorLength(width)];
-    notZero = new char[width];
-    firedChange = new float[width * LANES];
-    firedRow = new int[firedChange.length];
-    firedPlace = new int[firedChange.length];
-    gain = new float[changes.length];
+    rows = new int[width * LANES];
+    product = new float[FloatPackedKernel.vectorLength(width)];
   }
 
   @Override
-  public void update(FloatRowBatch batch, float decay, float[] r, float[] k) {
-    Arrays.fill(gain, BEGIN, BEGIN + batch.width * LANES, 0);
+  public void update(FloatRowBatch batch, FloatChangedTraces traces, float[] r, float[] k) {
+    Arrays.fill(product, BEGIN, BEGIN + batch.width * LANES, 0);
     if (batch.steps % DEPTH == 0) {
-      for (int step = 0; step < batch.steps; step += TOGETHER) {
-        loaded = loadPending(batch, step);
-      }
-      for (int lane = 0; lane < batch.lanes; lane++) {
-        squareKernel.applyPending(batch, lane);
-        squareKernel.multiply(batch, lane, r, gain);
-      }
-      System.arraycopy(r, BEGIN, batch.traces, BEGIN, batch.inputs * LANES);
-      batch.steps = 0;
+      applyAndMultiply(batch, r);
     } else {
-      findChanges(batch, decay, r);
-      listChanges(batch);
-      loaded = loadRows(batch);
-      sumRows(batch);
-      for (int step = 0; step < batch.steps; step += TOGETHER) {
-        loaded = loadPending(batch, step);
-        findFactors(batch, step, decay);
-        addPending(batch, step);
-      }
+      loaded = loadRows(batch, traces);
+      sumRows(batch, traces);
     }
-    copyToLanes(batch.inputs, k);
-    defer(batch, r, k);
-    batch.steps++;
+    FloatTiles.transpose(product, BEGIN, batch.width * LANES, k, BEGIN, LANES);
+    for (int step = 0; step < batch.steps; step += TOGETHER) {
+      addFourPending(batch, step, traces, k);
+    }
+    packedKernel.defer(batch.inputs, r, k, batch.pending, batch.vector(batch.steps++), batch.scales);
   }
 
-  private void findChanges(FloatRowBatch batch, float decay, float[] r) {
-    float[] traces = batch.traces;
-    float[] differences = changes;
-    char[] bits = notZero;
-    int inputs = batch.inputs;
-    FloatVector factor = broadcast(SPECIES, decay);
-    FloatVector zero = FloatVector.zero(SPECIES);
-    for (int input = 0; input < inputs; input++) {
-      long lanes = 0;
-      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        int i = BEGIN + input * LANES + lane;
-        FloatVector now = fromArray(SPECIES, r, i);
-        FloatVector change = now.sub(fromArray(SPECIES, traces, i).mul(factor));
-        now.intoArray(traces, i);
-        change.intoArray(differences, i);
-        lanes |= change.compare(VectorOperators.NE, zero).toLong() << lane;
-      }
-      bits[input] = (char) lanes;
+  /**
+   * Adds four pending vectors from {@code first} on, times their factors, to the gain. The loops over lanes are here because the compiler
+   * sometimes leaves the bounds checks in a loop that is inside another one.
+   */
+  private void addFourPending(FloatRowBatch batch, int first, FloatChangedTraces traces, float[] k) {
+    int count = Math.min(TOGETHER, batch.steps - first);
+    Arrays.fill(factors, 0);
+    for (int lane = 0; first + count == batch.steps && lane < LANES; lane++) {
+      factors[BEGIN + (count - 1) * LANES + lane] = traces.decay * batch.scales[lane];
     }
-    Arrays.fill(bits, inputs, batch.width, (char) 0);
+    for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+      findFactors(batch, first, lane, traces.changes);
+    }
+    Arrays.fill(factors, BEGIN + count * LANES, factors.length, 0);
+    for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
+      addPending(batch, first, lane, k);
+    }
   }
 
-  private void listChanges(FloatRowBatch batch) {
-    int next = 0;
-    for (int first = 0; first < batch.inputs; first += TOGETHER) {
-      long bits = notZero[first] | (long) notZero[first + 1] << 16 | (long) notZero[first + 2] << 32 | (long) notZero[first + 3] << 48;
-      for (; bits != 0; bits &= bits - 1) {
-        firedPlace[next++] = first * LANES + Long.numberOfTrailingZeros(bits);
+  /** Applies the pending vectors, and then multiplies all of P by {@code x}. */
+  private void applyAndMultiply(FloatRowBatch batch, float[] x) {
+    for (int step = 0; step < batch.steps; step += TOGETHER) {
+      loaded = loadPending(batch, step);
+      for (int next = step; next < Math.min(step + TOGETHER, batch.steps); next++) {
+        squareKernel.take(batch, next);
       }
     }
-    fired = next;
-    for (int i = 0; i < next; i++) {
-      int lane = firedPlace[i] & (LANES - 1);
-      int input = firedPlace[i] / LANES;
-      firedChange[i] = changes[BEGIN + firedPlace[i]];
-      firedRow[i] = batch.row(lane, input);
-      firedPlace[i] = inTiles(lane, input);
+    for (int lane = 0; lane < batch.lanes; lane++) {
+      squareKernel.applyAndMultiply(batch, lane, x, product);
     }
+    batch.steps = 0;
   }
 
   /** Reads one number from each cache line of the rows that are needed, so that these lines are loaded in parallel. */
-  private float loadRows(FloatRowBatch batch) {
+  private float loadRows(FloatRowBatch batch, FloatChangedTraces traces) {
     float[] p = batch.squares;
-    int[] rows = firedRow;
-    int count = fired;
+    int count = traces.size;
+    for (int i = 0; i < count; i++) {
+      int place = traces.places[i] - BEGIN;
+      rows[i] = batch.index(place & (LANES - 1), place / LANES, 0);
+    }
     float sum = 0;
     for (int column = 0; column < batch.width; column += 2 * CACHE_LINE) {
-      int second = Math.min(column + CACHE_LINE, batch.width - 1);
+      int first = batch.index(0, 0, column) - BEGIN;
+      int second = batch.index(0, 0, Math.min(column + CACHE_LINE, batch.width - 1)) - BEGIN;
       for (int i = 0; i < count; i++) {
-        sum += p[rows[i] + column] + p[rows[i] + second];
+        sum += p[rows[i] + first] + p[rows[i] + second];
       }
     }
     return sum;
   }
 
   /**
-   * Adds the rows that are needed, times their changes, to the gain. The loop over a row is a {@code do} loop because the compiler would
+   * Adds the rows that are needed, times their changes, to the product. The loop over a row is a {@code do} loop because the compiler would
    * unroll a {@code for} loop, and rows are too short to gain from that.
    */
-  private void sumRows(FloatRowBatch batch) {
+  private void sumRows(FloatRowBatch batch, FloatChangedTraces traces) {
     float[] p = batch.squares;
-    float[] sums = gain;
-    int count = fired;
+    float[] sums = product;
+    int count = traces.size;
     for (int i = 0; i < count; i++) {
-      int at = BEGIN + (firedPlace[i] & (TILE - LANES));
-      int row = firedRow[i];
-      int end = row + batch.width;
-      FloatVector change = broadcast(SPECIES, firedChange[i]);
+      int place = traces.places[i];
+      int at = BEGIN + ((place - BEGIN) & (LANES - 1)) * LANES;
+      int row = rows[i];
+      int end = row + batch.width * batch.height;
+      FloatVector change = broadcast(SPECIES, traces.changes[place]);
       do {
         for (int part = 0; part < LANES; part += SPECIES.length()) {
           fromArray(SPECIES, p, row + part).fma(change, fromArray(SPECIES, sums, at + part)).intoArray(sums, at + part);
         }
         at += TILE;
-        row += LANES;
+        row += batch.height * LANES;
       } while (row != end);
     }
   }
@@ -183,119 +154,112 @@ final class FloatVectorRowKernel implements FloatRowKernel {
     return sum;
   }
 
-  /** Computes the factors of four pending vectors from {@code first} on. Those of vectors that do not exist are zero. */
-  private void findFactors(FloatRowBatch batch, int first, float decay) {
+  /**
+   * Subtracts the products of four pending vectors with the changes from their factors, in two vectors of lanes. The place of the next
+   * vector stands in for those that do not exist, so that it is in the cache when it is written.
+   */
+  private void findFactors(FloatRowBatch batch, int first, int lane, float[] changes) {
     float[] pending = batch.pending;
-    float[] sums = factors;
-    int last = batch.steps - 1;
-    Arrays.fill(sums, 0);
-    for (int lane = 0; last < first + TOGETHER && lane < LANES; lane++) {
-      sums[lane * TOGETHER + last - first] = decay * batch.scales[lane];
-    }
+    float[] f = factors;
+    int last = batch.steps;
     int q0 = batch.vector(first);
     int q1 = batch.vector(Math.min(first + 1, last));
     int q2 = batch.vector(Math.min(first + 2, last));
     int q3 = batch.vector(Math.min(first + 3, last));
-    int count = fired;
-    for (int i = 0; i < count; i++) {
-      int place = firedPlace[i];
-      int at = laneAt(place) * TOGETHER;
-      float minus = -firedChange[i];
-      sums[at] = Math.fma(minus, pending[q0 + place], sums[at]);
-      sums[at + 1] = Math.fma(minus, pending[q1 + place], sums[at + 1]);
-      sums[at + 2] = Math.fma(minus, pending[q2 + place], sums[at + 2]);
-      sums[at + 3] = Math.fma(minus, pending[q3 + place], sums[at + 3]);
-    }
-    for (int step = last + 1; step < first + TOGETHER; step++) {
-      for (int lane = 0; lane < LANES; lane++) {
-        sums[lane * TOGETHER + step - first] = 0;
+    int length = batch.inputs * LANES;
+    FloatVector f0 = fromArray(SPECIES, f, BEGIN + lane);
+    FloatVector g0 = fromArray(SPECIES, f, BEGIN + NEXT + lane);
+    FloatVector f1 = fromArray(SPECIES, f, BEGIN + LANES + lane);
+    FloatVector g1 = fromArray(SPECIES, f, BEGIN + LANES + NEXT + lane);
+    FloatVector f2 = fromArray(SPECIES, f, BEGIN + 2 * LANES + lane);
+    FloatVector g2 = fromArray(SPECIES, f, BEGIN + 2 * LANES + NEXT + lane);
+    FloatVector f3 = fromArray(SPECIES, f, BEGIN + 3 * LANES + lane);
+    FloatVector g3 = fromArray(SPECIES, f, BEGIN + 3 * LANES + NEXT + lane);
+    for (int i = lane; i < length; i += LANES) {
+      FloatVector minus = fromArray(SPECIES, changes, BEGIN + i).neg();
+      f0 = minus.fma(fromArray(SPECIES, pending, q0 + i), f0);
+      f1 = minus.fma(fromArray(SPECIES, pending, q1 + i), f1);
+      f2 = minus.fma(fromArray(SPECIES, pending, q2 + i), f2);
+      f3 = minus.fma(fromArray(SPECIES, pending, q3 + i), f3);
+      if (NEXT > 0) {
+        minus = fromArray(SPECIES, changes, BEGIN + NEXT + i).neg();
+        g0 = minus.fma(fromArray(SPECIES, pending, q0 + i + NEXT), g0);
+        g1 = minus.fma(fromArray(SPECIES, pending, q1 + i + NEXT), g1);
+        g2 = minus.fma(fromArray(SPECIES, pending, q2 + i + NEXT), g2);
+        g3 = minus.fma(fromArray(SPECIES, pending, q3 + i + NEXT), g3);
       }
     }
+    g0.intoArray(f, BEGIN + NEXT + lane);
+    f0.intoArray(f, BEGIN + lane);
+    g1.intoArray(f, BEGIN + LANES + NEXT + lane);
+    f1.intoArray(f, BEGIN + LANES + lane);
+    g2.intoArray(f, BEGIN + 2 * LANES + NEXT + lane);
+    f2.intoArray(f, BEGIN + 2 * LANES + lane);
+    g3.intoArray(f, BEGIN + 3 * LANES + NEXT + lane);
+    f3.intoArray(f, BEGIN + 3 * LANES + lane);
   }
 
-  /** Adds four pending vectors, times their factors, to the gain. The last vector stands in for those that do not exist. */
-  private void addPending(FloatRowBatch batch, int first) {
+  /** Adds four pending vectors times their factors, in two vectors of lanes. The last one stands in for those that do not exist. */
+  private void addPending(FloatRowBatch batch, int first, int lane, float[] k) {
     float[] pending = batch.pending;
-    float[] sums = gain;
     float[] f = factors;
     int last = batch.steps - 1;
     int q0 = batch.vector(first);
     int q1 = batch.vector(Math.min(first + 1, last));
     int q2 = batch.vector(Math.min(first + 2, last));
     int q3 = batch.vector(Math.min(first + 3, last));
-    for (int column = 0; column < batch.width; column += SPECIES.length() + NEXT) {
-      int begin = inTiles(0, column);
-      for (int at = 0; at < LANES * TOGETHER; at += TOGETHER) {
-        int i = begin + at * (LANES / TOGETHER);
-        FloatVector f0 = broadcast(SPECIES, f[at]);
-        FloatVector f1 = broadcast(SPECIES, f[at + 1]);
-        FloatVector f2 = broadcast(SPECIES, f[at + 2]);
-        FloatVector f3 = broadcast(SPECIES, f[at + 3]);
-        FloatVector sum = f0.fma(fromArray(SPECIES, pending, q0 + i), fromArray(SPECIES, sums, BEGIN + i));
-        sum = f2.fma(fromArray(SPECIES, pending, q2 + i), f1.fma(fromArray(SPECIES, pending, q1 + i), sum));
-        f3.fma(fromArray(SPECIES, pending, q3 + i), sum).intoArray(sums, BEGIN + i);
-        if (NEXT > 0) {
-          sum = f0.fma(fromArray(SPECIES, pending, q0 + i + NEXT), fromArray(SPECIES, sums, BEGIN + NEXT + i));
-          sum = f2.fma(fromArray(SPECIES, pending, q2 + i + NEXT), f1.fma(fromArray(SPECIES, pending, q1 + i + NEXT), sum));
-          f3.fma(fromArray(SPECIES, pending, q3 + i + NEXT), sum).intoArray(sums, BEGIN + NEXT + i);
-        }
+    int length = batch.inputs * LANES;
+    FloatVector f0 = fromArray(SPECIES, f, BEGIN + lane);
+    FloatVector g0 = fromArray(SPECIES, f, BEGIN + NEXT + lane);
+    FloatVector f1 = fromArray(SPECIES, f, BEGIN + LANES + lane);
+    FloatVector g1 = fromArray(SPECIES, f, BEGIN + LANES + NEXT + lane);
+    FloatVector f2 = fromArray(SPECIES, f, BEGIN + 2 * LANES + lane);
+    FloatVector g2 = fromArray(SPECIES, f, BEGIN + 2 * LANES + NEXT + lane);
+    FloatVector f3 = fromArray(SPECIES, f, BEGIN + 3 * LANES + lane);
+    FloatVector g3 = fromArray(SPECIES, f, BEGIN + 3 * LANES + NEXT + lane);
+    for (int i = lane; i < length; i += LANES) {
+      FloatVector sum = f0.fma(fromArray(SPECIES, pending, q0 + i), fromArray(SPECIES, k, BEGIN + i));
+      sum = f2.fma(fromArray(SPECIES, pending, q2 + i), f1.fma(fromArray(SPECIES, pending, q1 + i), sum));
+      f3.fma(fromArray(SPECIES, pending, q3 + i), sum).intoArray(k, BEGIN + i);
+      if (NEXT > 0) {
+        sum = g0.fma(fromArray(SPECIES, pending, q0 + i + NEXT), fromArray(SPECIES, k, BEGIN + NEXT + i));
+        sum = g2.fma(fromArray(SPECIES, pending, q2 + i + NEXT), g1.fma(fromArray(SPECIES, pending, q1 + i + NEXT), sum));
+        g3.fma(fromArray(SPECIES, pending, q3 + i + NEXT), sum).intoArray(k, BEGIN + NEXT + i);
       }
-    }
-  }
-
-  /** A plain loop: gather instructions are no faster, and on some processors much slower. */
-  private void copyToLanes(int inputs, float[] k) {
-    float[] tiles = gain;
-    for (int input = 0; input < inputs; input++) {
-      int from = BEGIN + inTiles(0, input);
-      int to = BEGIN + input * LANES;
-      for (int lane = 0; lane < LANES; lane++) {
-        k[to + lane] = tiles[from + lane * LANES];
-      }
-    }
-  }
-
-  private void defer(FloatRowBatch batch, float[] r, float[] k) {
-    float[] scales = batch.scales;
-    int end = BEGIN + batch.inputs * LANES;
-    FloatVector one = broadcast(SPECIES, 1);
-    for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
-      FloatVector sum = one;
-      FloatVector next = one;
-      for (int i = BEGIN + lane; i < end; i += LANES) {
-        sum = fromArray(SPECIES, r, i).fma(fromArray(SPECIES, k, i), sum);
-        next = fromArray(SPECIES, r, i + NEXT).fma(fromArray(SPECIES, k, i + NEXT), next);
-      }
-      one.div(next).sqrt().intoArray(scales, lane + NEXT);
-      one.div(sum).sqrt().intoArray(scales, lane);
-    }
-    float[] tiles = gain;
-    float[] pending = batch.pending;
-    int q = batch.vector(batch.steps);
-    int length = batch.width * LANES;
-    for (int i = 0; i < length; i += SPECIES.length()) {
-      fromArray(SPECIES, tiles, BEGIN + i).mul(broadcast(SPECIES, scales[laneAt(i)])).intoArray(pending, q + i);
     }
   }
 
   @Override
   public void applyPending(FloatRowBatch batch) {
-    for (int lane = 0; lane < batch.lanes; lane++) {
-      squareKernel.applyPending(batch, lane);
+    if (batch.steps > 0) {
+      Arrays.fill(product, 0);
+      applyAndMultiply(batch, product); // a product with zeros, which is not used
     }
-    batch.steps = 0;
   }
 
   @Override
   public void columns(FloatRowBatch batch, int first, int row, int end, float[] columns) {
-    Arrays.fill(columns, 0, (end - row) * FloatPackedKernel.WIDTH, 0);
-    for (int lane = 0; lane < batch.lanes; lane++) {
-      for (int column = first; column < Math.min(first + FloatPackedKernel.COLUMNS, batch.inputs); column++) {
-        float[] values = squareKernel.updatedRow(batch, lane, column, row, end);
-        int target = (column - first) * LANES + lane;
+    Arrays.fill(columns, 0, (end - row) * WIDTH, 0);
+    for (int column = first; column < Math.min(first + FloatPackedKernel.COLUMNS, batch.inputs); column++) {
+      int target = (column - first) * LANES - row * WIDTH;
+      for (int lane = 0; lane < batch.lanes; lane++) {
         for (int a = row; a < end; a++) {
-          columns[target + (a - row) * FloatPackedKernel.WIDTH] = values[BEGIN + a];
+          columns[target + a * WIDTH + lane] = batch.squares[batch.index(lane, 0, column) + a * LANES];
         }
+      }
+      for (int step = 0; step < batch.steps; step++) {
+        subtractFromColumn(batch.pending, batch.vector(step), column, row, end, columns, target);
+      }
+    }
+  }
+
+  /** Applies the pending vector at index {@code q} to some rows of a column; row 0 would be at {@code target}. */
+  private static void subtractFromColumn(float[] pending, int q, int column, int row, int end, float[] columns, int target) {
+    for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
+      FloatVector minus = fromArray(SPECIES, pending, q + column * LANES + lane).neg();
+      for (int a = row; a < end; a++) {
+        int at = target + lane + a * WIDTH;
+        minus.fma(fromArray(SPECIES, pending, q + lane + a * LANES), fromArray(SPECIES, columns, at)).intoArray(columns, at);
       }
     }
   }

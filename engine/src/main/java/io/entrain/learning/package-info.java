@@ -23,7 +23,7 @@
  * </pre>
  *
  * <p>Up to four rank-1 updates of P per batch are pending before they are applied together ({@link io.entrain.learning.FloatCovariance}).
- * With {@code PCompute = rows}, each lane has the whole square instead, and up to 16 updates are pending
+ * With {@code PCompute = rows}, each lane has the whole square instead, and up to 13 updates are pending
  * ({@link io.entrain.learning.FloatRowCovariance}).
  */
 @NullMarked

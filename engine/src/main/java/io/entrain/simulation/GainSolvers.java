@@ -38,7 +38,7 @@ final class GainSolvers {
     return switch (model.numerics().covariance()) {
       case CovarianceConfig.FromHistory(int updates) -> new FloatHistorySolver(synapses, penalties(model), updates);
       case CovarianceConfig.Stored _ when model.numerics().byRows() ->
-          initialised(model, layout, new FloatRowCovariance(layout, (float) model.traceDecay()));
+          initialised(model, layout, new FloatRowCovariance(synapses, (float) model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> FloatSharedCovariance.suits(layout)
             ? new FloatSharedCovariance(layout)
@@ -55,7 +55,7 @@ final class GainSolvers {
     return switch (model.numerics().covariance()) {
       case CovarianceConfig.FromHistory(int updates) -> new DoubleHistorySolver(synapses, penalties(model), updates);
       case CovarianceConfig.Stored _ when model.numerics().byRows() ->
-          initialised(model, layout, new DoubleRowCovariance(layout, model.traceDecay()));
+          initialised(model, layout, new DoubleRowCovariance(synapses, model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> new NarrowedCovariance(layout, new FloatCovariance(layout, FloatPackedKernel.create()));
         case FLOAT64 -> DoubleSharedCovariance.suits(layout)

@@ -24,11 +24,37 @@ class FloatRowCovarianceTest {
 
   private final SplittableRandom random = new SplittableRandom(5);
 
-  private static LaneLayout layout(int n) {
+  /** Each synapse has a presynaptic neuron of its own. */
+  private static FloatPlasticSynapses synapses(int n) {
     int[] offsets = IntStream.rangeClosed(0, NEURONS).map(neuron -> neuron == 0 ? 0 : neuron * n - n / 2).toArray();
     NeuronRange range = new NeuronRange(0, NEURONS);
-    int synapses = offsets[NEURONS];
-    return new LaneLayout(new SynapseTable(range, offsets, new int[synapses], RealArray.allocate(Precision.FLOAT32, synapses)), range);
+    int count = offsets[NEURONS];
+    int[] partners = IntStream.range(0, count).toArray();
+    SynapseTable table = new SynapseTable(range, offsets, partners, RealArray.allocate(Precision.FLOAT32, count));
+    return new FloatPlasticSynapses(table, new LaneLayout(table, range), count);
+  }
+
+  private static FloatRowCovariance rows(FloatPlasticSynapses synapses, FloatRowKernel kernel) {
+    LaneLayout layout = synapses.layout();
+    return initialised(new FloatRowCovariance(layout, new FloatChangedTraces(synapses, DECAY), kernel, true), layout);
+  }
+
+  /** Updates the batch from the traces of all presynaptic neurons. Returns those of its inputs. */
+  private static float[] update(FloatGainSolver solver, FloatPlasticSynapses synapses, float[] traces, float[] k) {
+    FloatInputTraces inputs = solver.inputs(synapses);
+    inputs.begin(traces);
+    float[] r = inputs.of(0);
+    solver.update(0, r, k);
+    return r;
+  }
+
+  /** The gain of a solver in double precision. */
+  private static double[] exactGain(DoubleCovariance exact, float[] r, int n) {
+    double[] wideR = new double[DoublePackedKernel.vectorLength(n)];
+    double[] wideK = new double[wideR.length];
+    System.arraycopy(widened(r), BEGIN, wideR, DoublePackedKernel.BEGIN, n * LANES);
+    exact.update(0, wideR, wideK);
+    return Arrays.copyOfRange(wideK, DoublePackedKernel.BEGIN, wideK.length);
   }
 
   /** Sets P to 20 times the identity, less a constant. */
@@ -43,12 +69,9 @@ class FloatRowCovarianceTest {
   }
 
   /** Lets all traces decay, and a twentieth of the inputs fire. */
-  private void advance(float[] r, LaneLayout layout, float decay) {
-    for (int neuron = 0; neuron < NEURONS; neuron++) {
-      for (int input = 0; input < layout.inDegree(neuron); input++) {
-        int at = BEGIN + layout.index(neuron, input);
-        r[at] = r[at] * decay + (random.nextInt(20) == 0 ? random.nextFloat(0.01f, 0.02f) : 0);
-      }
+  private void advance(float[] traces, float decay) {
+    for (int neuron = 0; neuron < traces.length - 1; neuron++) {
+      traces[neuron] = traces[neuron] * decay + (random.nextInt(20) == 0 ? random.nextFloat(0.01f, 0.02f) : 0);
     }
   }
 
@@ -73,19 +96,15 @@ class FloatRowCovarianceTest {
   @ParameterizedTest
   @CsvSource({"21, 0.9355", "21, 0.8", "48, 0.9355"})
   void shouldAgreeWithWholeProductsInDoublePrecision(int n, float decay) {
-    LaneLayout layout = layout(n);
-    FloatRowCovariance rows = initialised(new FloatRowCovariance(layout, DECAY), layout);
+    FloatPlasticSynapses synapses = synapses(n);
+    LaneLayout layout = synapses.layout();
+    FloatRowCovariance rows = initialised(new FloatRowCovariance(synapses, DECAY), layout);
     DoubleCovariance exact = initialised(new DoubleCovariance(layout, new DoubleScalarPackedKernel()), layout);
-    float[] r = new float[FloatPackedKernel.vectorLength(n)];
-    float[] k = new float[r.length];
-    double[] wideR = new double[DoublePackedKernel.vectorLength(n)];
-    double[] wideK = new double[wideR.length];
+    float[] traces = new float[synapses.presynaptic() + 1];
+    float[] k = new float[FloatPackedKernel.vectorLength(n)];
     for (int update = 1; update <= 70; update++) {
-      advance(r, layout, decay);
-      System.arraycopy(widened(r), BEGIN, wideR, DoublePackedKernel.BEGIN, n * LANES);
-      rows.update(0, r, k);
-      exact.update(0, wideR, wideK);
-      double[] expected = Arrays.copyOfRange(wideK, DoublePackedKernel.BEGIN, wideK.length);
+      advance(traces, decay);
+      double[] expected = exactGain(exact, update(rows, synapses, traces, k), n);
       assertThat(distance(Arrays.copyOfRange(widened(k), BEGIN, k.length), expected)).as("update %d", update).isLessThan(2e-6);
       if (update % 35 == 0) {
         rows.flush();
@@ -99,24 +118,23 @@ class FloatRowCovarianceTest {
   @ParameterizedTest
   @ValueSource(floats = {DECAY, 0.995f})
   void shouldStayAsAccurateAsWholeProductsInALongTraining(float decay) {
-    LaneLayout layout = layout(48);
+    FloatPlasticSynapses synapses = synapses(48);
+    LaneLayout layout = synapses.layout();
     List<FloatGainSolver> solvers =
         List.of(
-            initialised(new FloatRowCovariance(layout, decay), layout),
+            initialised(new FloatRowCovariance(synapses, decay), layout),
             initialised(new FloatCovariance(layout, FloatPackedKernel.create()), layout));
     DoubleCovariance exact = initialised(new DoubleCovariance(layout, DoublePackedKernel.create()), layout);
-    float[] r = new float[FloatPackedKernel.vectorLength(48)];
-    float[] k = new float[r.length];
-    double[] wideR = new double[DoublePackedKernel.vectorLength(48)];
-    double[] wideK = new double[wideR.length];
+    float[] traces = new float[synapses.presynaptic() + 1];
+    float[] k = new float[FloatPackedKernel.vectorLength(48)];
     double[] errors = new double[2];
     for (int update = 0; update < 2000; update++) {
-      advance(r, layout, decay);
-      System.arraycopy(widened(r), BEGIN, wideR, DoublePackedKernel.BEGIN, 48 * LANES);
-      exact.update(0, wideR, wideK);
-      double[] expected = Arrays.copyOfRange(wideK, DoublePackedKernel.BEGIN, wideK.length);
+      advance(traces, decay);
+      FloatInputTraces gathered = new FloatGatheredTraces(synapses);
+      gathered.begin(traces);
+      double[] expected = exactGain(exact, gathered.of(0), 48);
       for (int i = 0; i < errors.length; i++) {
-        solvers.get(i).update(0, r, k);
+        update(solvers.get(i), synapses, traces, k);
         errors[i] += distance(Arrays.copyOfRange(widened(k), BEGIN, k.length), expected);
       }
     }
@@ -126,18 +144,16 @@ class FloatRowCovarianceTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 5, 16, 17, 35, 70})
   void shouldGiveTheSameBitsWithScalarAndVectorKernels(int n) {
-    LaneLayout layout = layout(n);
-    FloatRowCovariance scalar =
-        initialised(new FloatRowCovariance(layout, DECAY, new FloatScalarRowKernel(n), true), layout);
-    FloatRowCovariance vector =
-        initialised(new FloatRowCovariance(layout, DECAY, new FloatVectorRowKernel(n), true), layout);
-    float[] r = new float[FloatPackedKernel.vectorLength(n)];
-    float[] expected = new float[r.length];
-    float[] k = new float[r.length];
+    FloatPlasticSynapses synapses = synapses(n);
+    FloatRowCovariance scalar = rows(synapses, new FloatScalarRowKernel(n));
+    FloatRowCovariance vector = rows(synapses, new FloatVectorRowKernel(n));
+    float[] traces = new float[synapses.presynaptic() + 1];
+    float[] expected = new float[FloatPackedKernel.vectorLength(n)];
+    float[] k = new float[expected.length];
     for (int update = 0; update < 2 * FloatRowCovariance.DEPTH + 5; update++) {
-      advance(r, layout, DECAY);
-      scalar.update(0, r, expected);
-      vector.update(0, r, k);
+      advance(traces, DECAY);
+      update(scalar, synapses, traces, expected);
+      update(vector, synapses, traces, k);
       assertThat(k).containsExactly(expected);
     }
     assertThat(lastColumns(vector, n)).containsExactly(lastColumns(scalar, n));
@@ -155,13 +171,14 @@ class FloatRowCovarianceTest {
 
   @Test
   void shouldIncludePendingUpdatesInColumns() {
-    LaneLayout layout = layout(21);
-    FloatRowCovariance rows = initialised(new FloatRowCovariance(layout, DECAY), layout);
+    FloatPlasticSynapses synapses = synapses(21);
+    LaneLayout layout = synapses.layout();
+    FloatRowCovariance rows = initialised(new FloatRowCovariance(synapses, DECAY), layout);
     float[] before = lastColumns(rows, 21);
-    float[] r = new float[FloatPackedKernel.vectorLength(21)];
+    float[] traces = new float[synapses.presynaptic() + 1];
     for (int update = 0; update < 9; update++) {
-      advance(r, layout, DECAY);
-      rows.update(0, r, new float[r.length]);
+      advance(traces, DECAY);
+      update(rows, synapses, traces, new float[FloatPackedKernel.vectorLength(21)]);
     }
     float[] pending = lastColumns(rows, 21);
     rows.flush();
@@ -171,28 +188,29 @@ class FloatRowCovarianceTest {
   /** A checkpoint has the lower triangle alone. */
   @Test
   void shouldContinueFromItsTrianglesWithTheSameBits() {
-    LaneLayout layout = layout(21);
-    FloatRowCovariance rows = initialised(new FloatRowCovariance(layout, DECAY), layout);
-    float[] r = new float[FloatPackedKernel.vectorLength(21)];
-    float[] expected = new float[r.length];
+    FloatPlasticSynapses synapses = synapses(21);
+    LaneLayout layout = synapses.layout();
+    FloatRowCovariance rows = initialised(new FloatRowCovariance(synapses, DECAY), layout);
+    float[] traces = new float[synapses.presynaptic() + 1];
+    float[] expected = new float[FloatPackedKernel.vectorLength(21)];
     for (int update = 0; update < 20; update++) {
-      advance(r, layout, DECAY);
-      rows.update(0, r, expected);
+      advance(traces, DECAY);
+      update(rows, synapses, traces, expected);
     }
     rows.flush();
     LearnedRows copy = rows.allocateCopy();
     rows.copyTo(copy);
-    FloatRowCovariance restored = new FloatRowCovariance(layout, DECAY);
+    FloatRowCovariance restored = new FloatRowCovariance(synapses, DECAY);
     for (int neuron = 0; neuron < NEURONS; neuron++) {
       RealArray triangle = RealArray.allocate(Precision.FLOAT32, copy.length(neuron));
       copy.copy(neuron, triangle, 0);
       restored.set(neuron, triangle, 0, triangle.length());
     }
-    float[] k = new float[r.length];
+    float[] k = new float[expected.length];
     for (int update = 0; update < 20; update++) {
-      advance(r, layout, DECAY);
-      rows.update(0, r, expected);
-      restored.update(0, r, k);
+      advance(traces, DECAY);
+      update(rows, synapses, traces, expected);
+      update(restored, synapses, traces, k);
       assertThat(k).containsExactly(expected);
     }
   }

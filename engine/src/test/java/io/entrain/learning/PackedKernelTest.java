@@ -45,11 +45,12 @@ class PackedKernelTest {
       float[] next = new float[FloatPackedKernel.vectorLength(n)];
       kernels[i].multiply(own, n, x, y);
       kernels[i].subtractPending(n, q, 5, 4, x, y);
-      kernels[i].defer(n, x, y, next, 0);
+      float[] scales = new float[LANES];
+      kernels[i].defer(n, x, y, next, 0, scales);
       float[] product = new float[FloatPackedKernel.vectorLength(n)];
       kernels[i].applyPendingAndMultiply(own, n, q, 5, x, product);
       kernels[i].addOuterProduct(own, n, x, q);
-      results[i] = concat(own, y, next, product);
+      results[i] = concat(own, y, next, scales, product);
     }
     assertThat(results[1]).isEqualTo(results[0]);
   }
@@ -69,11 +70,12 @@ class PackedKernelTest {
       kernels[i].multiply(own, n, x, y);
       kernels[i].subtractPending(n, q, 0, 2, x, y);
       double[] next = new double[DoublePackedKernel.vectorLength(n)];
-      kernels[i].defer(n, x, y, next, 0);
+      double[] scales = new double[LANES];
+      kernels[i].defer(n, x, y, next, 0, scales);
       double[] product = new double[DoublePackedKernel.vectorLength(n)];
       kernels[i].applyPendingAndMultiply(own, n, q, 0, x, product);
       kernels[i].addOuterProduct(own, n, x, q);
-      results[i] = Stream.of(own, y, next, product).flatMapToDouble(DoubleStream::of).toArray();
+      results[i] = Stream.of(own, y, next, scales, product).flatMapToDouble(DoubleStream::of).toArray();
     }
     assertThat(results[1]).isEqualTo(results[0]);
   }

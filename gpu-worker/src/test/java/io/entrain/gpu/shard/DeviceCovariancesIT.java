@@ -11,11 +11,15 @@ import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.learning.DoubleCovariance;
 import io.entrain.learning.DoubleGainSolver;
+import io.entrain.learning.DoubleInputTraces;
 import io.entrain.learning.DoublePackedKernel;
+import io.entrain.learning.DoublePlasticSynapses;
 import io.entrain.learning.DoubleRowCovariance;
 import io.entrain.learning.FloatCovariance;
 import io.entrain.learning.FloatGainSolver;
+import io.entrain.learning.FloatInputTraces;
 import io.entrain.learning.FloatPackedKernel;
+import io.entrain.learning.FloatPlasticSynapses;
 import io.entrain.learning.FloatRowCovariance;
 import io.entrain.learning.GainState;
 import io.entrain.learning.LaneLayout;
@@ -25,7 +29,10 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.ptx.PtxDriver;
 import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,39 +62,50 @@ class DeviceCovariancesIT {
         RealArray.copyOf(precision, weights, weights.length));
   }
 
-  /** Updates a batch of processors from the traces of its synapses. Returns the gain of each synapse; zero for those of other batches. */
-  private static double[] update(GainState covariance, int batch, LaneLayout layout, SynapseTable plastic, double[] traces) {
-    double[] gain = new double[traces.length];
-    int[] synapses = IntStream.range(0, traces.length).filter(synapse -> batch(layout, plastic, synapse) == batch).toArray();
-    IntUnaryOperator place = synapse -> place(layout, plastic, synapse);
-    if (covariance instanceof FloatGainSolver single) {
-      float[] r = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
-      float[] k = r.clone();
-      IntStream.of(synapses).forEach(synapse -> r[FloatPackedKernel.BEGIN + place.applyAsInt(synapse)] = (float) traces[synapse]);
-      single.update(batch, r, k);
-      IntStream.of(synapses).forEach(synapse -> gain[synapse] = k[FloatPackedKernel.BEGIN + place.applyAsInt(synapse)]);
-    } else {
-      double[] r = new double[DoublePackedKernel.vectorLength(layout.maxInputs())];
-      double[] k = r.clone();
-      IntStream.of(synapses).forEach(synapse -> r[DoublePackedKernel.BEGIN + place.applyAsInt(synapse)] = traces[synapse]);
-      ((DoubleGainSolver) covariance).update(batch, r, k);
-      IntStream.of(synapses).forEach(synapse -> gain[synapse] = k[DoublePackedKernel.BEGIN + place.applyAsInt(synapse)]);
+  /** A solver of processors, and its update from the traces of all synapses, which returns the gain of each synapse. */
+  private record OnProcessors(GainState covariance, UnaryOperator<double[]> update) {}
+
+  private static OnProcessors inSinglePrecision(SynapseTable plastic, boolean byRows) {
+    LaneLayout lanes = new LaneLayout(plastic, plastic.rows());
+    FloatPlasticSynapses synapses = new FloatPlasticSynapses(plastic, lanes, plastic.synapses());
+    FloatGainSolver solver = byRows ? new FloatRowCovariance(synapses, DECAY) : new FloatCovariance(lanes, FloatPackedKernel.create());
+    FloatInputTraces inputs = solver.inputs(synapses);
+    float[] k = new float[FloatPackedKernel.vectorLength(lanes.maxInputs())];
+    return new OnProcessors(solver, traces -> {
+      inputs.begin(((RealArray.Float32) RealArray.copyOf(Precision.FLOAT32, traces, traces.length)).values());
+      return gain(lanes, plastic, batch -> solver.update(batch, inputs.of(batch), k), place -> k[FloatPackedKernel.BEGIN + place]);
+    });
+  }
+
+  private static OnProcessors inDoublePrecision(SynapseTable plastic, boolean byRows) {
+    LaneLayout lanes = new LaneLayout(plastic, plastic.rows());
+    DoublePlasticSynapses synapses = new DoublePlasticSynapses(plastic, lanes, plastic.synapses());
+    DoubleGainSolver solver = byRows ? new DoubleRowCovariance(synapses, DECAY) : new DoubleCovariance(lanes, DoublePackedKernel.create());
+    DoubleInputTraces inputs = solver.inputs(synapses);
+    double[] k = new double[DoublePackedKernel.vectorLength(lanes.maxInputs())];
+    return new OnProcessors(solver, traces -> {
+      inputs.begin(traces);
+      return gain(lanes, plastic, batch -> solver.update(batch, inputs.of(batch), k), place -> k[DoublePackedKernel.BEGIN + place]);
+    });
+  }
+
+  /** Updates each batch, after which {@code k} gives the gain at each place of its vector. Returns the gain of each synapse. */
+  private static double[] gain(LaneLayout lanes, SynapseTable plastic, IntConsumer update, IntToDoubleFunction k) {
+    double[] gain = new double[plastic.synapses()];
+    for (int batch = 0; batch < lanes.batches(); batch++) {
+      update.accept(batch);
+      for (int synapse = 0; synapse < gain.length; synapse++) {
+        int neuron = neuron(plastic, synapse);
+        if (lanes.batch(neuron) == batch) {
+          gain[synapse] = k.applyAsDouble((synapse - plastic.begin(neuron)) * LaneLayout.LANES + lanes.lane(neuron));
+        }
+      }
     }
     return gain;
   }
 
   private static int neuron(SynapseTable plastic, int synapse) {
     return IntStream.range(0, NEURONS).filter(each -> plastic.end(each) > synapse).findFirst().orElseThrow();
-  }
-
-  private static int batch(LaneLayout layout, SynapseTable plastic, int synapse) {
-    return layout.batch(neuron(plastic, synapse));
-  }
-
-  /** Index of a synapse in the vectors of its batch. */
-  private static int place(LaneLayout layout, SynapseTable plastic, int synapse) {
-    int neuron = neuron(plastic, synapse);
-    return (synapse - plastic.begin(neuron)) * LaneLayout.LANES + layout.lane(neuron);
   }
 
   private static double[] row(GainState covariance, int neuron) {
@@ -102,13 +120,6 @@ class DeviceCovariancesIT {
     return IntStream.range(0, row.length()).mapToDouble(row::get).toArray();
   }
 
-  private static GainState onProcessors(LaneLayout lanes, Precision precision, boolean byRows) {
-    if (precision == Precision.FLOAT32) {
-      return byRows ? new FloatRowCovariance(lanes, DECAY) : new FloatCovariance(lanes, FloatPackedKernel.create());
-    }
-    return byRows ? new DoubleRowCovariance(lanes, DECAY) : new DoubleCovariance(lanes, DoublePackedKernel.create());
-  }
-
   /** Sizes around the blocks of 8 rows; the largest does not fit into the shared memory of a block. */
   @ParameterizedTest
   @CsvSource({
@@ -118,8 +129,8 @@ class DeviceCovariancesIT {
   })
   void shouldHaveTheBitsOfProcessors(int inputs, Precision precision, boolean byRows) {
     SynapseTable plastic = synapses(precision, inputs);
-    LaneLayout lanes = new LaneLayout(plastic, plastic.rows());
-    GainState processors = onProcessors(lanes, precision, byRows);
+    OnProcessors solver = precision == Precision.FLOAT32 ? inSinglePrecision(plastic, byRows) : inDoublePrecision(plastic, byRows);
+    GainState processors = solver.covariance();
     NumericsConfig numerics =
         new NumericsConfig(precision, new CovarianceConfig.Stored(CovarianceFormat.valueOf(precision.name()), 1), byRows);
     Device device = new Device(TestBackend.device(0, new PtxDriver(1), Device.ptx()), precision);
@@ -144,13 +155,8 @@ class DeviceCovariancesIT {
       }
       DeviceBuffer onDevice = device.reals(traces.length(), traces::get);
       covariances.update(onDevice);
-      double[] ofSynapses = IntStream.range(0, plastic.synapses()).mapToDouble(traces::get).toArray();
       double[] gain = device.read(covariances.vectors().k(), layout.inputsOfLanes());
-      double[] expected = new double[ofSynapses.length];
-      for (int batch = 0; batch < lanes.batches(); batch++) {
-        double[] ofBatch = update(processors, batch, lanes, plastic, ofSynapses);
-        IntStream.range(0, expected.length).forEach(synapse -> expected[synapse] += ofBatch[synapse]);
-      }
+      double[] expected = solver.update().apply(IntStream.range(0, traces.length()).mapToDouble(traces::get).toArray());
       double[] actual =
           IntStream.range(0, expected.length).mapToDouble(synapse -> gain[place(layout, plastic, synapse)]).toArray();
       assertThat(actual).as("gain of update %d", update).isEqualTo(expected);
