@@ -1,5 +1,6 @@
 package io.entrain.simulation;
 
+import io.entrain.learning.GainState;
 import io.entrain.network.NeuronRange;
 import io.entrain.synapse.TraceUpdater;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class LocalNetworkPart implements NetworkPart {
       NeuronRange neurons = new NeuronRange(model.neurons(), model.neurons() + model.feedForward());
       feedForward = new FeedForwardSpikes(model, neurons, factory.traceUpdater(neurons));
     }
-    return new Lockstep(partitions, remote, feedForward, remoteTraces, model.time());
+    return new Lockstep(partitions, remote, feedForward, remoteTraces, model.time(), GainState.pendingUpdates(model.numerics()));
   }
 
   /**

@@ -47,16 +47,18 @@ final class Lockstep implements LocalSpikes {
    * @param remote spikes of the other processes; null if the partitions are the whole network
    * @param feedForward spikes of the feed-forward neurons; null if there are none
    * @param remoteTraces updaters of the spike traces of other processes, one per remote range
+   * @param pendingUpdates number of updates of P that can be pending
    */
   Lockstep(
       List<? extends Partition> partitions,
       @Nullable RemoteSpikes remote,
       @Nullable FeedForwardSpikes feedForward,
       List<TraceUpdater> remoteTraces,
-      TimeConfig time) {
+      TimeConfig time,
+      int pendingUpdates) {
     this(
         partitions, remote, feedForward, remoteTraces, time, new ThreadChoice(time.learningInterval()),
-        ThreadChoice.forLearning(time.learningInterval(), time.targetRows()));
+        ThreadChoice.forLearning(time.learningInterval(), time.targetRows(), pendingUpdates));
   }
 
   /** As the other constructor, with the choices of the number of partitions per thread. */

@@ -1,6 +1,5 @@
 package io.entrain.simulation;
 
-import io.entrain.learning.FloatRowCovariance;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,9 +74,10 @@ class ThreadChoice {
   /**
    * A choice for steps with learning. An update that applies the pending ones takes several times as long as others, so measurements are
    * comparable only if each has the same share of these. They have whole periods if a trial has enough updates for a comparison.
+   *
+   * @param period number of updates that can be pending
    */
-  static ThreadChoice forLearning(int learningInterval, int updatesOfTrial) {
-    int period = FloatRowCovariance.DEPTH;
+  static ThreadChoice forLearning(int learningInterval, int updatesOfTrial, int period) {
     return new ThreadChoice(learningInterval, updatesOfTrial >= Phase.values().length * period ? period : 1);
   }
 

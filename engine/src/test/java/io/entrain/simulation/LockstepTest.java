@@ -25,7 +25,7 @@ class LockstepTest {
   /** Runs a partition beside another one. Returns its calls, without the spikes of the other. */
   private static List<String> run(RecordingPartition partition, TimeConfig time, TrialKind kind) {
     List<RecordingPartition> partitions = List.of(partition, new RecordingPartition(16, 32, time.delaySteps()));
-    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time);
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time, 1);
     PartitionThreads.run(0, 2, lockstep, index -> lockstep.run(index, 1, kind, null, TrialObserver.NONE));
     return partition.calls().stream().filter(call -> !call.endsWith("neuron 16")).toList();
   }
@@ -92,14 +92,14 @@ class LockstepTest {
   @Test
   void shouldLetASinglePartitionDeliverItsSpikesUntilTheNextUpdate() {
     RecordingPartition partition = new RecordingPartition(0, 16, 1);
-    new Lockstep(List.of(partition), null, null, List.of(), time(3, 1)).run(0, 1, TrialKind.TRAINING, null, TrialObserver.NONE);
+    new Lockstep(List.of(partition), null, null, List.of(), time(3, 1), 1).run(0, 1, TrialKind.TRAINING, null, TrialObserver.NONE);
     assertThat(partition.calls()).containsExactly("begin", "steps 1-5", "traces 3", "traces 6", "steps 6-8", "end");
   }
 
   @Test
   void shouldDeliverSpikesInAscendingOrderOfNeuron() {
     List<RecordingPartition> partitions = List.of(new RecordingPartition(0, 16, 1), new RecordingPartition(32, 40, 1));
-    Lockstep lockstep = new Lockstep(partitions, new OneRemoteRange(), null, List.of(), time(0, 1));
+    Lockstep lockstep = new Lockstep(partitions, new OneRemoteRange(), null, List.of(), time(0, 1), 1);
     PartitionThreads.run(0, 2, lockstep, index -> lockstep.run(index, 1, TrialKind.TEST, null, TrialObserver.NONE));
     assertThat(partitions).allSatisfy(
         partition -> assertThat(partition.calls()).filteredOn(call -> call.startsWith("deliver"))
@@ -115,7 +115,7 @@ class LockstepTest {
     int[] firing = {3, 100, 40, 40, 0, 2};
     List<RecordingPartition> partitions =
         IntStream.range(0, firing.length).mapToObj(i -> new RecordingPartition(112 * i, 112 * i + 112, 1, firing[i])).toList();
-    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(0, 1));
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(0, 1), 1);
     PartitionThreads.run(0, firing.length, lockstep, index -> lockstep.run(index, 1, TrialKind.TEST, null, TrialObserver.NONE));
     List<String> expected =
         IntStream.range(0, firing.length).flatMap(i -> IntStream.range(112 * i, 112 * i + firing[i]))
@@ -126,7 +126,7 @@ class LockstepTest {
   @Test
   void shouldUpdateTheTracesOfRemoteNeuronsAfterEveryExchange() {
     Lockstep lockstep =
-        new Lockstep(List.of(new RecordingPartition(0, 16, 8)), new OneRemoteRange(), null, List.of(new RecordingTraces()), time(3, 8));
+        new Lockstep(List.of(new RecordingPartition(0, 16, 8)), new OneRemoteRange(), null, List.of(new RecordingTraces()), time(3, 8), 1);
     lockstep.run(0, 7, TrialKind.TRAINING, null, TrialObserver.NONE);
     assertThat(remoteCalls)
         .containsExactly(
@@ -211,7 +211,7 @@ class LockstepTest {
   @Test
   void shouldEndAllThreadsWhenOneFails() {
     List<RecordingPartition> partitions = List.of(new RecordingPartition(0, 16, 1), new RecordingPartition(16, 32, 1));
-    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(0, 1));
+    Lockstep lockstep = new Lockstep(partitions, null, null, List.of(), time(0, 1), 1);
     IllegalStateException failure = new IllegalStateException("no observer");
     TrialObserver observer = range -> {
       if (range.from() == 16) {

@@ -84,7 +84,7 @@ class ThreadChoiceTest {
   /** Every 16th update takes as long as ten others, and half of the threads need 1.9 times as long. */
   @Test
   void shouldNotBeMisledByUpdatesThatApplyPendingOnes() {
-    ThreadChoice learning = ThreadChoice.forLearning(100, 100);
+    ThreadChoice learning = ThreadChoice.forLearning(100, 100, 16);
     int shared = 0;
     for (int update = 0; update < 20_000;) {
       long nanos = 0;

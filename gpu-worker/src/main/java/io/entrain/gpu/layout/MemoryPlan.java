@@ -6,6 +6,7 @@ import io.entrain.config.GlifConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.gpu.driver.DeviceFacts;
+import io.entrain.learning.GainState;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.NetworkMemory;
 import io.entrain.simulation.NetworkSize;
@@ -146,7 +147,7 @@ public final class MemoryPlan {
       case CovarianceConfig.Stored stored -> switch (stored.format()) {
         case FLOAT32, FLOAT64 -> {
           long number = stored.format().bytes();
-          yield inputs * number * (PlasticLayout.pendingUpdates(config.numerics()) + (number == real ? 0 : 2));
+          yield inputs * number * (GainState.pendingUpdates(config.numerics()) + (number == real ? 0 : 2));
         }
         case FLOAT16, INT32, INT16 -> 0;
       };

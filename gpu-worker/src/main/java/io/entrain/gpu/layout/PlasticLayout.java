@@ -1,8 +1,5 @@
 package io.entrain.gpu.layout;
 
-import io.entrain.config.NumericsConfig;
-import io.entrain.learning.FloatPackedKernel;
-import io.entrain.learning.FloatRowCovariance;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.network.NeuronRange;
@@ -145,11 +142,6 @@ public final class PlasticLayout {
   /** Index of the first number of the covariance of a neuron, which must have plastic inputs; the next one is 32 further. */
   public long covariances(int local) {
     return firstCovariance[batch(local)] + lane[local] % LANES;
-  }
-
-  /** Number of updates of P in single or double precision that can be pending, as in gain.cuh and rows.cuh. */
-  public static int pendingUpdates(NumericsConfig numerics) {
-    return numerics.byRows() ? FloatRowCovariance.DEPTH : FloatPackedKernel.PENDING_STEPS;
   }
 
   /** Number of elements in the lower triangle of a matrix. */

@@ -8,6 +8,7 @@ import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
+import io.entrain.learning.GainState;
 import org.jspecify.annotations.Nullable;
 
 /** Covariances P in single or double precision, one for each list of inputs. As many updates of P can be pending as on processors. */
@@ -47,7 +48,7 @@ final class DeviceCovariances implements DeviceGain {
   DeviceCovariances(Device device, PlasticLayout layout, GainVectors vectors, NumericsConfig numerics, double decay) {
     Precision precision = numerics.covariancePrecision();
     boolean byRows = numerics.byRows();
-    depth = PlasticLayout.pendingUpdates(numerics);
+    depth = GainState.pendingUpdates(numerics);
     this.decay = decay;
     this.layout = layout;
     this.vectors = vectors;

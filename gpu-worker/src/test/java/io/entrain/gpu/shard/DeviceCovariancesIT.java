@@ -148,7 +148,7 @@ class DeviceCovariancesIT {
     }
     covariances.rows().synchronise();
     RealArray traces = RealArray.allocate(precision, plastic.synapses() + 1);
-    int updates = inputs < LARGE ? 2 * PlasticLayout.pendingUpdates(numerics) + 2 : UPDATES_OF_LARGE;
+    int updates = inputs < LARGE ? 2 * GainState.pendingUpdates(numerics) + 2 : UPDATES_OF_LARGE;
     for (int update = 0; update < updates; update++) {
       for (int synapse = 0; synapse < plastic.synapses(); synapse++) {
         traces.set(synapse, DECAY * traces.get(synapse) + (random.nextInt(3) == 0 ? random.nextDouble(0.1) : 0));
