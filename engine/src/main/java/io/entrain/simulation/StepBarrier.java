@@ -1,7 +1,5 @@
 package io.entrain.simulation;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * have by then heard of their three, and so on. So each of 64 threads reads 9 counters, not 63.
  */
 class StepBarrier {
-  private static final VarHandle ROUNDS = MethodHandles.arrayElementVarHandle(long[].class);
-  /** Distance between the counters of two threads, so that they are in different cache lines. */
-  private static final int STRIDE = 16;
   private static final int SPINS = 400;
 
   /** Each stage multiplies the number of threads of which one has heard by this. */
@@ -25,12 +20,12 @@ class StepBarrier {
   private static final int STAGES = 16;
 
   private final int threads;
-  private final long[] rounds;
+  private final ThreadCounters rounds;
   private final AtomicReference<Throwable> cause = new AtomicReference<>();
 
   StepBarrier(int threads) {
     this.threads = threads;
-    rounds = new long[(threads + 2) * STRIDE];
+    rounds = new ThreadCounters(threads);
   }
 
   /**
@@ -45,7 +40,7 @@ class StepBarrier {
     int members = Math.ceilDiv(threads, stride);
     long stage = round * STAGES;
     for (int step = 1; step < members; step *= FAN) {
-      ROUNDS.setRelease(rounds, (thread + 1) * STRIDE, ++stage);
+      rounds.set(thread, ++stage);
       for (int distance = step; distance < Math.min(FAN * step, members); distance += step) {
         int other = thread - distance * stride;
         if (!awaitStage(other < 0 ? other + members * stride : other, stage)) {
@@ -59,7 +54,7 @@ class StepBarrier {
   /** Waits until another thread has reached a stage. Returns false if the barrier is broken. */
   boolean awaitStage(int other, long stage) {
     int spins = 0;
-    while ((long) ROUNDS.getAcquire(rounds, (other + 1) * STRIDE) < stage) {
+    while (rounds.get(other) < stage) {
       if (cause.get() != null) {
         return false;
       }

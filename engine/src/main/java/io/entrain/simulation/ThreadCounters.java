@@ -1,12 +1,15 @@
 package io.entrain.simulation;
 
 import io.entrain.linalg.CacheLine;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /**
  * A number for each thread, which it writes in every step. Each has its own pair of cache lines: numbers side by side would move from one
- * processor to the other all the time. Not synchronised.
+ * processor to the other all the time. A thread that gets a number sees what was written before it was set.
  */
 final class ThreadCounters {
+  private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(long[].class);
   private static final int STRIDE = 2 * CacheLine.BYTES / Long.BYTES;
 
   private final long[] values;
@@ -16,10 +19,10 @@ final class ThreadCounters {
   }
 
   long get(int thread) {
-    return values[(thread + 1) * STRIDE];
+    return (long) VALUES.getAcquire(values, (thread + 1) * STRIDE);
   }
 
   void set(int thread, long value) {
-    values[(thread + 1) * STRIDE] = value;
+    VALUES.setRelease(values, (thread + 1) * STRIDE, value);
   }
 }
