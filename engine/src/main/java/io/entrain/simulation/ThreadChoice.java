@@ -22,6 +22,14 @@ class ThreadChoice {
 
   private static final int LONGEST_PAUSE = 256;
 
+  /**
+   * During the first measurements, about a dozen loops, the compiler keeps a processor busy now and then. Nothing but a comparison shows
+   * that this is over, so half of the threads run only for a short pause at a time.
+   */
+  private static final int WHILE_COMPILING = 64;
+
+  private static final int PAUSE_WHILE_COMPILING = 2;
+
   /** If no thread waits for a larger part of the time, half of them cannot be faster. */
   private static final double HARMLESS_WAITING = 0.25;
 
@@ -52,6 +60,7 @@ class ThreadChoice {
   private double other;
   private int pause = 1;
   private int measurements;
+  private long allMeasurements;
 
   /** Comparisons since the last decision, and the sums of their times. */
   private int comparisons;
@@ -98,6 +107,7 @@ class ThreadChoice {
    */
   void measured(int count, long nanos, double waiting) {
     double perStep = (double) nanos / count;
+    allMeasurements++;
     steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, Math.max(1, MOST_STEPS / fewestSteps));
     switch (phase) {
       case USUAL -> {
@@ -137,7 +147,11 @@ class ThreadChoice {
           Math.round(shared ? ofUsual : ofOther), faster != shared ? "half" : "all");
     }
     shared = faster != shared;
-    pause = faster ? PAUSE_AFTER_CHANGE : Math.min(2 * pause, LONGEST_PAUSE);
+    if (shared && allMeasurements <= WHILE_COMPILING) {
+      pause = PAUSE_WHILE_COMPILING;
+    } else {
+      pause = faster ? PAUSE_AFTER_CHANGE : Math.min(2 * pause, LONGEST_PAUSE);
+    }
     measurements = 0;
     comparisons = 0;
     usualSum = 0;

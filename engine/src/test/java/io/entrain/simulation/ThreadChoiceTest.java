@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ThreadChoiceTest {
   private static final long MICROSECOND = 1000;
@@ -57,6 +59,14 @@ class ThreadChoiceTest {
     assertThat(sharedOf1000(10, 19)).isLessThan(10);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {5, 10, 20, 30, 50})
+  void shouldUseAllThreadsSoonAfterTheKernelsAreCompiled(int busy) {
+    IntStream.range(0, busy).forEach(_ -> measure(60, 35));
+    waiting = 0;
+    assertThat(sharedOf1000(10, 19)).isLessThan(8);
+  }
+
   @Test
   void shouldCompareAgainIfTheUsualSpeedChangedMeanwhile() {
     measure(100, 0);
@@ -74,11 +84,11 @@ class ThreadChoiceTest {
   @Test
   void shouldUseEveryOtherThreadIfThatIsFasterOnAverage() {
     Random random = new Random(1);
-    long shared = IntStream.range(0, 1000).filter(_ -> {
+    long shared = IntStream.range(0, 10_000).filter(_ -> {
       long interrupted = random.nextInt(3) * 100L;
       return measure(20 + interrupted, 35 + interrupted / 4);
     }).count();
-    assertThat(shared).isGreaterThan(800);
+    assertThat(shared).isGreaterThan(8000);
   }
 
   /** Every 16th update takes as long as ten others, and half of the threads need 1.9 times as long. */
