@@ -13,7 +13,7 @@ final class CovarianceDefault {
   private static final String KEY = "PCompute";
 
   /** With fewer plastic inputs, reading all of P takes hardly longer than working with rows. */
-  private static final int FEWEST_INPUTS = 80;
+  private static final int FEWEST_INPUTS = 64;
 
   /** In a longer time between two updates, too many inputs fire. */
   private static final double LONGEST_INTERVAL_MS = 20;

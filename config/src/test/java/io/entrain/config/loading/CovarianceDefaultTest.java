@@ -20,7 +20,7 @@ class CovarianceDefaultTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "L = 40", "Ncells = 16000", "L = 30, LX = 20", "L = 64, FloatPrecision = float64, PPrecision = float64", "L = 2, PCompute = rows"
+        "L = 32", "Ncells = 16000", "L = 30, LX = 20", "L = 64, FloatPrecision = float64, PPrecision = float64", "L = 2, PCompute = rows"
       })
   void shouldChooseRowsForManyInputs(String settings) {
     assertThat(parse(settings).experiment().numerics().byRows()).isTrue();
@@ -29,7 +29,7 @@ class CovarianceDefaultTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "L = 39", "L = 64, PCompute = fast", "L = 64, PPrecision = float16", "L = 64, FloatPrecision = float64",
+        "L = 31", "L = 64, PCompute = fast", "L = 64, PPrecision = float16", "L = 64, FloatPrecision = float64",
         "L = 64, Ncells = 66002, K = 0", "L = 64, learn_every = 50 ms", "L = 64, weight_bound = 1 ms", "L = 64, plastic_wiring.sign = dale",
         "L = 64, tau_plas = { excitatory = 100 ms, inhibitory = 150 ms }", "L = 64, LX = 5, feedforward_traces = expected"
       })
