@@ -1,6 +1,7 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.learning;
 
+import io.entrain.network.NeuronRange;
 import java.util.stream.IntStream;
 
 /**
@@ -60,7 +61,7 @@ final class FloatRowBatch {
   }
 
   static int width(int inputs) {
-    return Math.ceilDiv(inputs, LANES) * LANES;
+    return NeuronRange.padded(inputs);
   }
 
   /** Place of an input of a lane in a vector of tiles. A tile has 16 inputs: first those of lane 0, then those of lane 1, and so on. */

@@ -9,6 +9,8 @@ import java.util.Arrays;
 
 /** {@link FloatRowKernel} in plain Java, lane by lane. */
 final class FloatScalarRowKernel implements FloatRowKernel {
+  private final FloatScalarPackedKernel packedKernel = new FloatScalarPackedKernel();
+
   /** One number for each input of a lane. */
   private final float[] values;
 
@@ -26,17 +28,11 @@ final class FloatScalarRowKernel implements FloatRowKernel {
       if (lane < batch.lanes) {
         multiply(batch, lane, batch.steps == 0 ? r : traces.changes, traces.decay);
       }
-      float sum = 1;
       for (int b = 0; b < batch.inputs; b++) {
         k[BEGIN + b * LANES + lane] = values[b];
-        sum = Math.fma(r[BEGIN + b * LANES + lane], values[b], sum);
-      }
-      batch.scales[lane] = (float) Math.sqrt(1 / sum);
-      for (int b = 0; b < batch.inputs; b++) {
-        batch.pending[batch.vector(batch.steps) + b * LANES + lane] = values[b] * batch.scales[lane];
       }
     }
-    batch.steps++;
+    packedKernel.defer(batch.inputs, r, k, batch.pending, batch.vector(batch.steps++), batch.scales);
   }
 
   /** Adds the gain of a lane to {@link #values}. */

@@ -24,7 +24,7 @@ class FloatRowCovarianceTest {
 
   private final SplittableRandom random = new SplittableRandom(5);
 
-  /** Each synapse has a presynaptic neuron of its own. */
+  /** No two synapses come from the same neuron. */
   private static FloatPlasticSynapses synapses(int n) {
     int[] offsets = IntStream.rangeClosed(0, NEURONS).map(neuron -> neuron == 0 ? 0 : neuron * n - n / 2).toArray();
     NeuronRange range = new NeuronRange(0, NEURONS);
