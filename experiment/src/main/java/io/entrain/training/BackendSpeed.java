@@ -14,6 +14,7 @@ import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
 import io.entrain.initialisation.InitialPass;
+import io.entrain.learning.GainState;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
@@ -43,9 +44,6 @@ public record BackendSpeed(
     double copyRate, double trialSeconds, double stepSeconds, double updateSeconds, double updateRate, double loopSeconds, long digest) {
   /** Each kind of trial runs at least so often. The first time takes longer, until the code is compiled. */
   private static final int LEAST_TRIALS = 2;
-
-  /** Updates until pending ones are applied: P is then read and written, and only read in the updates before. */
-  private static final double PENDING_UPDATES = 4;
 
   /**
    * Generates a network in memory: synapses, stimulus and targets of one task.
@@ -94,7 +92,8 @@ public record BackendSpeed(
     if (numerics.covariance() instanceof CovarianceConfig.Stored stored && !numerics.byRows()) {
       long bytes = DataSizes.of(NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), 1).memory().covariances();
       boolean pending = stored.format() == CovarianceFormat.FLOAT32 || stored.format() == CovarianceFormat.FLOAT64;
-      return pending ? bytes * (1 + 1 / PENDING_UPDATES) : 2.0 * bytes;
+      // P is read in every update, and written only in those that apply the pending ones.
+      return pending ? bytes * (1 + 1.0 / GainState.pendingUpdates(numerics)) : 2.0 * bytes;
     }
     return 0;
   }
