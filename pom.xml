@@ -428,9 +428,9 @@
       </activation>
       <modules>
         <module>deploy</module>
-        <module>failure-tests</module>
-        <module>architecture-tests</module>
-        <module>concurrency-tests</module>
+        <module>tests/failure</module>
+        <module>tests/architecture</module>
+        <module>tests/concurrency</module>
         <module>benchmarks</module>
         <module>examples/java</module>
         <module>examples/maven</module>

@@ -8,7 +8,7 @@ MAX_CLASSES = 20
 
 
 def main() -> None:
-    reports = [file for modules in ("*", "examples/*") for file in ROOT.glob(f"{modules}/target/*-reports/TEST-*.xml")]
+    reports = [file for modules in ("*", "examples/*", "tests/*") for file in ROOT.glob(f"{modules}/target/*-reports/TEST-*.xml")]
     suites = [ElementTree.parse(file).getroot() for file in reports]
     print("Slowest test classes, in seconds (up to two run at the same time):")
     for suite in sorted(suites, key=lambda suite: float(suite.attrib["time"]), reverse=True)[:MAX_CLASSES]:

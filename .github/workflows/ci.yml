@@ -48,7 +48,7 @@ jobs:
           name: test-reports
           path: |
             **/target/*-reports
-            failure-tests/target/nodes/**/*.log
+            tests/failure/target/nodes/**/*.log
 
   unit-tests:
     if: github.event_name != 'schedule'

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ThreeNodes.class)
 class PythonClientIT {
   private static final Path PYTHON = Path.of("/usr/bin/python3");
-  private static final Path PACKAGE = Path.of("..", "python").toAbsolutePath().normalize();
+  private static final Path PACKAGE = Path.of("../..", "python").toAbsolutePath().normalize();
   private static final int LOOPS = 12;
 
   /** Arguments: address, file with the token, directory, number of loops. Prints the name of the run as the last line. */

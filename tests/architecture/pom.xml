@@ -5,6 +5,7 @@
     <groupId>io.entrain</groupId>
     <artifactId>entrain</artifactId>
     <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>entrain-architecture-tests</artifactId>
   <name>Entrain architecture tests</name>

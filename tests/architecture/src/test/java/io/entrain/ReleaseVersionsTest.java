@@ -18,7 +18,7 @@ class ReleaseVersionsTest {
 
   /** Returns the first group of each match. */
   private static List<String> find(String file, String pattern) throws IOException {
-    String text = Files.readString(Path.of("..", file));
+    String text = Files.readString(Path.of("../..", file));
     return Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().map(match -> match.group(1)).toList();
   }
 
@@ -46,6 +46,6 @@ class ReleaseVersionsTest {
   @Test
   void shouldKeepDataOfEachReleasedCommit() throws IOException {
     assertThat(find(CHANGELOG, "^\\| [\\d.]+ \\| (\\p{XDigit}+) \\|")).isNotEmpty()
-        .allSatisfy(commit -> assertThat(Path.of("../experiment/src/test/resources/releases", commit + "-default.zip")).isNotEmptyFile());
+        .allSatisfy(commit -> assertThat(Path.of("../../experiment/src/test/resources/releases", commit + "-default.zip")).isNotEmptyFile());
   }
 }

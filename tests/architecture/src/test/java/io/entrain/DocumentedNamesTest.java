@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the names of classes and packages in the documents for developers. */
 class DocumentedNamesTest {
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Path.of("../..");
   private static final String ARCHITECTURE = "docs/architecture.md";
   private static final List<String> MODULES =
       List.of("config", "hdf5", "engine", "experiment", "recordings", "cluster", "gpu-worker", "cli");
