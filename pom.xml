@@ -12,8 +12,11 @@
     <module>config</module>
     <module>hdf5</module>
     <module>engine</module>
-    <module>experiment</module>
-    <module>recordings</module>
+    <module>formats</module>
+    <module>training</module>
+    <module>analysis</module>
+    <module>api</module>
+    <module>api/relocation</module>
     <module>cluster</module>
     <module>gpu-worker</module>
     <module>cli</module>

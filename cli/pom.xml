@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>io.entrain</groupId>
-      <artifactId>entrain-recordings</artifactId>
+      <artifactId>entrain-experiment</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -93,7 +93,7 @@
       <dependencies>
         <dependency>
           <groupId>io.entrain</groupId>
-          <artifactId>entrain-experiment</artifactId>
+          <artifactId>entrain-training</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -5,7 +5,7 @@ import io.entrain.Entrain;
 import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.WeightSimilarity;
-import io.entrain.metrics.Quantiles;
+import io.entrain.linalg.Quantiles;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.plot.AgreementFigure;
 import io.entrain.plot.AnalysisFigure;

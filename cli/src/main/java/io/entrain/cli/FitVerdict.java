@@ -6,7 +6,7 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.files.SafeText;
-import io.entrain.metrics.Quantiles;
+import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.RecordedTrials;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -89,7 +89,7 @@ record SingleTrialReport(Path directory, Path recording, int fold, Screen screen
           tested == 0 || tested == newest.loop() ? List.of(newest) : List.of(network.weights(Integer.toString(tested)), newest);
       return new DeterminedWeights(
           judged.stream()
-              .map(weights -> new OfCheckpoint(weights.loop(), heldOut.score(couplings, SynapticWeights.of(model, weights, neurons))))
+              .map(weights -> new OfCheckpoint(weights.loop(), heldOut.score(couplings, SynapticWeights.of(model, weights.synapses(), neurons))))
               .toList(),
           "");
     } catch (ConfigException | DataFileException e) {

@@ -3,7 +3,7 @@ package io.entrain.plot;
 import io.entrain.analysis.LeadingEigenvalues.Eigenvalue;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.WeightSimilarity;
-import io.entrain.metrics.Quantiles;
+import io.entrain.linalg.Quantiles;
 import java.awt.Color;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.entrain.plot;
 
+import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.ExplainedVariance;
-import io.entrain.metrics.Quantiles;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import java.util.ArrayList;

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 final class JavaApi {
   /** Sources of the packages whose public classes can all be used. */
   private static final List<Path> PACKAGES =
-      List.of(Path.of("../experiment/src/main/java/io/entrain"), Path.of("../config/src/main/java/io/entrain/config"));
+      List.of(Path.of("../api/src/main/java/io/entrain"), Path.of("../config/src/main/java/io/entrain/config"));
 
   private static final List<Class<?>> FOR_PLUGINS =
       List.of(

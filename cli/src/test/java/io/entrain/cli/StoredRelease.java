@@ -10,7 +10,7 @@ import java.util.zip.ZipInputStream;
 
 /** Directories that earlier releases stored. */
 final class StoredRelease {
-  static final Path FOLDER = Path.of("../experiment/src/test/resources/releases");
+  static final Path FOLDER = Path.of("../training/src/test/resources/releases");
 
   private StoredRelease() {}
 

@@ -22,7 +22,7 @@ class DocumentedNamesTest {
   private static final Path ROOT = Path.of("../..");
   private static final String ARCHITECTURE = "docs/architecture.md";
   private static final List<String> MODULES =
-      List.of("config", "hdf5", "engine", "experiment", "recordings", "cluster", "gpu-worker", "cli");
+      List.of("config", "hdf5", "engine", "formats", "training", "analysis", "api", "cluster", "gpu-worker", "cli");
   private static final Pattern PACKAGE = Pattern.compile("`(io\\.entrain[a-z.0-9]*)`");
   private static final Pattern CLASS = Pattern.compile("(?<!-)\\b(?:[A-Z][a-z]+){2,}\\b");
   /** Names in the documents that only look like classes of the modules. */

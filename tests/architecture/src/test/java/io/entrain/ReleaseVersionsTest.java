@@ -46,6 +46,6 @@ class ReleaseVersionsTest {
   @Test
   void shouldKeepDataOfEachReleasedCommit() throws IOException {
     assertThat(find(CHANGELOG, "^\\| [\\d.]+ \\| (\\p{XDigit}+) \\|")).isNotEmpty()
-        .allSatisfy(commit -> assertThat(Path.of("../../experiment/src/test/resources/releases", commit + "-default.zip")).isNotEmptyFile());
+        .allSatisfy(commit -> assertThat(Path.of("../../training/src/test/resources/releases", commit + "-default.zip")).isNotEmptyFile());
   }
 }

@@ -1,0 +1,35 @@
+package io.entrain.analysis;
+
+import io.entrain.linalg.Quantiles;
+import io.entrain.network.SynapseTable;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * The distribution of the plastic weights between neurons of the network.
+ *
+ * @param excitatory weights from excitatory neurons, ms: element p is the weight below which p percent of them are; empty if there are none
+ * @param inhibitory the same for inhibitory neurons
+ */
+public record WeightQuantiles(double[] excitatory, double[] inhibitory) {
+  private static final int PERCENT = 100;
+
+  /** Sorts the weights of {@code table}, which is in order of the postsynaptic neuron. */
+  public static WeightQuantiles of(SynapseTable table, IntPredicate excitatory) {
+    int neurons = table.rows().size();
+    return new WeightQuantiles(
+        quantiles(table, source -> source < neurons && excitatory.test(source)),
+        quantiles(table, source -> source < neurons && !excitatory.test(source)));
+  }
+
+  private static double[] quantiles(SynapseTable table, IntPredicate sources) {
+    Quantiles weights =
+        Quantiles.of(
+            IntStream.range(0, table.synapses()).filter(synapse -> sources.test(table.partners()[synapse]))
+                .mapToDouble(table.weights()::get).toArray());
+    double[] percentiles = new double[weights.count() == 0 ? 0 : PERCENT + 1];
+    Arrays.setAll(percentiles, percent -> weights.at((double) percent / PERCENT));
+    return percentiles;
+  }
+}

@@ -1,0 +1,160 @@
+package io.entrain.comparison;
+
+import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.config.ConfigException;
+import io.entrain.linalg.Quantiles;
+import io.entrain.random.DrawSequence;
+import io.entrain.random.RandomStream;
+import io.entrain.recording.Stimulation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * What a stimulation of some neurons changes in the others: predicted by a network, and recorded in trials that it has not learned.
+ *
+ * @param learned whether the network has learned other trials with this stimulation
+ * @param trials number of recorded trials with the stimulation
+ * @param changes the changes of all neurons that are not stimulated, for one condition after the other
+ * @param correlation of predicted and recorded changes; NaN if they do not vary
+ * @param ceiling the highest correlation to be expected, because recorded changes contain noise; NaN if there are too few trials to know it
+ * @param chance correlation that one of 20 predictions exceeds in which neurons are exchanged at random
+ */
+public record StimulationEffect(
+    String name, boolean learned, int trials, List<Change> changes, double correlation, double ceiling, double chance) {
+  private static final int EXCHANGES = 400;
+  private static final double CHANCE = 0.95;
+
+  /**
+   * The change of a neuron during the stimulation: its rate with minus its rate without it.
+   *
+   * @param task the task with the stimulation, from 0
+   * @param neuron the neuron, from 0
+   * @param networkErrorHz standard error of the change in the network; NaN if there is only one trial
+   * @param recordedErrorHz the same of the recorded change
+   */
+  public record Change(
+      int task, int neuron, double networkHz, double recordedHz, double networkErrorHz, double recordedErrorHz) {}
+
+  public StimulationEffect {
+    changes = List.copyOf(changes);
+  }
+
+  /** Mean over the neurons of the predicted changes, Hz. */
+  public double networkHz() {
+    return changes.stream().mapToDouble(Change::networkHz).average().orElse(Double.NaN);
+  }
+
+  /** Mean over the neurons of the recorded changes, Hz. */
+  public double recordedHz() {
+    return changes.stream().mapToDouble(Change::recordedHz).average().orElse(Double.NaN);
+  }
+
+  /**
+   * Compares all stimulations. Conditions without recorded trials are left out.
+   *
+   * @param model trials of the network, with the stimulated neurons held at their recorded rates
+   * @param heldOutFold fold that the network has not learned, from 1; 0: all trials are compared
+   * @param stimulations those of the network
+   */
+  public static List<StimulationEffect> of(SpikeTrains model, SpikeTrains recorded, int heldOutFold, List<Stimulation> stimulations) {
+    Map<String, List<Stimulation>> byName = new LinkedHashMap<>();
+    stimulations.forEach(each -> byName.computeIfAbsent(each.name(), _ -> new ArrayList<>()).add(each));
+    Predicate<Trial> heldOut = trial -> heldOutFold == 0 || trial.fold() == heldOutFold - 1;
+    List<StimulationEffect> effects = new ArrayList<>();
+    byName.forEach((name, conditions) -> {
+      List<Change> changes = new ArrayList<>();
+      int trials = 0;
+      for (Stimulation condition : conditions) {
+        Rates stimulated = new Rates(recorded, condition.task(), condition, condition.learned() ? heldOut : _ -> true);
+        Rates undisturbed = new Rates(recorded, condition.undisturbed(), condition, heldOut);
+        if (stimulated.trials > 0 && undisturbed.trials > 0) {
+          trials += stimulated.trials;
+          changes.addAll(changes(model, condition, stimulated, undisturbed));
+        }
+      }
+      if (!changes.isEmpty()) {
+        effects.add(of(name, conditions.getFirst().learned(), trials, changes));
+      }
+    });
+    return effects;
+  }
+
+  private static List<Change> changes(SpikeTrains model, Stimulation condition, Rates stimulated, Rates undisturbed) {
+    Rates with = new Rates(model, condition.task(), condition, _ -> true);
+    Rates without = new Rates(model, condition.undisturbed(), condition, _ -> true);
+    if (with.trials == 0 || without.trials == 0) {
+      throw new ConfigException("the network has no trials with stimulation " + condition.name() + "; test it again with --spikes all");
+    }
+    return IntStream.range(0, Math.min(with.meanHz.length, stimulated.meanHz.length))
+        .filter(neuron -> !condition.stimulates(neuron))
+        .mapToObj(
+            neuron -> new Change(
+                condition.task(), neuron, with.meanHz[neuron] - without.meanHz[neuron],
+                stimulated.meanHz[neuron] - undisturbed.meanHz[neuron],
+                Math.sqrt(with.squaredError(neuron) + without.squaredError(neuron)),
+                Math.sqrt(stimulated.squaredError(neuron) + undisturbed.squaredError(neuron))))
+        .toList();
+  }
+
+  private static StimulationEffect of(String name, boolean learned, int trials, List<Change> changes) {
+    double[] network = changes.stream().mapToDouble(Change::networkHz).toArray();
+    double[] recording = changes.stream().mapToDouble(Change::recordedHz).toArray();
+    double noise = changes.stream().mapToDouble(Change::recordedErrorHz).map(error -> error * error).average().orElse(Double.NaN);
+    double variance = BinnedSpikes.covariance(recording, recording);
+    double ceiling = variance > 0 ? Math.sqrt(Math.max(0, 1 - noise / variance)) : Double.NaN;
+    double[] exchanged =
+        IntStream.range(0, EXCHANGES).mapToDouble(number -> BinnedSpikes.correlation(exchanged(network, number), recording)).toArray();
+    return new StimulationEffect(
+        name, learned, trials, changes, BinnedSpikes.correlation(network, recording), ceiling, Quantiles.of(exchanged).at(CHANCE));
+  }
+
+  /** The values in random order, always the same for a number. */
+  private static double[] exchanged(double[] values, int number) {
+    double[] order = values.clone();
+    DrawSequence draws = RandomStream.of(0, "exchanged-changes").sequence(0, number);
+    for (int i = order.length - 1; i > 0; i--) {
+      int other = draws.nextIndex(i + 1);
+      double value = order[i];
+      order[i] = order[other];
+      order[other] = value;
+    }
+    return order;
+  }
+
+  /** Rates of all neurons in some trials of a task, while others are stimulated. */
+  private static final class Rates {
+    private final int trials;
+    private final double[] meanHz;
+    private final double[] sumsOfSquares;
+
+    Rates(SpikeTrains spikes, int task, Stimulation stimulation, Predicate<Trial> chosen) {
+      double seconds = (stimulation.toMs() - stimulation.fromMs()) / 1000;
+      List<double[]> rates = new ArrayList<>();
+      for (Trial trial : spikes.trials()) {
+        if (trial.task() == task && chosen.test(trial)) {
+          double[] own = new double[spikes.neurons()];
+          for (int spike = 0; spike < trial.neurons().length; spike++) {
+            boolean during = trial.timesMs()[spike] >= stimulation.fromMs() && trial.timesMs()[spike] < stimulation.toMs();
+            own[trial.neurons()[spike]] += during ? trial.count(spike) / seconds : 0;
+          }
+          rates.add(own);
+        }
+      }
+      trials = rates.size();
+      meanHz = new double[spikes.neurons()];
+      Arrays.setAll(meanHz, neuron -> rates.stream().mapToDouble(own -> own[neuron]).average().orElse(0));
+      sumsOfSquares = new double[spikes.neurons()];
+      Arrays.setAll(sumsOfSquares, neuron -> rates.stream().mapToDouble(own -> own[neuron] - meanHz[neuron]).map(d -> d * d).sum());
+    }
+
+    /** Of the mean; NaN if there is only one trial. */
+    double squaredError(int neuron) {
+      return trials > 1 ? sumsOfSquares[neuron] / trials / (trials - 1) : Double.NaN;
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.entrain.coupling;
+
+import io.entrain.config.PopulationConfig;
+import io.entrain.network.SynapseTable;
+import io.entrain.simulation.NetworkModel;
+import io.entrain.synapse.SynapseConstants;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * Weights between neurons, of synapses whose current decays with the same time constant.
+ *
+ * @param tauMs this time constant, ms
+ * @param incoming weights {@code [postsynaptic][presynaptic neuron]}; rows may be shared and must not be modified
+ */
+public record SynapticWeights(double tauMs, double[][] incoming) {
+  /**
+   * All weights between the first neurons of a network, without those of a neuron onto itself.
+   *
+   * @param plastic plastic weights of this network
+   * @param neurons number of neurons that count: those that were recorded
+   */
+  public static List<SynapticWeights> of(NetworkModel model, SynapseTable plastic, int neurons) {
+    List<SynapticWeights> all = new ArrayList<>();
+    SynapseConstants constants = model.constants().synapses();
+    double[] tausMs = Arrays.copyOf(constants.tauPlasMs(), neurons);
+    double[] none = new double[neurons];
+    for (double tauMs : Arrays.stream(tausMs).distinct().toArray()) {
+      double[][] incoming = new double[neurons][];
+      Arrays.setAll(incoming, neuron -> tausMs[neuron] == tauMs ? onto(neuron, plastic, neurons) : none);
+      all.add(new SynapticWeights(tauMs, incoming));
+    }
+    SynapseTable fixed = model.staticSynapses();
+    if (fixed != null) {
+      PopulationConfig population = model.population();
+      all.add(new SynapticWeights(constants.tauBaleMs(), from(population::isExcitatory, fixed, neurons)));
+      all.add(new SynapticWeights(constants.tauBaliMs(), from(neuron -> !population.isExcitatory(neuron), fixed, neurons)));
+    }
+    return all;
+  }
+
+  private static double[] onto(int neuron, SynapseTable plastic, int neurons) {
+    double[] row = new double[neurons];
+    for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
+      int source = plastic.partners()[synapse];
+      if (source < neurons && source != neuron) {
+        row[source] += plastic.weights().get(synapse);
+      }
+    }
+    return row;
+  }
+
+  /** The static synapses of some presynaptic neurons. */
+  private static double[][] from(IntPredicate chosen, SynapseTable fixed, int neurons) {
+    double[][] incoming = new double[neurons][neurons];
+    for (int source = 0; source < neurons; source++) {
+      for (int synapse = fixed.begin(source); chosen.test(source) && synapse < fixed.end(source); synapse++) {
+        int target = fixed.partners()[synapse];
+        if (target < neurons && target != source) {
+          incoming[target][source] += fixed.weights().get(synapse);
+        }
+      }
+    }
+    return incoming;
+  }
+
+  /** Only the rows of some postsynaptic neurons, in this order. */
+  SynapticWeights onto(int[] targets) {
+    return new SynapticWeights(tauMs, Arrays.stream(targets).mapToObj(target -> incoming[target]).toArray(double[][]::new));
+  }
+
+  /** The same synapses, but each from another neuron: {@code sources[i]} takes the place of neuron {@code i}. */
+  SynapticWeights exchanged(int[] sources) {
+    double[][] changed = new double[incoming.length][incoming.length];
+    for (int target = 0; target < changed.length; target++) {
+      for (int source = 0; source < sources.length; source++) {
+        changed[target][sources[source]] = sources[source] == target ? 0 : incoming[target][source];
+      }
+    }
+    return new SynapticWeights(tauMs, changed);
+  }
+}

@@ -1,0 +1,138 @@
+package io.entrain.perturbation;
+
+import io.entrain.linalg.Quantiles;
+import io.entrain.perturbation.TimeBins.Period;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** The trials of a task without and with a perturbation, in pairs. Pairs with a population event are kept apart. */
+final class TrialPairs {
+  /** In a population event, neurons fire this many times as often as in the median trial. */
+  private static final double EVENT = 1.3;
+
+  private final TimeBins bins;
+  private final int neurons;
+  private final List<Pair> quiet = new ArrayList<>();
+  private final List<Pair> eventful = new ArrayList<>();
+
+  /** Two trials that differ in nothing but the perturbation. */
+  record Pair(TrialResponse alone, TrialResponse changed) {}
+
+  TrialPairs(TimeBins bins, List<TrialResponse> alone, List<TrialResponse> changed) {
+    this.bins = bins;
+    neurons = alone.getFirst().counts()[0].length;
+    boolean[] first = events(alone);
+    boolean[] second = events(changed);
+    for (int trial = 0; trial < alone.size(); trial++) {
+      (first[trial] || second[trial] ? eventful : quiet).add(new Pair(alone.get(trial), changed.get(trial)));
+    }
+  }
+
+  private static boolean[] events(List<TrialResponse> trials) {
+    double[] totals = trials.stream().mapToDouble(TrialResponse::total).toArray();
+    double limit = EVENT * Quantiles.of(totals).median();
+    boolean[] events = new boolean[totals.length];
+    IntStream.range(0, events.length).forEach(trial -> events[trial] = totals[trial] > limit);
+    return events;
+  }
+
+  TimeBins bins() {
+    return bins;
+  }
+
+  /** Number of pairs without a population event. All other methods are about these pairs, unless they say something else. */
+  int count() {
+    return quiet.size();
+  }
+
+  /** The pairs without a population event. */
+  List<Pair> quiet() {
+    return quiet;
+  }
+
+  /** Number of pairs with an event in at least one of the trials. */
+  int events() {
+    return eventful.size();
+  }
+
+  /** Mean change of the rate of some neurons in the pairs with an event, over the training period. */
+  Estimate eventChangeHz(int[] chosen) {
+    return rateHz(eventful, chosen, 0, bins.count(), TrialPairs::difference);
+  }
+
+  /** Rate of each neuron without the perturbation, [bin][neuron]. */
+  double[][] ratesHz() {
+    double[][] rates = new double[bins.count()][neurons];
+    for (int bin = 0; bin < rates.length; bin++) {
+      double hzPerSpike = 1 / bins.seconds(bin, bin + 1) / quiet.size();
+      for (Pair pair : quiet) {
+        for (int neuron = 0; neuron < neurons; neuron++) {
+          rates[bin][neuron] += pair.alone.counts()[bin][neuron] * hzPerSpike;
+        }
+      }
+    }
+    return rates;
+  }
+
+  /** Change of the rate of each neuron in the bins from {@code from} to {@code to - 1}. */
+  RateChange change(int from, int to) {
+    int[][] differences = quiet.stream().map(pair -> difference(pair, from, to)).toArray(int[][]::new);
+    return RateChange.of(differences, neurons, bins.seconds(from, to));
+  }
+
+  /** Mean rate of some neurons in the trials without the perturbation. */
+  Estimate aloneHz(int[] chosen, int from, int to) {
+    return rateHz(quiet, chosen, from, to, (pair, first, end) -> pair.alone.spikes(first, end));
+  }
+
+  /** The same with the perturbation. */
+  Estimate changedHz(int[] chosen, int from, int to) {
+    return rateHz(quiet, chosen, from, to, (pair, first, end) -> pair.changed.spikes(first, end));
+  }
+
+  /** Mean change of the rate of some neurons. */
+  Estimate changeHz(int[] chosen, int from, int to) {
+    return rateHz(quiet, chosen, from, to, TrialPairs::difference);
+  }
+
+  @FunctionalInterface
+  private interface Count {
+    int[] of(Pair pair, int from, int to);
+  }
+
+  private static int[] difference(Pair pair, int from, int to) {
+    int[] changed = pair.changed.spikes(from, to);
+    int[] alone = pair.alone.spikes(from, to);
+    Arrays.setAll(changed, neuron -> changed[neuron] - alone[neuron]);
+    return changed;
+  }
+
+  private Estimate rateHz(List<Pair> pairs, int[] chosen, int from, int to, Count count) {
+    double seconds = bins.seconds(from, to);
+    return Estimate.of(pairs.stream().mapToDouble(pair -> {
+      int[] spikes = count.of(pair, from, to);
+      return Arrays.stream(chosen).mapToLong(neuron -> spikes[neuron]).sum() / seconds / chosen.length;
+    }).toArray());
+  }
+
+  /** Mean correlation of some neurons with their targets without the perturbation. Neurons count in which both trials have one. */
+  Estimate correlationAlone(int[] chosen, Period period) {
+    return correlation(chosen, period, Pair::alone);
+  }
+
+  /** The same with the perturbation. */
+  Estimate correlationChanged(int[] chosen, Period period) {
+    return correlation(chosen, period, Pair::changed);
+  }
+
+  private Estimate correlation(int[] chosen, Period period, Function<Pair, TrialResponse> trial) {
+    ToDoubleFunction<Pair> mean = pair -> Arrays.stream(chosen)
+        .filter(neuron -> !Double.isNaN(pair.alone.correlation(period, neuron) + pair.changed.correlation(period, neuron)))
+        .mapToDouble(neuron -> trial.apply(pair).correlation(period, neuron)).average().orElse(Double.NaN);
+    return Estimate.of(quiet.stream().mapToDouble(mean).toArray());
+  }
+}
