@@ -216,11 +216,6 @@
         <artifactId>batik-svggen</artifactId>
         <version>1.19</version>
       </dependency>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-statistics-descriptive</artifactId>
-        <version>1.2</version>
-      </dependency>
       <!-- Batik and PDFBox ask for different ones. -->
       <dependency>
         <groupId>commons-logging</groupId>

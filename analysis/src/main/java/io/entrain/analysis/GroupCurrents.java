@@ -2,6 +2,7 @@ package io.entrain.analysis;
 
 import io.entrain.network.SynapseTable;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,5 +54,11 @@ public record GroupCurrents(double rowMs, List<String> groups, double[][][][] cu
       }
     }
     return new GroupCurrents(rowMs, groups, currents);
+  }
+
+  /** The groups that have neurons with synapses. */
+  public int[] receiving() {
+    double[][][] first = currents[0];
+    return IntStream.range(0, first.length).filter(onto -> !Double.isNaN(first[onto][onto][0])).toArray();
   }
 }

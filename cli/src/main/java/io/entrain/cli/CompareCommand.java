@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.Comparison;
+import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.MeanOfOtherTrials;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.SpikeTrains;
@@ -19,6 +20,7 @@ import io.entrain.metrics.TestResults;
 import io.entrain.plot.ComparisonFigure;
 import io.entrain.plot.Format;
 import io.entrain.recording.Stimulation;
+import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,22 +98,23 @@ final class CompareCommand extends BaseCommand {
     private Report() {}
 
     /** Compares the last test of a network with a recording, prints the result and draws figures. {@code fold}: 0 if none was held out. */
-    static ComparisonFigure.Results compare(Path directory, Path recording, int binMs, int fold, Format format, Screen screen) {
+    static ComparisonResults compare(Path directory, Path recording, int binMs, int fold, Format format, Screen screen) {
       Path model = directory.resolve(SpikeFormat.SONATA.fileName());
       if (!Files.exists(model)) {
         throw new ConfigException(model + ": there is no such file; 'entrain test --spikes all' creates it");
       }
-      ComparisonFigure.Results results =
+      ComparisonResults results =
           ProgressDisplay.during(screen, "comparing with the recording", () -> results(directory, model, recording, binMs, fold, screen));
       print(screen, results, "HELD-OUT TRIALS");
       results.shares().forEach(screen::result);
       StimulationReport.print(results.stimulations(), screen);
       new SingleTrialReport(directory, recording, fold, screen).run();
+      ComparisonTables.write(results, directory).forEach(file -> screen.detail("wrote " + file));
       ComparisonFigure.write(results, directory, format).forEach(file -> screen.detail("wrote " + file));
       return results;
     }
 
-    private static ComparisonFigure.Results results(
+    private static ComparisonResults results(
         Path directory, Path model, Path recording, int binMs, int fold, Screen screen) {
       SpikeTrains ofAll = SpikeTrains.read(model);
       SpikeTrains allRecorded = ComparedRecording.read(recording);
@@ -123,7 +126,7 @@ final class CompareCommand extends BaseCommand {
       Optional<MeanOfOtherTrials> mean = MeanOfOtherTrials.of(ofModel, recorded, binMs, fold);
       Comparison comparison = Comparison.of(ofModel, recorded, binMs, fold, mean);
       AttributeTable neurons = NeuronAttributes.read(directory, ofModel.neurons());
-      return new ComparisonFigure.Results(
+      return new ComparisonResults(
           comparison, VarianceShare.of(ofModel, recorded, binMs, fold, NeuronAttributes.roles(neurons), mean),
           areas(ofModel, recorded, binMs, fold, neurons, mean), balance(model, ofModel.neurons()), neurons,
           StimulationEffect.of(ofAll, allRecorded, fold, stimulations), "mean of the fitted trials (PSTH)");
@@ -148,7 +151,7 @@ final class CompareCommand extends BaseCommand {
     }
 
     /** {@code trials}: heading of the trials in which network and yardstick are compared. */
-    static void print(Screen screen, ComparisonFigure.Results results, String trials) {
+    static void print(Screen screen, ComparisonResults results, String trials) {
       Comparison comparison = results.comparison();
       InputBalance balance = results.balance();
       List<VarianceShare> shares = results.shares();
@@ -187,7 +190,7 @@ final class CompareCommand extends BaseCommand {
       if (shares.size() > 1 && shares.getFirst().explained().value() > 1.005) {
         screen.detail("More than 100 % in fitted trials: the network has also learned some of their noise. Judge it by held-out trials.");
       }
-      TextTable yardstick = new TextTable(trials, "NEURONS", "NETWORK", results.yardstick().toUpperCase(Locale.ROOT));
+      TextTable yardstick = new TextTable(trials, "NEURONS", "NETWORK", results.baseline().toUpperCase(Locale.ROOT));
       shares.stream().filter(share -> share.explainedByMean().isKnown()).forEach(
           share -> yardstick.add(
               String.valueOf(share.trialCount()), share.neurons() + " (" + share.neuronCount() + ")", percent(share.explained()),

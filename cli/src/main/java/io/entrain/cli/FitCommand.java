@@ -4,6 +4,7 @@ import io.entrain.Entrain;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunOptions;
+import io.entrain.comparison.ComparisonResults;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
@@ -13,7 +14,6 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
-import io.entrain.plot.ComparisonFigure;
 import io.entrain.plot.Format;
 import io.entrain.plot.LearningCurveFigure;
 import io.entrain.plot.TestFigures;
@@ -201,7 +201,7 @@ final class FitCommand extends BaseCommand {
         CompletableFuture<Path> typical =
             CompletableFuture.supplyAsync(() -> TypicalNeuronsFigure.write(tested, directory, format), drawing);
         CompletableFuture<Void> others = typical.thenRunAsync(() -> drawOthers(tested, format), drawing);
-        ComparisonFigure.Results compared = compare(heldOut, format);
+        ComparisonResults compared = compare(heldOut, format);
         Path picture = ProgressDisplay.during(screen, "drawing figures", () -> result(typical));
         FitSummary summary =
             new FitSummary(directory, heldOut, picture, Optional.of(trials), RecordedNetwork.inputs(experiment.config()), screen);
@@ -212,7 +212,7 @@ final class FitCommand extends BaseCommand {
     }
 
     /** Null if the recording has nothing to compare with. */
-    private ComparisonFigure.@Nullable Results compare(int heldOut, Format format) {
+    private @Nullable ComparisonResults compare(int heldOut, Format format) {
       if (ConvertedRecording.hasTrials(recording)) {
         return CompareCommand.Report.compare(directory, recording, CompareCommand.BIN_MS, heldOut, format, screen);
       }

@@ -1,10 +1,10 @@
 package io.entrain.cli;
 
+import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.files.SafeText;
 import io.entrain.metrics.RecordedTrials;
-import io.entrain.plot.ComparisonFigure;
 import io.entrain.plot.Format;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FitSummary(Path directory, int heldOut, Path picture, Optional<RecordedTrials> trials, Inputs inputs, Screen screen) {
   /** {@code results}: null if the recording has only mean rates, with which the network cannot be compared. */
-  void print(ComparisonFigure.@Nullable Results results) {
+  void print(@Nullable ComparisonResults results) {
     if (results != null) {
       VarianceShare judged = results.shares().getLast();
       share(judged);

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.Comparison;
+import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.LearnedRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.VarianceShare;
@@ -18,6 +19,7 @@ import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.plot.ComparisonFigure;
 import io.entrain.plot.Format;
+import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,11 +41,12 @@ record PerturbationComparison(Path directory, String name, Path recording, int b
       throw new ConfigException(spikes + ": there is no such file; test the perturbation again with --spikes all");
     }
     ExpectedRates expected = ExpectedRates.of(ExperimentDirectory.open(directory), choice);
-    ComparisonFigure.Results results =
+    ComparisonResults results =
         ProgressDisplay.during(screen, "comparing with the recording", () -> compare(spikes, expected, choice.change()));
     screen.line(choice + ": compared " + since(expected.fromMs()));
     CompareCommand.Report.print(screen, results, "RECORDED TRIALS");
     results.shares().forEach(screen::result);
+    ComparisonTables.write(results, folder).forEach(file -> screen.line("wrote " + file));
     ComparisonFigure.write(results, folder, format).forEach(file -> screen.line("wrote " + file));
   }
 
@@ -53,7 +56,7 @@ record PerturbationComparison(Path directory, String name, Path recording, int b
         .orElse("from " + ValueText.plain(fromMs) + " ms on");
   }
 
-  private ComparisonFigure.Results compare(Path spikes, ExpectedRates expected, PerturbationChoice.Change change) {
+  private ComparisonResults compare(Path spikes, ExpectedRates expected, PerturbationChoice.Change change) {
     boolean between = change instanceof InputChange.Mix; // the same inputs in all tasks
     SpikeTrains ofTasks = SpikeTrains.read(spikes);
     SpikeTrains model = (between ? ofTasks.withTasks(_ -> 0) : ofTasks).from(expected.fromMs());
@@ -63,7 +66,7 @@ record PerturbationComparison(Path directory, String name, Path recording, int b
         ? Optional.empty()
         : Optional.of(LearnedRates.of(expected.tasks(), expected.rowMs(), expected.fromMs(), model, recorded, binMs));
     AttributeTable neurons = NeuronAttributes.read(directory, model.neurons());
-    return new ComparisonFigure.Results(
+    return new ComparisonResults(
         Comparison.of(model, recorded, binMs, 0, learned),
         VarianceShare.of(model, recorded, binMs, 0, NeuronAttributes.roles(neurons), learned),
         CompareCommand.Report.areas(model, recorded, binMs, 0, neurons, learned), CompareCommand.Report.balance(spikes, model.neurons()),

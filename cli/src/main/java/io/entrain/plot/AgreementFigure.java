@@ -3,6 +3,7 @@ package io.entrain.plot;
 import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.WeightSimilarity;
+import io.entrain.table.AnalysisTables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +27,7 @@ public final class AgreementFigure {
   public static List<Path> write(
       List<NetworkAnalysis> networks, List<String> names, List<Agreement> agreement, Path directory, Format format) {
     List<Path> files = new ArrayList<>(of(networks, names).write(directory.resolve("agreement"), format));
-    CsvTable table = new CsvTable("correlation", "expected", "what", "first", "second");
-    agreement.forEach(
-        pair -> table.add(pair.correlation(), pair.expected(), pair.what(), names.get(pair.first()), names.get(pair.second())));
-    files.add(table.write(directory.resolve("agreement.csv")));
+    files.add(AnalysisTables.write(agreement, names, directory));
     return files;
   }
 

@@ -4,6 +4,7 @@ import io.entrain.analysis.LeadingEigenvalues.Eigenvalue;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.linalg.Quantiles;
+import io.entrain.table.AnalysisTables;
 import java.awt.Color;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The mean current that each group of neurons receives from each other group, over time: a page for each task, a panel for each group. */
 final class GroupCurrentsFigure {
@@ -25,7 +24,7 @@ final class GroupCurrentsFigure {
   /** {@code directory}: that of the network, which may know what its tasks are. */
   static Figure of(NetworkAnalysis analysis, Path directory) {
     GroupCurrents currents = analysis.currents();
-    int[] receiving = receiving(currents);
+    int[] receiving = currents.receiving();
     int columns = Math.min(MAX_COLUMNS, receiving.length);
     int rows = Math.ceilDiv(receiving.length, columns);
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line("sum", Theme.LINE, Theme.BLACK)));
@@ -43,18 +42,12 @@ final class GroupCurrentsFigure {
       List<PanelGrid.Panel> panels = Arrays.stream(receiving).mapToObj(onto -> panel(currents, ofTask, onto, title, startMs)).toList();
       pages.add(
           new PanelGrid(
-              panels, columns, rows, new Legend(entries), TrialData.TimeAxis.label(recorded, "s"), "mean synaptic current (a.u.)"));
+              panels, columns, rows, new Legend(entries), TimeAxis.label(recorded, "s"), "mean synaptic current (a.u.)"));
     }
     return new Figure(
         "Currents between groups of neurons, one page for each task", AnalysisFigure.origin(analysis),
         columns == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
         STRIPS + rows * PANEL_HEIGHT, pages);
-  }
-
-  /** The groups that have neurons with synapses. */
-  static int[] receiving(GroupCurrents currents) {
-    double[][][] first = currents.currents()[0];
-    return IntStream.range(0, first.length).filter(onto -> !Double.isNaN(first[onto][onto][0])).toArray();
   }
 
   private static PanelGrid.Panel panel(GroupCurrents currents, double[][][] task, int onto, String title, double startMs) {

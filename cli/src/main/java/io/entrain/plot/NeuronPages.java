@@ -2,6 +2,7 @@ package io.entrain.plot;
 
 import io.entrain.metrics.TargetCorrelation;
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Legend.Entry;
 import io.entrain.plot.PanelGrid.Panel;
+import io.entrain.table.PerturbationTables;
 import java.awt.Color;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ public final class PerturbationFigure {
     }
     List<List<Panel>> rows = kinds.stream().map(kind -> results.tasks().stream().map(kind).toList()).toList();
     rows.forEach(this::equalise);
-    String label = TrialData.TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
+    String label = TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
     int columns = Math.ceilDiv(tasks, Math.ceilDiv(tasks, MOST_COLUMNS));
     List<CaptionedPage> pages = new ArrayList<>();
     for (int first = 0; first < tasks; first += columns) {

@@ -21,7 +21,7 @@ final class PopulationFigure {
     PopulationMaps maps = PopulationMaps.of(results, rates);
     double[][][] model = maps.model();
     boolean known = maps.targets().length > 0;
-    TrialData.TimeAxis time = TrialData.TimeAxis.ofTraining(results);
+    TimeAxis time = TimeAxis.ofTraining(results);
     NiceScale neurons = NiceScale.counting(1, maps.neurons().length, MAX_TICKS);
     List<Figure.Page> pages = new ArrayList<>();
     List<PanelGrid.Panel> panels = new ArrayList<>();
@@ -55,23 +55,9 @@ final class PopulationFigure {
     return condition.isEmpty() ? what : what + ", " + condition;
   }
 
-  private static PanelGrid.Panel panel(String title, double[][] shares, TrialData.TimeAxis time, NiceScale neurons, int task) {
+  private static PanelGrid.Panel panel(String title, double[][] shares, TimeAxis time, NiceScale neurons, int task) {
     PanelGrid.Panel panel = HeatMap.panel(title, shares, time.scale(), neurons);
     time.markOnColours(panel.plot(), task);
     return panel;
-  }
-
-  /** The data of the figure: one row per task, neuron and target row. Rates of the model are not smoothed. */
-  static CsvTable table(TestResults results, PopulationRates rates) {
-    CsvTable table = new CsvTable("task", "neuron", "time_ms", "model_hz", results.recordedRates() ? "recorded_hz" : "predicted_hz");
-    for (int task = 0; task < rates.modelHz().length; task++) {
-      double[] timesMs = TrialData.rowTimesMs(results, task);
-      for (int i = 0; i < rates.neurons().length; i++) {
-        for (int row = 0; row < timesMs.length; row++) {
-          table.add(task + 1, rates.neurons()[i] + 1, timesMs[row], rates.modelHz()[task][row][i], rates.targetHz()[task][row][i]);
-        }
-      }
-    }
-    return table;
   }
 }

@@ -2,14 +2,13 @@ package io.entrain.plot;
 
 import io.entrain.metrics.PeristimulusHistogram;
 import io.entrain.metrics.RecordedTrials;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jfree.chart.plot.XYPlot;
 
 /** Peri-stimulus time histogram of each neuron over the test trials, with its standard error, and the target rate. */
@@ -25,45 +24,20 @@ final class PsthFigure {
 
   /** One panel for each neuron at {@code positions} in the results. */
   static Figure of(TestResults results, int task, int[] positions) {
-    TrialData.TimeAxis time = TrialData.TimeAxis.ofTraining(results);
+    TimeAxis time = TimeAxis.ofTraining(results);
     var frame = new NeuronPages.Frame(legend(results, time), time.label(), "firing rate (Hz)");
     return NeuronPages.figure(
         "Peri-stimulus time histograms", results, task, positions, neuron -> panel(results, task, neuron, time), frame);
   }
 
-  /** The data of the figure: one row per neuron and bin; with the smoothed rate of the model if it is known how to smooth it. */
-  static CsvTable table(TestResults results, int task, int[] positions) {
-    String target = results.recordedRates() ? "recorded_hz" : "predicted_hz";
-    List<String> names = List.of("neuron", "bin_start_ms", "bin_end_ms", "model_hz", "model_sem_hz", target + "_time_ms", target);
-    Optional<SmoothingKernel> kernel = results.overview().recorded().map(RecordedTrials::smoothing);
-    List<String> smoothed = kernel.isPresent() ? List.of("model_smooth_hz", "model_smooth_sem_hz") : List.of();
-    CsvTable table = new CsvTable(Stream.concat(names.stream(), smoothed.stream()).toArray(String[]::new));
-    double[] timesMs = TrialData.rowTimesMs(results, task);
-    for (int neuron : positions) {
-      double[] rate = results.tasks().get(task).targetRateHz(neuron);
-      PeristimulusHistogram model = PeristimulusHistogram.of(results, task, neuron);
-      Optional<SmoothedRates> smooth = kernel.map(known -> SmoothedRates.of(results, task, neuron, known));
-      for (int bin = 0; bin < model.bins(); bin++) {
-        List<Object> row = new ArrayList<>(
-            List.of(
-                results.neurons()[neuron] + 1, model.edgesMs()[bin], model.edgesMs()[bin + 1], model.meanHz()[bin], model.semHz()[bin],
-                timesMs[bin], rate[bin]));
-        int number = bin;
-        smooth.ifPresent(rates -> row.addAll(List.of(rates.meanHz()[number], rates.semHz()[number])));
-        table.add(row.toArray());
-      }
-    }
-    return table;
-  }
-
-  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TrialData.TimeAxis time) {
+  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TimeAxis time) {
     return results.overview().recorded()
         .map(recorded -> smoothed(results, task, neuron, time, recorded))
         .orElseGet(() -> binned(results, task, neuron, time));
   }
 
   /** The model, smoothed as the recorded rate. */
-  private static PanelGrid.Panel smoothed(TestResults results, int task, int neuron, TrialData.TimeAxis time, RecordedTrials recorded) {
+  private static PanelGrid.Panel smoothed(TestResults results, int task, int neuron, TimeAxis time, RecordedTrials recorded) {
     SmoothedRates model = SmoothedRates.of(results, task, neuron, recorded.smoothing());
     double[] rate = recorded.untilEnd(task, results.tasks().get(task).targetRateHz(neuron), results.timing().learnEveryMs());
     double[] x = time.fromMs(model.timesMs());
@@ -74,7 +48,7 @@ final class PsthFigure {
     return new PanelGrid.Panel(title, null, plot);
   }
 
-  private static PanelGrid.Panel binned(TestResults results, int task, int neuron, TrialData.TimeAxis time) {
+  private static PanelGrid.Panel binned(TestResults results, int task, int neuron, TimeAxis time) {
     int periods = Math.max(1, (int) Math.rint(BIN_MS / results.timing().learnEveryMs()));
     PeristimulusHistogram model = PeristimulusHistogram.of(results, task, neuron, periods);
     double[] rate = results.tasks().get(task).targetRateHz(neuron);
@@ -108,7 +82,7 @@ final class PsthFigure {
     return means;
   }
 
-  static Legend legend(TestResults results, TrialData.TimeAxis time) {
+  static Legend legend(TestResults results, TimeAxis time) {
     String model = results.trials() == 1 ? "model, 1 trial" : "model, mean of " + results.trials() + " trials \u00b1 s.e.m.";
     String target = source(results) + (results.overview().recorded().isPresent() ? " in the fitted trials, smoothed" : "");
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(target, Theme.LINE, Theme.BLACK)));

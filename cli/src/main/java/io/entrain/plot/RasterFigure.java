@@ -1,6 +1,7 @@
 package io.entrain.plot;
 
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jfree.chart.plot.ValueMarker;
@@ -15,31 +16,17 @@ final class RasterFigure {
 
   /** One panel for each neuron at {@code positions} in the results. */
   static Figure of(TestResults results, int task, int[] positions) {
-    TrialData.TimeAxis time = TrialData.TimeAxis.ofTrial(results);
+    TimeAxis time = TimeAxis.ofTrial(results);
     var frame = new NeuronPages.Frame(legend(time), time.label(), "trial");
     return NeuronPages.figure("Spikes", results, task, positions, neuron -> panel(results, task, neuron, time), frame);
   }
 
-  private static Legend legend(TrialData.TimeAxis time) {
+  private static Legend legend(TimeAxis time) {
     Legend.Entry stimulus = Legend.Entry.line("end of stimulus", Theme.AXIS_LINE, Theme.BLUE);
     return new Legend(Stream.concat(Stream.of(stimulus), time.legend().stream()).toList());
   }
 
-  /** The data of the figure: one row per spike. */
-  static CsvTable table(TestResults results, int task, int[] positions) {
-    CsvTable table = new CsvTable("neuron", "trial", "time_ms");
-    List<TestResults.Trial> trials = results.tasks().get(task).trials();
-    for (int neuron : positions) {
-      for (int trial = 0; trial < results.trials(); trial++) {
-        for (int step : trials.get(trial).spikeSteps()[neuron]) {
-          table.add(results.neurons()[neuron] + 1, trial + 1, timeMs(results, step));
-        }
-      }
-    }
-    return table;
-  }
-
-  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TrialData.TimeAxis time) {
+  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TimeAxis time) {
     List<TestResults.Trial> trials = results.tasks().get(task).trials();
     int spikes = trials.stream().mapToInt(trial -> trial.spikeSteps()[neuron].length).sum();
     double[] x = new double[3 * spikes];
@@ -47,7 +34,7 @@ final class RasterFigure {
     int point = 0;
     for (int trial = 0; trial < results.trials(); trial++) {
       for (int step : trials.get(trial).spikeSteps()[neuron]) {
-        x[point] = x[point + 1] = x[point + 2] = time.fromMs(timeMs(results, step))[0];
+        x[point] = x[point + 1] = x[point + 2] = time.fromMs(TrialData.timeMs(results, step))[0];
         y[point] = trial + 1 - HALF_HEIGHT;
         y[point + 1] = trial + 1 + HALF_HEIGHT;
         y[point + 2] = Double.NaN;
@@ -60,9 +47,5 @@ final class RasterFigure {
     time.mark(plot, task);
     plot.getRangeAxis().setInverted(true);
     return new PanelGrid.Panel(results.name(neuron), null, plot);
-  }
-
-  private static double timeMs(TestResults results, int step) {
-    return step * results.timing().dtMs() - results.timing().stimOffMs();
   }
 }

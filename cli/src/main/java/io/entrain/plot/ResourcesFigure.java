@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.metrics.TrialData;
 import io.entrain.resources.ResourceFile;
 import io.entrain.resources.ResourceSample;
 import java.awt.Color;

@@ -1,6 +1,7 @@
 package io.entrain.plot;
 
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ final class SourceCurrentsFigure {
 
   /** One panel for each neuron at {@code positions} in the results. */
   static Figure of(TestResults results, int task, int[] positions) {
-    TrialData.TimeAxis time = TrialData.TimeAxis.ofTraining(results);
+    TimeAxis time = TimeAxis.ofTraining(results);
     Map<String, float[][]> sources = strongest(results.tasks().get(task).sources());
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(ALL, Theme.LINE, Theme.BLACK)));
     int area = 0;
@@ -75,22 +76,8 @@ final class SourceCurrentsFigure {
     return sum;
   }
 
-  /** The data of the figure: one row per neuron, area and target row. */
-  static CsvTable table(TestResults results, int task, int[] positions) {
-    CsvTable table = new CsvTable("neuron", "time_ms", "current", "from");
-    double[] timesMs = TrialData.rowTimesMs(results, task);
-    for (int neuron : positions) {
-      for (Map.Entry<String, float[][]> source : results.tasks().get(task).sources().entrySet()) {
-        for (int row = 0; row < timesMs.length; row++) {
-          table.add(results.neurons()[neuron] + 1, timesMs[row], source.getValue()[row][neuron], source.getKey());
-        }
-      }
-    }
-    return table;
-  }
-
   private static PanelGrid.Panel panel(
-      TestResults results, Map<String, float[][]> sources, int task, int neuron, TrialData.TimeAxis time) {
+      TestResults results, Map<String, float[][]> sources, int task, int neuron, TimeAxis time) {
     double[] x = time.fromMs(TrialData.rowTimesMs(results, task));
     double[] sum = new double[x.length];
     CurvePlot curves = new CurvePlot();

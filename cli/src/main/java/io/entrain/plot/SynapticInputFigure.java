@@ -2,6 +2,7 @@ package io.entrain.plot;
 
 import io.entrain.config.SynapticCurrent;
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
 import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.plot.XYPlot;
@@ -15,28 +16,12 @@ final class SynapticInputFigure {
   /** One panel for each neuron at {@code positions} in the results. */
   static Figure of(TestResults results, int task, int[] positions) {
     String variable = results.measured() == SynapticCurrent.PLASTIC ? "plastic synaptic current" : "synaptic current";
-    TrialData.TimeAxis time = TrialData.TimeAxis.ofTraining(results);
+    TimeAxis time = TimeAxis.ofTraining(results);
     var frame = new NeuronPages.Frame(legend(results, time), time.label(), variable + " (a.u.)");
     return NeuronPages.figure("Target and " + variable, results, task, positions, neuron -> panel(results, task, neuron, time), frame);
   }
 
-  /** The data of the figure: one row per neuron and target row. */
-  static CsvTable table(TestResults results, int task, int[] positions) {
-    CsvTable table = new CsvTable("neuron", "time_ms", "target", "median", "lower_quartile", "upper_quartile", "first_trial");
-    double[] timesMs = TrialData.rowTimesMs(results, task);
-    for (int neuron : positions) {
-      double[] target = results.tasks().get(task).target(neuron);
-      double[] first = results.tasks().get(task).trials().getFirst().current(neuron);
-      TrialData.Quartiles over = TrialData.Quartiles.of(results, task, neuron);
-      for (int row = 0; row < timesMs.length; row++) {
-        table.add(
-            results.neurons()[neuron] + 1, timesMs[row], target[row], over.median()[row], over.lower()[row], over.upper()[row], first[row]);
-      }
-    }
-    return table;
-  }
-
-  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TrialData.TimeAxis time) {
+  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TimeAxis time) {
     double[] x = time.fromMs(TrialData.rowTimesMs(results, task));
     double[] target = results.tasks().get(task).target(neuron);
     TrialData.Quartiles over = TrialData.Quartiles.of(results, task, neuron);
@@ -54,7 +39,7 @@ final class SynapticInputFigure {
     return new PanelGrid.Panel(title, null, plot);
   }
 
-  private static Legend legend(TestResults results, TrialData.TimeAxis time) {
+  private static Legend legend(TestResults results, TimeAxis time) {
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line("target", Theme.LINE, Theme.BLACK)));
     if (results.trials() == 1) {
       entries.add(Legend.Entry.line("model, 1 trial", Theme.LINE, Theme.BLUE));

@@ -3,14 +3,15 @@ package io.entrain.plot;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
-import io.entrain.metrics.ExplainedVariance;
-import io.entrain.metrics.TestCorrelations;
+import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.TestResults;
+import io.entrain.table.CsvTable;
+import io.entrain.table.ScoreTables;
+import io.entrain.table.TrialTables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,17 +49,13 @@ public final class TestFigures {
       }
     }
     results.overview().rates().ifPresent(
-        rates -> add(files, PopulationFigure.of(results, rates), PopulationFigure.table(results, rates), directory, "population", format));
+        rates -> add(files, PopulationFigure.of(results, rates), TrialTables.population(results, rates), directory, "population", format));
     boolean recorded = results.recordedRates();
     results.overview().weights().filter(weights -> weights.groups().size() > 1).ifPresent(
-        weights -> add(files, WeightsFigure.of(weights, recorded), WeightsFigure.table(weights), directory, "weights", format));
+        weights -> add(files, WeightsFigure.of(weights, recorded), TrialTables.weights(weights), directory, "weights", format));
     if (!results.correlations().isEmpty()) {
       files.addAll(FitFigure.of(results).write(directory.resolve("test-fit"), format));
-      files.add(correlations(results).write(directory.resolve("test-correlation.csv")));
-      if (results.correlations().getFirst().explained().isPresent()) {
-        files.add(explained(results).write(directory.resolve("test-explained.csv")));
-      }
-      files.add(NeuronsTable.of(results).write(directory.resolve("test-neurons.csv")));
+      files.addAll(ScoreTables.write(results, directory));
     }
     return files;
   }
@@ -66,54 +63,6 @@ public final class TestFigures {
   private static void add(List<Path> files, Figure figure, CsvTable table, Path directory, String name, Format format) {
     files.addAll(figure.write(directory.resolve("test-" + name), format));
     files.add(table.write(directory.resolve("test-" + name + ".csv")));
-  }
-
-  /** For each task, a row for single trials and one for the mean over all trials; then the same for each area, if there are several. */
-  private static CsvTable correlations(TestResults results) {
-    CsvTable table = new CsvTable("task", "averaged_trials", "neurons", "mean", "lower_quartile", "median", "upper_quartile", "area");
-    for (int task = 0; task < results.correlations().size(); task++) {
-      TestCorrelations correlations = results.correlations().get(task);
-      add(table, task, 1, correlations.singleTrials(), "");
-      if (results.trials() > 1) {
-        add(table, task, results.trials(), correlations.meanOfTrials(), "");
-      }
-      for (Map.Entry<String, int[]> area : results.areas().entrySet()) {
-        add(table, task, 1, of(area.getValue(), correlations.singleTrials()), area.getKey());
-        if (results.trials() > 1) {
-          add(table, task, results.trials(), of(area.getValue(), correlations.meanOfTrials()), area.getKey());
-        }
-      }
-    }
-    return table;
-  }
-
-  /** For each task, a row for all neurons; then for each area, if there are several. */
-  private static CsvTable explained(TestResults results) {
-    CsvTable table = new CsvTable("task", "neurons", "explained", "lower_quartile", "median", "upper_quartile", "area");
-    for (int task = 0; task < results.correlations().size(); task++) {
-      int number = task + 1;
-      results.correlations().get(task).explained().ifPresent(explained -> {
-        add(table, number, explained, "");
-        results.areas().forEach((area, neurons) -> add(table, number, explained.select(neurons), area));
-      });
-    }
-    return table;
-  }
-
-  private static void add(CsvTable table, int task, ExplainedVariance explained, String area) {
-    TestCorrelations.Summary neurons = TestCorrelations.Summary.of(explained.shares());
-    table.add(task, neurons.neurons(), explained.share(), neurons.lowerQuartile(), neurons.median(), neurons.upperQuartile(), area);
-  }
-
-  private static double[] of(int[] neurons, double[] correlations) {
-    return Arrays.stream(neurons).mapToDouble(neuron -> correlations[neuron]).toArray();
-  }
-
-  private static void add(CsvTable table, int task, int averagedTrials, double[] correlations, String area) {
-    TestCorrelations.Summary summary = TestCorrelations.Summary.of(correlations);
-    table.add(
-        task + 1, averagedTrials, summary.neurons(), summary.mean(), summary.lowerQuartile(), summary.median(), summary.upperQuartile(),
-        area);
   }
 
   /**
@@ -154,10 +103,10 @@ public final class TestFigures {
   }
 
   private enum Kind {
-    CURRENTS("syninput", SynapticInputFigure::of, SynapticInputFigure::table),
-    RATES("psth", PsthFigure::of, PsthFigure::table),
-    SPIKES("raster", RasterFigure::of, RasterFigure::table),
-    SOURCES("sources", SourceCurrentsFigure::of, SourceCurrentsFigure::table);
+    CURRENTS("syninput", SynapticInputFigure::of, TrialTables::currents),
+    RATES("psth", PsthFigure::of, TrialTables::psth),
+    SPIKES("raster", RasterFigure::of, TrialTables::spikes),
+    SOURCES("sources", SourceCurrentsFigure::of, TrialTables::sources);
 
     private final String name;
     private final Maker<Figure> figure;

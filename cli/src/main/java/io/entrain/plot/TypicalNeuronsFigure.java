@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.TestResults;
 import io.entrain.plot.PanelGrid.Panel;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class TypicalNeuronsFigure {
   static Figure of(TestResults results) {
     int[] neurons = typical(results);
     int tasks = Math.min(MOST_TASKS, results.tasks().size());
-    TrialData.TimeAxis time = TrialData.TimeAxis.ofTraining(results);
+    TimeAxis time = TimeAxis.ofTraining(results);
     List<Panel> panels = new ArrayList<>();
     for (int neuron : neurons) {
       List<XYPlot> plots = new ArrayList<>();

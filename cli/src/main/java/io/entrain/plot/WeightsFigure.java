@@ -59,16 +59,4 @@ final class WeightsFigure {
   private static double highest(double[][] sums) {
     return Arrays.stream(sums).flatMapToDouble(Arrays::stream).filter(sum -> !Double.isNaN(sum)).map(Math::abs).max().orElse(0);
   }
-
-  /** The data of the figure: one row per pair of groups. */
-  static CsvTable table(GroupWeights weights) {
-    CsvTable table = new CsvTable("positive", "negative", "onto", "from");
-    for (int onto = 0; onto < weights.groups().size(); onto++) {
-      for (int from = 0; from < weights.groups().size(); from++) {
-        table.add(
-            weights.positive()[onto][from], weights.negative()[onto][from], weights.groups().get(onto), weights.groups().get(from));
-      }
-    }
-    return table;
-  }
 }

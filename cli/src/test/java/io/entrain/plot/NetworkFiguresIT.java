@@ -9,6 +9,7 @@ import io.entrain.metrics.PopulationRates;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.TestResults;
+import io.entrain.table.TrialTables;
 import java.awt.Graphics2D;
 import java.awt.Rectangle;
 import java.awt.image.BufferedImage;
@@ -92,7 +93,7 @@ final class NetworkFiguresIT {
   void shouldListTheRatesOfThePopulation() {
     TestResults results = results(2, 1);
     PopulationRates rates = results.overview().rates().orElseThrow();
-    assertThat(PopulationFigure.table(results, rates).toString()).startsWith("task,neuron,time_ms,model_hz,predicted_hz\r\n1,1,10,");
+    assertThat(TrialTables.population(results, rates).toString()).startsWith("task,neuron,time_ms,model_hz,predicted_hz\r\n1,1,10,");
   }
 
   @Test

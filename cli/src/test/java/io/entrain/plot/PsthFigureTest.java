@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.metrics.PeristimulusHistogram;
 import io.entrain.metrics.TestResults;
+import io.entrain.table.TrialTables;
 import java.util.Arrays;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.xy.IntervalXYDataset;
@@ -66,13 +67,13 @@ final class PsthFigureTest {
 
   @Test
   void shouldWriteTheDataOfTheFigure() {
-    String[] lines = PsthFigure.table(results, 0, new int[] {1}).toString().split("\r\n");
+    String[] lines = TrialTables.psth(results, 0, new int[] {1}).toString().split("\r\n");
     assertThat(lines).hasSize(101);
     assertThat(lines[0]).isEqualTo("neuron,bin_start_ms,bin_end_ms,model_hz,model_sem_hz,recorded_hz_time_ms,recorded_hz");
     assertThat(Arrays.copyOf(lines[2].split(","), 3)).containsExactly("9", "10", "20");
   }
 
   private static PanelGrid.Panel panel(TestResults results, int neuron) {
-    return PsthFigure.panel(results, 0, neuron, TrialData.TimeAxis.ofTraining(results));
+    return PsthFigure.panel(results, 0, neuron, TimeAxis.ofTraining(results));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.metrics.TestResults;
+import io.entrain.table.TrialTables;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.Range;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ final class RasterFigureTest {
     results.tasks().get(0).trials().get(0).spikeSteps()[0] = new int[0];
     results.tasks().get(0).trials().get(1).spikeSteps()[0] = new int[] {10_050};
     results.tasks().get(0).trials().get(2).spikeSteps()[0] = new int[] {1};
-    XYPlot plot = RasterFigure.panel(results, 0, 0, TrialData.TimeAxis.ofTrial(results)).plot();
+    XYPlot plot = RasterFigure.panel(results, 0, 0, TimeAxis.ofTrial(results)).plot();
     double[] y = Datasets.y(plot, "spikes");
     assertThat(y).hasSize(6);
     assertThat((y[0] + y[1]) / 2).isEqualTo(2);
@@ -30,6 +31,6 @@ final class RasterFigureTest {
     results.tasks().get(0).trials().get(0).spikeSteps()[0] = new int[] {10_050, 10_060};
     results.tasks().get(0).trials().get(1).spikeSteps()[0] = new int[0];
     results.tasks().get(0).trials().get(2).spikeSteps()[0] = new int[] {1};
-    assertThat(RasterFigure.table(results, 0, new int[] {0})).hasToString("neuron,trial,time_ms\r\n1,1,5\r\n1,1,6\r\n1,3,-999.9\r\n");
+    assertThat(TrialTables.spikes(results, 0, new int[] {0})).hasToString("neuron,trial,time_ms\r\n1,1,5\r\n1,1,6\r\n1,3,-999.9\r\n");
   }
 }

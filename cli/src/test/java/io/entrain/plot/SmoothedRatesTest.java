@@ -3,6 +3,7 @@ package io.entrain.plot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.TestResults;
 import java.util.Arrays;

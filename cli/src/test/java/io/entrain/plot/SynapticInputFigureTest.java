@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
+import io.entrain.table.TrialTables;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.Range;
 import org.jfree.data.xy.IntervalXYDataset;
@@ -52,19 +54,19 @@ final class SynapticInputFigureTest {
   @Test
   void shouldDrawASingleTrialOnce() {
     TestResults single = SyntheticResults.of(1, 1, 1);
-    XYPlot plot = SynapticInputFigure.panel(single, 0, 0, TrialData.TimeAxis.ofTraining(single)).plot();
+    XYPlot plot = SynapticInputFigure.panel(single, 0, 0, TimeAxis.ofTraining(single)).plot();
     assertThat(plot.getDatasetCount()).isEqualTo(2);
   }
 
   @Test
   void shouldWriteTheDataOfTheFigure() {
-    String[] lines = SynapticInputFigure.table(results, 0, new int[] {3}).toString().split("\r\n");
+    String[] lines = TrialTables.currents(results, 0, new int[] {3}).toString().split("\r\n");
     assertThat(lines).hasSize(101);
     assertThat(lines[0]).isEqualTo("neuron,time_ms,target,median,lower_quartile,upper_quartile,first_trial");
     assertThat(lines[1]).startsWith("4,10," + results.tasks().get(0).targets()[0][3] + ",");
   }
 
   private PanelGrid.Panel panel(int task, int neuron) {
-    return SynapticInputFigure.panel(results, task, neuron, TrialData.TimeAxis.ofTraining(results));
+    return SynapticInputFigure.panel(results, task, neuron, TimeAxis.ofTraining(results));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TrialData;
 import org.junit.jupiter.api.Test;
 
 final class TrialDataTest {

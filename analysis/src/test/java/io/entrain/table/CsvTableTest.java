@@ -1,4 +1,4 @@
-package io.entrain.plot;
+package io.entrain.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.entrain.plot;
+package io.entrain.table;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import io.entrain.files.AtomicFile;
@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table as comma-separated values (RFC 4180): a header line, then the rows. NaN gives an empty field. */
-final class CsvTable {
+public final class CsvTable {
   private static final double LARGEST_WHOLE = 1e15;
 
   private final int columns;
@@ -34,7 +34,7 @@ final class CsvTable {
   }
 
   /** Writes the table to a file, and returns this file. */
-  Path write(Path file) {
+  public Path write(Path file) {
     AtomicFile.writeText(file, toString());
     return file;
   }

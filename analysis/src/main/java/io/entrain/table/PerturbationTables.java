@@ -1,4 +1,4 @@
-package io.entrain.plot;
+package io.entrain.table;
 
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The results of a perturbation as CSV files. Neurons and tasks count from 1, times from the end of the stimulus. */
-final class PerturbationTables {
+public final class PerturbationTables {
   private PerturbationTables() {}
 
   /** Writes the tables. Their names begin with {@code base}. With recorded trials, bins also get their time from the event. */
-  static List<Path> write(PerturbationResults results, Path base, Optional<RecordedTrials> recorded) {
+  public static List<Path> write(PerturbationResults results, Path base, Optional<RecordedTrials> recorded) {
     Clock clock = new Clock(results.bins(), recorded);
     Map<String, CsvTable> tables =
         new TreeMap<>(Map.of("", summary(results), "-areas", areas(results, clock), "-neurons", neurons(results, clock)));

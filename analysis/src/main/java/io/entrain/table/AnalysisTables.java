@@ -1,5 +1,6 @@
-package io.entrain.plot;
+package io.entrain.table;
 
+import io.entrain.analysis.Agreement;
 import io.entrain.analysis.GroupCurrents;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.WeightSimilarity;
@@ -9,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the results of an analysis as CSV files. */
-final class AnalysisTables {
+public final class AnalysisTables {
   private AnalysisTables() {}
 
-  static List<Path> write(NetworkAnalysis analysis, Path directory) {
+  public static List<Path> write(NetworkAnalysis analysis, Path directory) {
     Map<String, CsvTable> tables = new LinkedHashMap<>();
     tables.put("neurons", neurons(analysis.neurons()));
     tables.put("weights", weights(analysis));
@@ -21,6 +22,14 @@ final class AnalysisTables {
     tables.put("currents", currents(analysis.currents()));
     return tables.entrySet().stream()
         .map(table -> table.getValue().write(directory.resolve("analysis-" + table.getKey() + ".csv"))).toList();
+  }
+
+  /** Writes {@code agreement.csv}. {@code names}: one for each network. */
+  public static Path write(List<Agreement> agreement, List<String> names, Path directory) {
+    CsvTable table = new CsvTable("correlation", "expected", "what", "first", "second");
+    agreement.forEach(
+        pair -> table.add(pair.correlation(), pair.expected(), pair.what(), names.get(pair.first()), names.get(pair.second())));
+    return table.write(directory.resolve("agreement.csv"));
   }
 
   private static CsvTable neurons(NetworkAnalysis.Neurons neurons) {
@@ -69,7 +78,7 @@ final class AnalysisTables {
   private static CsvTable currents(GroupCurrents currents) {
     CsvTable table = new CsvTable("task", "time_ms", "current", "onto", "from");
     for (int task = 0; task < currents.currents().length; task++) {
-      for (int onto : GroupCurrentsFigure.receiving(currents)) {
+      for (int onto : currents.receiving()) {
         for (int from = 0; from < currents.groups().size(); from++) {
           double[] current = currents.currents()[task][onto][from];
           for (int row = 0; row < current.length; row++) {

@@ -1,8 +1,5 @@
-package io.entrain.plot;
+package io.entrain.metrics;
 
-import io.entrain.metrics.SmoothingKernel;
-import io.entrain.metrics.TargetCorrelation;
-import io.entrain.metrics.TestResults;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
@@ -14,11 +11,11 @@ import java.util.stream.IntStream;
  * @param timesMs middle of each bin, ms after the end of the stimulus
  * @param semHz NaN for a single trial
  */
-record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
+public record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
   private static final double MS_PER_SECOND = 1000;
 
   /** {@code neuron}: position in the results. */
-  static SmoothedRates of(TestResults results, int task, int neuron, SmoothingKernel kernel) {
+  public static SmoothedRates of(TestResults results, int task, int neuron, SmoothingKernel kernel) {
     TestResults.Timing timing = results.timing();
     double binMs = timing.learnEveryMs();
     int bins = results.tasks().get(task).rows();
@@ -54,7 +51,7 @@ record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
    * Sorts neurons by the correlation between the target rates and those of the model, averaged over tasks. An undefined one counts as 0,
    * because a neuron that is silent in a task follows nothing there; neurons without any are the last.
    */
-  static int[] bestFirst(TestResults results, int[] positions) {
+  public static int[] bestFirst(TestResults results, int[] positions) {
     SmoothingKernel kernel = results.overview().smoothing();
     double[] fits = Arrays.stream(positions)
         .mapToDouble(neuron -> {

@@ -1,0 +1,29 @@
+package io.entrain.comparison;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.metrics.InputBalance;
+import java.util.List;
+
+/**
+ * A network compared with a recording.
+ *
+ * @param areas the shares of variance in each area; may be empty
+ * @param balance excitation and inhibition in the network
+ * @param neurons what is known of the neurons
+ * @param stimulations what stimulations change; may be empty
+ * @param baseline name of what explains the responses without a network, such as the mean of other trials
+ */
+public record ComparisonResults(
+    Comparison comparison,
+    List<VarianceShare> shares,
+    List<VarianceShare> areas,
+    InputBalance balance,
+    AttributeTable neurons,
+    List<StimulationEffect> stimulations,
+    String baseline) {
+  public ComparisonResults {
+    shares = List.copyOf(shares);
+    areas = List.copyOf(areas);
+    stimulations = List.copyOf(stimulations);
+  }
+}

@@ -1,0 +1,100 @@
+package io.entrain.table;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.Comparison;
+import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.SpikeStatistics;
+import io.entrain.comparison.StimulationEffect;
+import io.entrain.comparison.StimulationEffect.Change;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.TestResults;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The comparison of a network with a recording as CSV files. */
+public final class ComparisonTables {
+  private ComparisonTables() {}
+
+  /**
+   * Writes {@code comparison.csv}, with one row per neuron, and {@code comparison-variance.csv}, with the shares of variance in percent. If
+   * several areas are known, their shares are in {@code comparison-areas.csv}. What stimulations change is in {@code
+   * comparison-stimulations.csv}, and for single neurons in {@code comparison-changes.csv}.
+   *
+   * @return the files written
+   */
+  public static List<Path> write(ComparisonResults results, Path directory) {
+    List<Path> files = new ArrayList<>();
+    files.add(neurons(results).write(directory.resolve("comparison.csv")));
+    files.add(variance(results.shares()).write(directory.resolve("comparison-variance.csv")));
+    if (!results.areas().isEmpty()) {
+      files.add(variance(results.areas()).write(directory.resolve("comparison-areas.csv")));
+    }
+    if (!results.stimulations().isEmpty()) {
+      files.add(stimulations(results.stimulations()).write(directory.resolve("comparison-stimulations.csv")));
+      files.add(changes(results.stimulations(), results.neurons()).write(directory.resolve("comparison-changes.csv")));
+    }
+    return files;
+  }
+
+  private static CsvTable variance(List<VarianceShare> shares) {
+    CsvTable table = new CsvTable(
+        "trials", "neurons", "explainable", "explainable_error", "explained", "explained_error", "group", "psth_explained",
+        "psth_explained_error");
+    for (VarianceShare share : shares) {
+      table.add(
+          share.trialCount(), share.neuronCount(), 100 * share.explainable().value(), 100 * share.explainable().error(),
+          100 * share.explained().value(), 100 * share.explained().error(),
+          share.trials() + " trials, " + share.neurons() + " neurons", 100 * share.explainedByMean().value(),
+          100 * share.explainedByMean().error());
+    }
+    return table;
+  }
+
+  private static CsvTable neurons(ComparisonResults results) {
+    Comparison comparison = results.comparison();
+    InputBalance balance = results.balance();
+    CsvTable table =
+        new CsvTable(
+            "neuron", "model_hz", "recorded_hz", "model_cv", "recorded_cv", "model_fano", "recorded_fano", "correlation", "ceiling",
+            "bits_per_spike", "explained", "excitation", "inhibition", "id", "area", "psth_explained");
+    SpikeStatistics model = comparison.model();
+    SpikeStatistics recorded = comparison.recorded();
+    double[] byMean = comparison.variances().sharesOfMean();
+    for (int neuron = 0; neuron < comparison.correlation().length; neuron++) {
+      table.add(
+          neuron + 1, model.ratesHz()[neuron], recorded.ratesHz()[neuron], model.intervalCv()[neuron], recorded.intervalCv()[neuron],
+          model.fano()[neuron], recorded.fano()[neuron], comparison.correlation()[neuron], comparison.ceiling()[neuron],
+          comparison.bitsPerSpike()[neuron], comparison.explained()[neuron], balance.excitation()[neuron], balance.inhibition()[neuron],
+          results.neurons().textOr(TestResults.ID, neuron, ""), results.neurons().textOr(TestResults.AREA, neuron, ""), byMean[neuron]);
+    }
+    return table;
+  }
+
+  /** A row for each stimulation. */
+  private static CsvTable stimulations(List<StimulationEffect> effects) {
+    CsvTable table =
+        new CsvTable("trials", "network_hz", "recorded_hz", "correlation", "ceiling", "chance", "learned", "stimulation");
+    effects.forEach(
+        effect -> table.add(
+            effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(), effect.ceiling(), effect.chance(),
+            effect.learned() ? "yes" : "no", effect.name()));
+    return table;
+  }
+
+  /** A row for each neuron that is not stimulated, and each condition. */
+  private static CsvTable changes(List<StimulationEffect> effects, AttributeTable neurons) {
+    CsvTable table = new CsvTable(
+        "task", "neuron", "network_hz", "recorded_hz", "network_error_hz", "recorded_error_hz", "id", "area", "stimulation");
+    for (StimulationEffect effect : effects) {
+      for (Change change : effect.changes()) {
+        table.add(
+            change.task() + 1, change.neuron() + 1, change.networkHz(), change.recordedHz(), change.networkErrorHz(),
+            change.recordedErrorHz(), neurons.textOr(TestResults.ID, change.neuron(), ""),
+            neurons.textOr(TestResults.AREA, change.neuron(), ""), effect.name());
+      }
+    }
+    return table;
+  }
+}

@@ -1,0 +1,5 @@
+/** Results as CSV files. */
+@NullMarked
+package io.entrain.table;
+
+import org.jspecify.annotations.NullMarked;
