@@ -3,12 +3,12 @@ package io.entrain.cli;
 import io.entrain.Entrain;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunOptions;
-import io.entrain.cluster.scheduling.RunViews;
 import io.entrain.cluster.training.ActorTrainer;
 import io.entrain.files.SafeText;
 import io.entrain.report.PageServer;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Path;
@@ -168,7 +168,7 @@ final class TrainCommand extends BaseCommand {
           screen.line(view.line(summary, options.validation() != null));
         }
       }
-      screen.result(RunViews.of(summary));
+      screen.result(LoopView.of(summary));
       progress.advanced("training", run.total() ? summary.loop() : done, options.loops());
     }
 

@@ -3,6 +3,7 @@ package io.entrain.cluster.protocol;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
+import io.entrain.training.LoopView;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunTimes;
+import io.entrain.training.LoopView;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,6 @@ package io.entrain.cluster.scheduling;
 
 import akka.actor.typed.ActorRef;
 import io.entrain.cluster.protocol.Failure;
-import io.entrain.cluster.protocol.LoopView;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.run.Cause;
@@ -15,6 +14,7 @@ import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.TrainingEvent;
 import io.entrain.cluster.training.TrainingSupervisor;
 import io.entrain.initialisation.InitReport;
+import io.entrain.training.LoopView;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
@@ -112,7 +112,7 @@ final class ActiveRun {
   void onEvent(TrainingEvent event) {
     switch (event) {
       case TrainingEvent.LoopCompleted(var summary) -> {
-        LoopView loop = RunViews.of(summary);
+        LoopView loop = LoopView.of(summary);
         queue.completed(entry, loop);
         events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
       }

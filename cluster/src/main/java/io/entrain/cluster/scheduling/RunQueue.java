@@ -1,7 +1,6 @@
 package io.entrain.cluster.scheduling;
 
 import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.cluster.protocol.LoopView;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
@@ -21,6 +20,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.plugin.PluginLoader;
+import io.entrain.training.LoopView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,19 +1,16 @@
 package io.entrain.cluster.scheduling;
 
-import io.entrain.cluster.protocol.LoopView;
 import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunProgress;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.operation.Operation;
 import io.entrain.cluster.run.store.RunEntry;
-import io.entrain.metrics.Validation;
-import io.entrain.training.LoopSummary;
-import java.util.HexFormat;
+import io.entrain.training.LoopView;
 import org.jspecify.annotations.Nullable;
 
 /** Converts runs to the form that users see. */
-public final class RunViews {
+final class RunViews {
   private RunViews() {}
 
   /**
@@ -40,33 +37,6 @@ public final class RunViews {
             record.reason().isEmpty() ? warning : record.reason(),
             loop),
         record.times());
-  }
-
-  /** The result of a loop, as the API and commands give it to programs. */
-  public static LoopView of(LoopSummary loop) {
-    return new LoopView(
-        loop.loop(),
-        loop.task() + 1,
-        loop.elapsedSeconds(),
-        loop.rateHz(),
-        number(loop.correlation()),
-        loop.correlations().last().stream().map(RunViews::number).toList(),
-        HexFormat.of().toHexDigits(loop.digest()),
-        validation(loop));
-  }
-
-  /** Null if there was no validation, or if no neuron has a correlation. */
-  private static LoopView.@Nullable ValidationView validation(LoopSummary loop) {
-    Validation validation = loop.validation();
-    return validation == null || Double.isNaN(validation.singleTrials().mean() + validation.meanOfTrials().mean())
-        ? null
-        : new LoopView.ValidationView(
-            loop.loop(), validation.singleTrials(), validation.meanOfTrials(), LoopView.ShareView.of(validation.explained()));
-  }
-
-  /** JSON has no NaN. */
-  private static @Nullable Double number(double value) {
-    return Double.isNaN(value) ? null : value;
   }
 
   static OperationView of(Operation operation) {

@@ -3,13 +3,13 @@ package io.entrain.cluster.scheduling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.checkpoint.TaskCorrelations;
-import io.entrain.cluster.protocol.LoopView;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
 import io.entrain.metrics.Validation;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.LoopView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ class EventLogTest {
     Validation.Measure measure = new Validation.Measure(0.5, 0.25, 0.5, 0.75);
     Validation.Measure none = new Validation.Measure(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
     LoopView loop =
-        RunViews.of(new LoopSummary(2, 0, 1, 5, TaskCorrelations.single(0.5), 0, 1, new Validation(measure, measure, none)));
+        LoopView.of(new LoopSummary(2, 0, 1, 5, TaskCorrelations.single(0.5), 0, 1, new Validation(measure, measure, none)));
     assertThat(loop.validation().explained()).isEqualTo(new LoopView.ShareView(null, null, null, null));
     LoopView read = new LoopView(1, 1, 0.5, 6, null, List.of(), "00ff", new LoopView.ValidationView(1, measure, measure, null));
     assertThat(read.validation().explained()).as("null in files of earlier releases").isEqualTo(loop.validation().explained());

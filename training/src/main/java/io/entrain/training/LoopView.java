@@ -1,6 +1,7 @@
-package io.entrain.cluster.protocol;
+package io.entrain.training;
 
 import io.entrain.metrics.Validation;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,33 @@ public record LoopView(
   /** Events in the files of earlier releases have no {@code taskCorrelations}. */
   public LoopView {
     taskCorrelations = Objects.requireNonNullElse(taskCorrelations, List.of());
+  }
+
+  /** The result of a loop, as the API and commands give it to programs. */
+  public static LoopView of(LoopSummary loop) {
+    return new LoopView(
+        loop.loop(),
+        loop.task() + 1,
+        loop.elapsedSeconds(),
+        loop.rateHz(),
+        number(loop.correlation()),
+        loop.correlations().last().stream().map(LoopView::number).toList(),
+        HexFormat.of().toHexDigits(loop.digest()),
+        validationOf(loop));
+  }
+
+  /** Null if there was no validation, or if no neuron has a correlation. */
+  private static @Nullable ValidationView validationOf(LoopSummary loop) {
+    Validation validation = loop.validation();
+    return validation == null || Double.isNaN(validation.singleTrials().mean() + validation.meanOfTrials().mean())
+        ? null
+        : new ValidationView(
+            loop.loop(), validation.singleTrials(), validation.meanOfTrials(), ShareView.of(validation.explained()));
+  }
+
+  /** JSON has no NaN. */
+  private static @Nullable Double number(double value) {
+    return Double.isNaN(value) ? null : value;
   }
 
   /** The same result with the validation of an earlier loop, if this loop was not validated. */
