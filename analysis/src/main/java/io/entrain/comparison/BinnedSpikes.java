@@ -145,8 +145,8 @@ final class BinnedSpikes {
   }
 
   /** Variance of the response that expected numbers of spikes explain, as {@link Responses#explained}. */
-  double explained(Yardstick yardstick, int series) {
-    return signalVariance(series) - squaredDistance(yardstick.expected(series), series);
+  double explained(Baseline baseline, int series) {
+    return signalVariance(series) - squaredDistance(baseline.expected(series), series);
   }
 
   private double meanSquare(int series) {

@@ -34,7 +34,7 @@ public record Comparison(
    * @throws ConfigException if there are too few trials, bins or neurons
    */
   public static Comparison of(
-      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Optional<? extends Yardstick> mean) {
+      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Optional<? extends Baseline> mean) {
     Responses responses = Responses.of(model, recorded, binMs);
     BinnedSpikes ofModel = responses.model();
     BinnedSpikes ofRecording = responses.recorded();

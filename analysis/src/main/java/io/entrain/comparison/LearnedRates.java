@@ -14,7 +14,7 @@ import java.util.List;
  * @param neurons number of neurons that are compared
  */
 public record LearnedRates(List<NeuronTable> tables, double rowMs, double fromMs, int bins, double binMs, int neurons)
-    implements Yardstick {
+    implements Baseline {
   /** The rates in the bins in which a network is compared with a recording. */
   public static LearnedRates of(
       List<NeuronTable> tables, double rowMs, double fromMs, SpikeTrains model, SpikeTrains recorded, double binMs) {

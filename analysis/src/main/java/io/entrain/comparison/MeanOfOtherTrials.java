@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What the peri-stimulus time histogram of some trials predicts for others: the yardstick for a network that was fitted to the same trials.
+ * What the peri-stimulus time histogram of some trials predicts for others: the baseline for a network that was fitted to the same trials.
  * It is smoothed with that Gaussian which predicts single folds of these trials best from the others.
  */
-public final class MeanOfOtherTrials implements Yardstick {
+public final class MeanOfOtherTrials implements Baseline {
   /** Standard deviations of the Gaussian, ms; 0: no smoothing. */
   private static final double[] WIDTHS_MS = {0, 10, 20, 35, 50, 75, 100, 150, 250, 500};
 

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param byMean variance that the mean of the fitted trials explains; NaN if none were held out
  */
 public record NeuronVariances(double[] explainable, double[] byNetwork, double[] byMean) {
-  static NeuronVariances of(Responses responses, Optional<? extends Yardstick> mean) {
+  static NeuronVariances of(Responses responses, Optional<? extends Baseline> mean) {
     BinnedSpikes recorded = responses.recorded();
     return new NeuronVariances(
         sums(responses, recorded::signalVariance), sums(responses, responses::explained),

@@ -68,7 +68,7 @@ public record VarianceShare(
    * @throws ConfigException if there are too few trials, bins or neurons, or if there is no such fold
    */
   public static List<VarianceShare> of(
-      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, List<String> groups, Optional<? extends Yardstick> mean) {
+      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, List<String> groups, Optional<? extends Baseline> mean) {
     Map<String, SpikeTrains> trials = new LinkedHashMap<>();
     if (heldOutFold == 0) {
       trials.put("all", recorded);
@@ -79,7 +79,7 @@ public record VarianceShare(
     List<VarianceShare> shares = new ArrayList<>();
     trials.forEach((trialsName, group) -> {
       Responses responses = Responses.of(model, group, binMs);
-      Optional<? extends Yardstick> ofOthers = mean.filter(_ -> heldOutFold == 0 || trialsName.equals(HELD_OUT));
+      Optional<? extends Baseline> ofOthers = mean.filter(_ -> heldOutFold == 0 || trialsName.equals(HELD_OUT));
       if (groups.isEmpty()) {
         shares.add(of(trialsName, group, "all", responses, _ -> true, ofOthers));
       }
@@ -125,7 +125,7 @@ public record VarianceShare(
   }
 
   private static VarianceShare of(
-      String trials, SpikeTrains recorded, String name, Responses responses, IntPredicate neurons, Optional<? extends Yardstick> mean) {
+      String trials, SpikeTrains recorded, String name, Responses responses, IntPredicate neurons, Optional<? extends Baseline> mean) {
     int[] series =
         IntStream.range(0, responses.recorded().series())
             .filter(responses.recorded()::repeated)

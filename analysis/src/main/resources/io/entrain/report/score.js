@@ -17,12 +17,12 @@ const Score = () => {
   const known = groups.map((_, row) => row).filter(row => comparison.explained[row] !== "");
   const main = known.find(row => groups[row].startsWith("held out")) ?? known[0];
   const share = (value, error) => Number(error) >= MOST_ERROR ? "–" : withError(value, error);
-  const yardstick = main != null && comparison.psth_explained?.[main];
+  const baseline = main != null && comparison.psth_explained?.[main];
   return html`<section class="cards" id="score">
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
       of the recorded responses is explained by the network, without noise, ± standard error (${groups[main]}). 100 % would mean equal
       firing rates at all times<//>`}
-    ${yardstick && html`<${Card} value=${share(yardstick, comparison.psth_explained_error[main])}>
+    ${baseline && html`<${Card} value=${share(baseline, comparison.psth_explained_error[main])}>
       is explained by the mean of the fitted trials: what a good network can reach with these data<//>`}
     ${test && html`<${Card} value=${percent(mean(test.tasks.map(task => task.explained)))}>
       of the variance of the ${test.targets} targets, explained in ${test.trials} trials without learning. The targets are the currents that

@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.Baseline;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.MeanOfOtherTrials;
@@ -8,7 +9,6 @@ import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.comparison.Yardstick;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
@@ -134,7 +134,7 @@ final class CompareCommand extends BaseCommand {
 
     /** The shares of variance in each area, in the held-out trials if there are any; empty if there are not at least two areas. */
     static List<VarianceShare> areas(
-        SpikeTrains model, SpikeTrains recorded, int binMs, int fold, AttributeTable neurons, Optional<? extends Yardstick> mean) {
+        SpikeTrains model, SpikeTrains recorded, int binMs, int fold, AttributeTable neurons, Optional<? extends Baseline> mean) {
       List<String> areas =
           IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
       if (areas.stream().distinct().count() < 2) {

@@ -5,8 +5,8 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.EstimatedRates;
 import io.entrain.conversion.LongSteps;
+import io.entrain.conversion.PilotRunRefinement;
 import io.entrain.conversion.RecordedNetwork;
-import io.entrain.conversion.RehearsedTargets;
 import io.entrain.files.SafeText;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.recording.ConvertedRecording;
@@ -55,7 +55,7 @@ record FitStart(Path directory, Path recording, GivenSettings given, SharedOptio
     ExperimentConfig config = ConfigLoader.inspect(directory, given).experiment();
     TargetSource targets = targets(rates, heldOut);
     int count = threads.count(config.population().neurons());
-    RehearsedTargets rehearsal = new RehearsedTargets(rates.afterMs(), loops, threads.count());
+    PilotRunRefinement rehearsal = new PilotRunRefinement(rates.afterMs(), loops, threads.count());
     InitOptions options = couplings.addTo(new InitOptions(0, targets, count).with(given).with(rehearsal), config, loops);
     InitCommand.Initialisation.run(directory, options, screen);
     String rated = "--rates=" + targets.files().getFirst();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A short training in memory, which writes no files, and trials of the network without learning. */
-public final class Rehearsal {
-  private Rehearsal() {}
+public final class PilotRun {
+  private PilotRun() {}
 
   /**
    * Spikes of all neurons in a trial without learning, in order of time.
@@ -43,7 +43,7 @@ public final class Rehearsal {
     int lastLoop = loops * trainer.tasks();
     for (int loop = 1; loop <= lastLoop; loop++) {
       trainer.run(0, new PlannedLoop(loop, choice.of(loop), false, 0));
-      progress.advanced("rehearsal", loop, lastLoop);
+      progress.advanced("pilot run", loop, lastLoop);
     }
     LocalNetworkPart network = TestedNetwork.create(Backend.processors(), experiment.model());
     copy(trainer.state().weights(), network.learned().weights(), config.population().neurons());
@@ -56,7 +56,7 @@ public final class Rehearsal {
           TrialKind.TEST,
           new RandomTrialInputs(config, experiment.model().constants(), "rehearsal", trial, experiment.tasks().get(task)),
           _ -> recorder);
-      progress.advanced("rehearsed trials", done.incrementAndGet(), total);
+      progress.advanced("trials of the pilot run", done.incrementAndGet(), total);
       return recorder.spikes(task);
     }, _ -> {});
   }

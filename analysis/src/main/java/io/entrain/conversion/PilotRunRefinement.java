@@ -10,7 +10,7 @@ import io.entrain.initialisation.TargetRefinement;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
-import io.entrain.training.Rehearsal;
+import io.entrain.training.PilotRun;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,20 +20,20 @@ import java.util.List;
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
  * needs. Networks with static synapses keep their targets: their noise is not known well enough to compare currents.
  */
-public final class RehearsedTargets implements TargetRefinement {
-  private static final int MOST_LOOPS = 20;
+public final class PilotRunRefinement implements TargetRefinement {
+  private static final int MAX_LOOPS = 20;
 
-  /** Number of trials of all tasks, and the fewest of each. */
+  /** Number of trials of all tasks together. */
   private static final int TRIALS = 100;
 
-  private static final int FEWEST_TRIALS = 20;
-  private static final double SHARE = 0.5;
+  private static final int MIN_TRIALS_PER_TASK = 20;
+  private static final double STEP_SIZE = 0.5;
 
   /** Largest change of a target, in units of the threshold. */
-  private static final double MOST = 0.25;
+  private static final double MAX_CHANGE = 0.25;
 
   /** Differences between lower rates do not count, Hz. */
-  private static final double LEAST_HZ = 0.5;
+  private static final double MIN_RATE_HZ = 0.5;
 
   private final double afterMs;
   private final int loops;
@@ -41,12 +41,12 @@ public final class RehearsedTargets implements TargetRefinement {
 
   /**
    * @param afterMs time of the rates to be learned after the centres of their rows
-   * @param loops number of loops of each task that the network will be trained; the rehearsal has no more
+   * @param loops number of loops of each task that the network will be trained; the pilot run has no more
    * @param parallel number of trials without learning that run at the same time; does not change the result
    */
-  public RehearsedTargets(double afterMs, int loops, int parallel) {
+  public PilotRunRefinement(double afterMs, int loops, int parallel) {
     this.afterMs = afterMs;
-    this.loops = Math.clamp(loops, 1, MOST_LOOPS);
+    this.loops = Math.clamp(loops, 1, MAX_LOOPS);
     this.parallel = parallel;
   }
 
@@ -59,15 +59,15 @@ public final class RehearsedTargets implements TargetRefinement {
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     double[] external = draft.model().constants().synapses().externalInput();
     List<NeuronTable> targets = draft.tasks().stream().map(task -> task.targets()).toList();
-    List<float[]> wantedHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
+    List<float[]> targetHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
     List<SpikeTrains.Trial> trials =
-        Rehearsal.run(draft, loops, Math.max(FEWEST_TRIALS, TRIALS / draft.tasks().size()), threads, parallel, progress).stream()
+        PilotRun.run(draft, loops, Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size()), threads, parallel, progress).stream()
             .map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
     SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials);
-    List<float[]> excess = ResponseEstimate.excess(spikes, wantedHz, config.time().learnEveryMs(), afterMs);
+    List<float[]> excess = ResponseEstimate.excess(spikes, targetHz, config.time().learnEveryMs(), afterMs);
     List<NeuronTable> refined = new ArrayList<>();
     for (int task = 0; task < targets.size(); task++) {
-      refined.add(refined(targets.get(task), wantedHz.get(task), excess.get(task), transfers));
+      refined.add(refined(targets.get(task), targetHz.get(task), excess.get(task), transfers));
     }
     return refined;
   }
@@ -82,23 +82,23 @@ public final class RehearsedTargets implements TargetRefinement {
     return rates;
   }
 
-  private static NeuronTable refined(NeuronTable targets, float[] wantedHz, float[] excess, RicciardiTransfer[] transfers) {
+  private static NeuronTable refined(NeuronTable targets, float[] targetHz, float[] excess, RicciardiTransfer[] transfers) {
     int neurons = transfers.length;
     RealArray[] rows = new RealArray[targets.rows().length];
     for (int row = 0; row < rows.length; row++) {
       double[] values = new double[neurons];
       for (int neuron = 0; neuron < neurons; neuron++) {
         int i = row * neurons + neuron;
-        values[neuron] = targets.get(row, neuron) + change(transfers[neuron], wantedHz[i], wantedHz[i] + excess[i]);
+        values[neuron] = targets.get(row, neuron) + change(transfers[neuron], targetHz[i], targetHz[i] + excess[i]);
       }
       rows[row] = RealArray.copyOf(targets.rows()[row].precision(), values, neurons);
     }
     return new NeuronTable(targets.neurons(), rows);
   }
 
-  private static double change(RicciardiTransfer transfer, double wantedHz, double ownHz) {
-    double needed = transfer.meanInput(Math.max(LEAST_HZ, wantedHz));
-    double reached = transfer.meanInput(Math.max(LEAST_HZ, ownHz));
-    return Math.clamp(SHARE * (needed - reached), -MOST, MOST);
+  private static double change(RicciardiTransfer transfer, double targetHz, double modelHz) {
+    double needed = transfer.meanInput(Math.max(MIN_RATE_HZ, targetHz));
+    double reached = transfer.meanInput(Math.max(MIN_RATE_HZ, modelHz));
+    return Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
   }
 }

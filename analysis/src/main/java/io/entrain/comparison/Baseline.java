@@ -1,7 +1,7 @@
 package io.entrain.comparison;
 
 /** Responses that follow from the recording alone, without a network: what a network is compared with. */
-public interface Yardstick {
+public interface Baseline {
   /** Expected number of spikes in each bin; {@code series}: task * neurons + neuron. */
   double[] expected(int series);
 }
