@@ -118,7 +118,7 @@ final class NetworkAnalyser {
   private double[] inputDimensions(List<MeanActivity[]> halves, SynapseTable plastic) {
     InputLists lists = new InputLists(plastic, plastic.rows(), Sharing.OF_INPUTS);
     double cubes =
-        IntStream.range(0, lists.count()).mapToDouble(list -> Math.pow(inputs(plastic, lists.firstNeuron(list)).length, 3)).sum();
+        IntStream.range(0, lists.count()).mapToDouble(list -> StrictMath.pow(inputs(plastic, lists.firstNeuron(list)).length, 3)).sum();
     int step = (int) Math.max(1, Math.ceil(10 * cubes / MAX_OPERATIONS));
     double[] ofList = new double[lists.count()];
     Arrays.fill(ofList, Double.NaN);

@@ -103,7 +103,7 @@ public final class MeanOfOtherTrials implements Baseline {
       int fine = bins * parts;
       int reach = (int) Math.min(fine - 1.0, Math.ceil(EXTENT * widthMs / fineMs));
       double[] gauss = new double[reach + 1];
-      Arrays.setAll(gauss, i -> i == 0 ? 1 : StrictMath.exp(-0.5 * Math.pow(i * fineMs / widthMs, 2)));
+      Arrays.setAll(gauss, i -> i == 0 ? 1 : StrictMath.exp(-0.5 * StrictMath.pow(i * fineMs / widthMs, 2)));
       first = IntStream.range(0, bins).map(bin -> Math.max(0, bin * parts - reach)).toArray();
       weights = new double[bins][];
       for (int bin = 0; bin < bins; bin++) {

@@ -132,7 +132,7 @@ final class EventInputs {
   /** Mean over time and tasks of r'r, where r are the spike traces of these neurons, 1/ms^2. */
   private double power(EventResponses responses, ExperimentConfig config) {
     double binMs = rates.rowMs();
-    double kept = Math.exp(-binMs / decayMs);
+    double kept = StrictMath.exp(-binMs / decayMs);
     double sum = 0;
     for (int task = 0; task < rates.tasks(); task++) {
       for (int neuron = 0; neuron < config.population().feedForward(); neuron++) {

@@ -102,7 +102,7 @@ final class ResponseSharpness {
     List<Double> values = new ArrayList<>();
     double sum = -1;
     for (double at = 0; at <= 4 * widthMs; at += rowMs) {
-      values.add(Math.exp(-at * at / widthMs / widthMs / 2));
+      values.add(StrictMath.exp(-at * at / widthMs / widthMs / 2));
       sum += 2 * values.getLast();
     }
     double total = sum;

@@ -26,7 +26,7 @@ final class ArchitectureTest {
     "io.entrain.learning", "io.entrain.simulation"
   };
 
-  /** Other packages that compute results, which must have the same bits on every machine. */
+  /** Other packages that draw the random numbers of a network. */
   private static final String[] OTHER_ARITHMETIC = {
     "io.entrain.config..", "io.entrain.metrics", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training"
   };
@@ -66,8 +66,7 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldComputeTheSameBitsOnEveryMachine =
-      noClasses().that(resideInAnyPackage(SIMULATOR).or(resideInAnyPackage(OTHER_ARITHMETIC)))
-          .should().callMethodWhere(machineDependent());
+      noClasses().that().resideOutsideOfPackage("io.entrain.plot").should().callMethodWhere(machineDependent());
 
   @ArchTest
   static final ArchRule shouldDrawNumbersFromCountersOnly =

@@ -150,7 +150,7 @@ final class CsvFormat implements RecordingFormat {
     double unit = options.secondsPerUnit();
     double[] times = lines.stream().mapToDouble(line -> number(source, line, time) * unit).toArray();
     double binWidthS =
-        FrameTimes.binWidthS(source, times, lines.stream().mapToLong(Row::line).toArray(), Math.pow(10, -decimals) * unit);
+        FrameTimes.binWidthS(source, times, lines.stream().mapToLong(Row::line).toArray(), StrictMath.pow(10, -decimals) * unit);
     columns.forEach(column -> log.use(header.get(column), Role.ACTIVITY));
     log.ignore(header, "it counts the lines");
     String[] ids = columns.stream().map(header::get).toArray(String[]::new);

@@ -52,7 +52,7 @@ final class FrameTimes {
   /** The number with the fewest decimals in a range. */
   private static double roundest(double least, double most) {
     for (int decimals = 0; decimals <= MAX_DECIMALS; decimals++) {
-      double unit = Math.pow(10, decimals);
+      double unit = StrictMath.pow(10, decimals);
       double number = Math.rint((least + most) / 2 * unit) / unit;
       if (number >= least && number <= most && number > 0) {
         return number;
