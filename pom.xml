@@ -546,6 +546,17 @@
                     <requireUpperBoundDeps/>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
+                    <bannedDependencies>
+                      <message>Other versions of Akka have another licence; see docs/adr/0008.</message>
+                      <excludes>
+                        <exclude>com.typesafe.akka</exclude>
+                      </excludes>
+                      <includes>
+                        <include>com.typesafe.akka:*:[2.8.5]</include>
+                        <include>com.typesafe.akka:akka-http*:[10.5.3]</include>
+                        <include>com.typesafe.akka:akka-parsing*:[10.5.3]</include>
+                      </includes>
+                    </bannedDependencies>
                     <requirePluginVersions>
                       <banSnapshots>true</banSnapshots>
                     </requirePluginVersions>
