@@ -43,9 +43,9 @@ final class ChildJvm implements AutoCloseable {
     throw new AssertionError("no line matches " + pattern + " in " + before);
   }
 
-  /** The remaining lines, after the process has ended. */
+  /** The remaining lines, after the process has ended. Lines about progress are left out: a timer prints them at any moment. */
   List<String> rest() {
-    return output.lines().toList();
+    return output.lines().filter(line -> !line.startsWith(Screen.PROGRESS)).toList();
   }
 
   void send(String signal) throws IOException, InterruptedException {
