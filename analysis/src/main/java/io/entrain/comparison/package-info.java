@@ -1,4 +1,4 @@
-/** Compares the spikes of a network with those of a recording. */
+/** Internal. Compares the spikes of a network with those of a recording. */
 @NullMarked
 package io.entrain.comparison;
 

@@ -1,4 +1,4 @@
-/** Converts a recorded session to targets: aligns trials, bins spikes, averages over trials of a condition, and smooths. */
+/** Internal. Converts a recorded session to targets: aligns trials, bins spikes, averages over trials of a condition, and smooths. */
 @NullMarked
 package io.entrain.conversion;
 

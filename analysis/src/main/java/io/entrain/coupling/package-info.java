@@ -1,4 +1,4 @@
-/** Couplings between recorded neurons, estimated from the fluctuations of single trials. Reads and prints nothing. */
+/** Internal. Couplings between recorded neurons, estimated from the fluctuations of single trials. Reads and prints nothing. */
 @NullMarked
 package io.entrain.coupling;
 

@@ -1,4 +1,4 @@
-/** Writes a trained network as files that other simulators read, with a script that runs it. */
+/** Internal. Writes a trained network as files that other simulators read, with a script that runs it. */
 @NullMarked
 package io.entrain.export;
 

@@ -1,4 +1,4 @@
-/** Imports the data directories of TrainSpikingNet.jl, so that its networks can be trained further. */
+/** Internal. Imports the data directories of TrainSpikingNet.jl, so that its networks can be trained further. */
 @NullMarked
 package io.entrain.migration;
 

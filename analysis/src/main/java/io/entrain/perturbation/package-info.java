@@ -1,4 +1,4 @@
-/** Tests what a change to some neurons or synapses does: pairs of trials that differ in nothing else. */
+/** Internal. Tests what a change to some neurons or synapses does: pairs of trials that differ in nothing else. */
 @NullMarked
 package io.entrain.perturbation;
 

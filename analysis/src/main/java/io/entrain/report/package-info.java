@@ -1,4 +1,4 @@
-/** One page with the results of a data directory: a file that needs neither this program nor a network to be read. */
+/** Internal. One page with the results of a data directory: a file that needs neither this program nor a network to be read. */
 @NullMarked
 package io.entrain.report;
 

@@ -1,4 +1,4 @@
-/** Results as CSV files. */
+/** Internal. Results as CSV files. */
 @NullMarked
 package io.entrain.table;
 

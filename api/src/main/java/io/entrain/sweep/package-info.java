@@ -1,4 +1,4 @@
-/** Many networks that differ in seeds and parameters: trained and tested side by side, and summarised. */
+/** Internal. Many networks that differ in seeds and parameters: trained and tested side by side, and summarised. */
 @NullMarked
 package io.entrain.sweep;
 

@@ -1,4 +1,4 @@
-/** The client of the HTTP API of a cluster. Stores nothing about runs. */
+/** Internal. The client of the HTTP API of a cluster. Stores nothing about runs. */
 @NullMarked
 package io.entrain.client;
 

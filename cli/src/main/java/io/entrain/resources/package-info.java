@@ -1,4 +1,4 @@
-/** Measures processors, memory, power and GPUs during training, and keeps the measurements in {@code resources.csv}. */
+/** Internal. Measures processors, memory, power and GPUs during training, and keeps the measurements in {@code resources.csv}. */
 @NullMarked
 package io.entrain.resources;
 

@@ -1,4 +1,5 @@
 /**
+ * Internal.
  * Recursive least squares: the covariances P and the plastic weights of a partition.
  *
  * <p>Neurons with plastic inputs are sorted by in-degree and trained in batches of 16 lanes ({@link io.entrain.learning.LaneLayout}). A

@@ -1,4 +1,4 @@
-/** Arrays of real numbers in single or double precision, vector width and cache lines of the processor. */
+/** Internal. Arrays of real numbers in single or double precision, vector width and cache lines of the processor. */
 @NullMarked
 package io.entrain.linalg;
 

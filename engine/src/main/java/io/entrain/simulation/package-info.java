@@ -1,4 +1,5 @@
 /**
+ * Internal.
  * Simulates a network, or the part of it that is placed on this process, trial by trial. The neurons are divided into partitions, one for
  * each thread, which begin at multiples of 16. For example, 100 neurons and 3 threads:
  *

@@ -1,4 +1,5 @@
 /**
+ * Internal.
  * Synaptic currents, delivery of spikes through static synapses, and spike traces.
  *
  * <p>Arrays with one number per neuron of a partition have this layout, here for 21 neurons in single precision. Neurons are computed in

@@ -1,4 +1,4 @@
-/** Simulates and trains networks on NVIDIA GPUs, with the same results as processors. */
+/** Internal. Simulates and trains networks on NVIDIA GPUs, with the same results as processors. */
 @NullMarked
 package io.entrain.gpu;
 

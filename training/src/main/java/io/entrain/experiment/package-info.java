@@ -1,4 +1,7 @@
-/** The files of a data directory, except checkpoints, and the generation of a network, its stimulus and its targets from parameters. */
+/**
+ * Internal. The files of a data directory, except checkpoints, and the generation of a network, its stimulus and its targets from
+ * parameters.
+ */
 @NullMarked
 package io.entrain.experiment;
 

@@ -1,4 +1,7 @@
-/** {@code entrain init}: draws the network, simulates it once without learning, and chooses plastic synapses, stimulus and targets. */
+/**
+ * Internal. {@code entrain init}: draws the network, simulates it once without learning, and chooses plastic synapses, stimulus and
+ * targets.
+ */
 @NullMarked
 package io.entrain.initialisation;
 

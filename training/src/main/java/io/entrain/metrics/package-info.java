@@ -1,4 +1,4 @@
-/** What is measured in trials: correlation with the target, firing rates, histograms; and the file {@code test.h5}. */
+/** Internal. What is measured in trials: correlation with the target, firing rates, histograms; and the file {@code test.h5}. */
 @NullMarked
 package io.entrain.metrics;
 

@@ -1,5 +1,6 @@
 /**
- * Loads plugins: generators and cell models that users name by class, or write as a single Java file, which is compiled when it is loaded.
+ * Internal. Loads plugins: generators and cell models that users name by class, or write as a single Java file, which is compiled when it
+ * is loaded.
  */
 @NullMarked
 package io.entrain.plugin;

@@ -1,6 +1,6 @@
 /**
- * Reads recorded activity from files of other programs. Checks every value, and returns one table per task, with rows for time and columns
- * for cells.
+ * Internal. Reads recorded activity from files of other programs. Checks every value, and returns one table per task, with rows for time
+ * and columns for cells.
  */
 @NullMarked
 package io.entrain.recording;

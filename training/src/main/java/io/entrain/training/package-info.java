@@ -1,4 +1,4 @@
-/** Training loops and test trials of the neurons of this process, and the learning curve. */
+/** Internal. Training loops and test trials of the neurons of this process, and the learning curve. */
 @NullMarked
 package io.entrain.training;
 

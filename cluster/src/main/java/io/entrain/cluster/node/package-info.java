@@ -1,4 +1,4 @@
-/** Settings, start and shutdown of a node. */
+/** Internal. Settings, start and shutdown of a node. */
 @NullMarked
 package io.entrain.cluster.node;
 

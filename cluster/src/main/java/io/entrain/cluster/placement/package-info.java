@@ -1,4 +1,4 @@
-/** Which nodes are available, and which neurons each of them simulates. */
+/** Internal. Which nodes are available, and which neurons each of them simulates. */
 @NullMarked
 package io.entrain.cluster.placement;
 

@@ -1,4 +1,4 @@
-/** Messages between nodes, and between packages of this module. */
+/** Internal. Messages between nodes, and between packages of this module. */
 @NullMarked
 package io.entrain.cluster.protocol;
 

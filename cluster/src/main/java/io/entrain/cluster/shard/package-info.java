@@ -1,4 +1,4 @@
-/** The actors that hold the shards of a node: ranges of neurons that are simulated in lockstep with those of the other nodes. */
+/** Internal. The actors that hold the shards of a node: ranges of neurons that are simulated in lockstep with those of the other nodes. */
 @NullMarked
 package io.entrain.cluster.shard;
 

@@ -1,4 +1,6 @@
-/** The known parameters and arguments of plugins: name, kind of value, unit, permitted values; corrections for misspelled ones. */
+/**
+ * Internal. The known parameters and arguments of plugins: name, kind of value, unit, permitted values; corrections for misspelled ones.
+ */
 @NullMarked
 package io.entrain.config.catalog;
 

@@ -1,4 +1,4 @@
-/** The text of {@code entrain.conf} (HOCON) and of the files that it includes: syntax errors, and where each value was set. */
+/** Internal. The text of {@code entrain.conf} (HOCON) and of the files that it includes: syntax errors, and where each value was set. */
 @NullMarked
 package io.entrain.config.parsing;
 

@@ -1,4 +1,4 @@
-/** One GPU: its memory, its kernels and how they are started. Nothing here knows neurons. */
+/** Internal. One GPU: its memory, its kernels and how they are started. Nothing here knows neurons. */
 @NullMarked
 package io.entrain.gpu.driver;
 

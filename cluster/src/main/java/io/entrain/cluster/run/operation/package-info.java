@@ -1,4 +1,4 @@
-/** Operations that users request for runs, such as stopping them, and their outcomes. */
+/** Internal. Operations that users request for runs, such as stopping them, and their outcomes. */
 @NullMarked
 package io.entrain.cluster.run.operation;
 
