@@ -1,0 +1,114 @@
+package io.entrain.provenance;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.entrain.checkpoint.Checkpoint;
+import io.entrain.conversion.PilotRunRefinement;
+import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a data directory was made from, and how. {@link ProvenanceFile} stores it. Directories of earlier releases know little of this, and
+ * what is not known is null.
+ *
+ * @param program name and version of the program that initialised the directory
+ * @param sources null if the directory was imported, or has learned recorded rates from files that are not known
+ * @param recording the converted recording that the network learns; null if it learns something else
+ * @param heldOutFold fold of the recording that the network does not learn, from 1; 0: it learns all trials
+ * @param fit the choices of the fit that made the directory, or the one that it is a variant of
+ * @param pilotRun the short training with which the targets were refined; null if they were not
+ * @param sweptFrom the directory of which this one is a variant in a sweep
+ * @param selection the checkpoint that the last complete fit has scored
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Provenance(
+    @Nullable String program,
+    @Nullable Long seed,
+    @Nullable InitSources sources,
+    @Nullable Recording recording,
+    @Nullable Integer heldOutFold,
+    @Nullable Fit fit,
+    @Nullable Refinement pilotRun,
+    @Nullable Path sweptFrom,
+    @Nullable Selection selection) {
+  /** A file, and the first 64 bits of its SHA-256 in hexadecimal digits. */
+  public record Recording(Path file, String sha256) {
+    /** Reads the file to compute its checksum. */
+    public static Recording of(Path file) {
+      try {
+        return new Recording(file, Sha256.fingerprint(file));
+      } catch (IOException e) {
+        throw IoFailures.reading(file, e);
+      }
+    }
+  }
+
+  /**
+   * What a fit was asked for, besides the fold and the parameters.
+   *
+   * @param events columns of the table of trials that the inputs follow; empty: those that the neurons respond to
+   * @param predict stimulations that are predicted, not learned
+   * @param excitatory condition on the excitatory neurons; null: the recording decides
+   * @param couplings whether couplings were estimated from single trials
+   * @param maxLoops the limit of loops for which the network was initialised; null: the default
+   */
+  public record Fit(
+      Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory, boolean couplings,
+      @Nullable Integer maxLoops) {}
+
+  /** The arguments of {@link PilotRunRefinement}. */
+  public record Refinement(double afterMs, int loopsPerTask) {}
+
+  /**
+   * The checkpoint that later jobs use by default. This holds until the network is trained again.
+   *
+   * @param lastLoop the loop after which the fit ended
+   * @param lastDigest digest of the weights after that loop, in hexadecimal digits
+   * @param maxLoops the limit of loops that the fit had; null: the default
+   */
+  public record Selection(int loop, int lastLoop, String lastDigest, @Nullable Integer maxLoops) {
+    /** Whether the fit ended with the newest of these checkpoints, which are listed newest first, and the selected one still exists. */
+    public boolean appliesTo(List<Checkpoint> checkpoints) {
+      return checkpoints.stream().anyMatch(checkpoint -> checkpoint.loop() == loop) && checkpoints.getFirst().loop() == lastLoop
+          && HexFormat.of().toHexDigits(checkpoints.getFirst().weightsDigest()).equals(lastDigest);
+    }
+  }
+
+  /** The provenance of a directory that neither a fit nor a sweep made. */
+  public static Provenance of(@Nullable InitSources sources, @Nullable Recording recording, @Nullable Integer heldOutFold) {
+    return new Provenance(null, null, sources, recording, heldOutFold, null, null, null, null);
+  }
+
+  /** The same with the version of this program, and the seed that the initialisation has used. */
+  public Provenance created(long usedSeed) {
+    return new Provenance(Release.signature(), usedSeed, sources, recording, heldOutFold, fit, pilotRun, sweptFrom, selection);
+  }
+
+  /** The same after a fit, which may have found out the held-out fold. */
+  public Provenance fitted(@Nullable Integer fold, Selection selected) {
+    return new Provenance(program, seed, sources, recording, fold, fit, pilotRun, sweptFrom, selected);
+  }
+
+  /** The provenance of a variant of the directory that has this one. */
+  public Provenance variantOf(Path directory) {
+    return new Provenance(null, null, sources, recording, heldOutFold, fit, pilotRun, directory, null);
+  }
+
+  /** The same with each file replaced. {@code change} receives the files resolved against {@code base}. */
+  Provenance withFiles(Path base, UnaryOperator<Path> change) {
+    return new Provenance(
+        program, seed, sources == null ? null : sources.withFiles(base, change),
+        recording == null ? null : new Recording(change.apply(base.resolve(recording.file)), recording.sha256), heldOutFold, fit, pilotRun,
+        sweptFrom == null ? null : change.apply(base.resolve(sweptFrom)), selection);
+  }
+
+  Provenance withSources(InitSources other) {
+    return new Provenance(program, seed, other, recording, heldOutFold, fit, pilotRun, sweptFrom, selection);
+  }
+}

@@ -1,0 +1,92 @@
+package io.entrain.provenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.config.loading.LoadedConfig;
+import io.entrain.config.loading.NamedFile;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.Json;
+import io.entrain.files.SafeText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The shell commands that give the weights of a data directory again, bit for bit. They are run in this directory. */
+public final class Recipe {
+  private static final String COPY = "my-copy";
+
+  private Recipe() {}
+
+  /**
+   * Returns the commands. There are none if the provenance does not say how the network was made, or if a sweep made it.
+   *
+   * @param lastLoop the loop of the newest checkpoint; 0: there is none
+   */
+  public static List<String> of(Path directory, LoadedConfig loaded, int lastLoop) {
+    Provenance provenance = ProvenanceFile.relativeTo(directory, ProvenanceFile.read(directory));
+    InitSources sources = provenance.sources();
+    Provenance.Fit fit = provenance.fit();
+    boolean unknownFit = fit == null && sources != null && sources.rates().contains(ProvenanceFile.ESTIMATED_RATES);
+    if (sources == null || !Files.exists(directory.resolve(ExperimentFiles.OPTIONS)) || unknownFit || provenance.sweptFrom() != null) {
+      return List.of();
+    }
+    List<String> commands = new ArrayList<>(List.of("mkdir " + COPY, "cp -R " + words(parameterFiles(directory, loaded)) + " " + COPY));
+    int reachedLoop = 0;
+    if (fit == null) {
+      commands.add(("entrain init " + COPY + " " + words(sources.toLines())).strip());
+    } else {
+      Provenance.Selection selection = provenance.selection();
+      // The initialisation depends on the limit of loops, so a fit that was continued with another one is repeated in the same steps.
+      Stream.of(fit.maxLoops(), selection == null ? fit.maxLoops() : selection.maxLoops()).distinct()
+          .forEach(loops -> commands.add(fit(provenance, fit, loops)));
+      reachedLoop = selection == null ? 0 : selection.lastLoop();
+    }
+    if (lastLoop > reachedLoop && (fit == null || provenance.selection() != null)) {
+      commands.add("entrain train " + COPY + " --until " + lastLoop);
+    }
+    return commands;
+  }
+
+  private static List<String> parameterFiles(Path directory, LoadedConfig loaded) {
+    Stream<String> named = NamedFile.in(loaded.parameters()).stream().map(NamedFile::path).filter(path -> !path.isAbsolute())
+        .map(path -> path.getName(0).toString());
+    return Stream.concat(Stream.of(ConfigLoader.FILE_NAME, GivenSettings.FILE_NAME, "seed.conf", NeuronAttributes.FILE), named).distinct()
+        .filter(name -> Files.exists(directory.resolve(name))).toList();
+  }
+
+  /** The parameter file, which is copied, has the inputs. */
+  private static String fit(Provenance provenance, Provenance.Fit fit, @Nullable Integer loops) {
+    ObjectNode options = Json.of(fit).retain("events", "predict", "excitatory").put("no_couplings", !fit.couplings())
+        .put("fold", provenance.heldOutFold()).put("nloops", loops);
+    String recording = SafeText.shellWord(Objects.requireNonNull(provenance.recording()).file());
+    return "entrain fit " + COPY + " " + recording + " " + words(options(options));
+  }
+
+  /** The fields of a JSON object as options of a command. Null and false are left out, and a list repeats its option. */
+  static List<String> options(ObjectNode fields) {
+    List<String> options = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> field : fields.properties()) {
+      String name = "--" + field.getKey().replace('_', '-');
+      JsonNode value = field.getValue();
+      if (value.booleanValue()) {
+        options.add(name);
+      } else if (!value.isNull() && !value.isBoolean()) {
+        (value.isArray() ? value.valueStream() : Stream.of(value)).forEach(each -> options.add(name + "=" + each.asText()));
+      }
+    }
+    return options;
+  }
+
+  private static String words(List<String> texts) {
+    return texts.stream().map(SafeText::shellWord).collect(Collectors.joining(" "));
+  }
+}

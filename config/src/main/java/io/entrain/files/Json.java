@@ -1,0 +1,87 @@
+package io.entrain.files;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * Converts records to JSON and back. Names are in snake case, as in the control API, and constants of enums in lower case. Paths and
+ * durations are texts. NaN and infinite numbers become null.
+ */
+public final class Json {
+  private static final ObjectMapper MAPPER =
+      JsonMapper.builder()
+          .addModule(
+              new SimpleModule().addSerializer(Double.class, new FiniteNumbers()).addSerializer(double.class, new FiniteNumbers())
+                  .addSerializer(Path.class, ToStringSerializer.instance).addSerializer(Duration.class, ToStringSerializer.instance)
+                  .addDeserializer(Path.class, new TextParser<>(Path::of))
+                  .addDeserializer(Duration.class, new TextParser<>(Duration::parse)))
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .enable(DeserializationFeature.UNWRAP_SINGLE_VALUE_ARRAYS)
+          .build();
+
+  private Json() {}
+
+  /** Returns a record or map as a JSON object. Its text has no line breaks. */
+  public static ObjectNode of(Object value) {
+    return MAPPER.valueToTree(value);
+  }
+
+  /**
+   * Inverse of {@link #of}. A list with one element is accepted in place of a single value.
+   *
+   * @throws IllegalArgumentException if a field is unknown, or its value is invalid
+   */
+  public static <T> T read(JsonNode json, Class<T> type) {
+    return MAPPER.convertValue(json, type);
+  }
+
+  private static final class TextParser<T> extends JsonDeserializer<T> {
+    private final Function<String, T> parser;
+
+    TextParser(Function<String, T> parser) {
+      this.parser = parser;
+    }
+
+    @Override
+    public T deserialize(JsonParser input, DeserializationContext context) throws IOException {
+      return parser.apply(context.readValue(input, String.class));
+    }
+  }
+
+  private static final class FiniteNumbers extends StdSerializer<Double> {
+    private static final long serialVersionUID = 1;
+
+    FiniteNumbers() {
+      super(Double.class);
+    }
+
+    @Override
+    public void serialize(Double value, JsonGenerator output, SerializerProvider provider) throws IOException {
+      if (Double.isFinite(value)) {
+        output.writeNumber(value);
+      } else {
+        output.writeNull();
+      }
+    }
+  }
+}
