@@ -61,8 +61,8 @@
 
   <profiles>
     <profile>
-      <!-- The quick build has no tests, so there is nothing to depend on. -->
-      <id>test-networks</id>
+      <!-- The quick build has neither tests nor Javadoc. -->
+      <id>full-build</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -77,6 +77,34 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The API, and the two types of jobs that its results have. -->
+              <sourceFileIncludes>
+                <include>io/entrain/*.java</include>
+                <include>io/entrain/job/FitVerdict.java</include>
+                <include>io/entrain/job/Warning.java</include>
+              </sourceFileIncludes>
+              <doctitle>Entrain ${project.version}</doctitle>
+              <doclint>all,-missing</doclint>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <quiet>true</quiet>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -1,19 +1,23 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.config.ConfigException;
+import io.entrain.job.AnalyseJob;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Options of an analysis. Begin with {@link #trials}; the other methods change these options and return them. By default, the newest
- * checkpoint is analysed, and neurons are grouped by area, or by population if no areas are known.
+ * Options of an analysis. Begin with {@link #trials}; the other methods change these options and return them. By default, the
+ * {@linkplain Entrain default checkpoint} is analysed,
+ * and neurons are grouped by area, or by population if no areas are known.
  */
 public final class AnalysisOptions {
   /** Number of trials that is enough for most networks. */
-  public static final int DEFAULT_TRIALS = 20;
+  public static final int DEFAULT_TRIALS = AnalyseJob.DEFAULT_TRIALS;
 
   private final int trials;
-  private RestorePoint restorePoint = new RestorePoint.Latest();
-  private String column = "area";
+  private @Nullable RestorePoint restorePoint;
+  private String column = AnalyseJob.DEFAULT_GROUPS;
 
   private AnalysisOptions(int trials) {
     this.trials = trials;
@@ -21,15 +25,13 @@ public final class AnalysisOptions {
 
   /** Measures activity in this number of trials of each task, which must be even. */
   public static AnalysisOptions trials(int number) {
-    if (number < 2 || number % 2 != 0) {
-      throw new ConfigException("trials = " + number + ": must be an even number, at least 2, because halves of the trials are compared");
-    }
+    AnalyseJob.requireEven(number);
     return new AnalysisOptions(number);
   }
 
-  /** Analyses another checkpoint than the newest: {@code best}, or the number of its loop. */
+  /** Analyses a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public AnalysisOptions restore(String checkpoint) {
-    restorePoint = TrainOptions.checkpoint(checkpoint);
+    restorePoint = RestorePoint.of(checkpoint);
     return this;
   }
 
@@ -39,15 +41,7 @@ public final class AnalysisOptions {
     return this;
   }
 
-  int trials() {
-    return trials;
-  }
-
-  RestorePoint restorePoint() {
-    return restorePoint;
-  }
-
-  String column() {
-    return column;
+  AnalyseJob.Request request(Path directory) {
+    return new AnalyseJob.Request(List.of(directory), trials, column, restorePoint);
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain;
 
+import io.entrain.analysis.LearnedReader;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
@@ -8,24 +9,27 @@ import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TaskTables;
-import io.entrain.export.ExportedNetwork;
-import io.entrain.export.NetworkExport;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.initialisation.InitReport;
+import io.entrain.job.AnalyseJob;
+import io.entrain.job.Checkpoints;
+import io.entrain.job.CompareJob;
+import io.entrain.job.ConvertJob;
+import io.entrain.job.ExportJob;
+import io.entrain.job.FitJob;
+import io.entrain.job.InitJob;
+import io.entrain.job.InspectJob;
+import io.entrain.job.JobContext;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.ReportJob;
+import io.entrain.job.SweepJob;
+import io.entrain.job.TestJob;
+import io.entrain.job.TrainJob;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
-import io.entrain.perturbation.PerturbationResults;
-import io.entrain.perturbation.PerturbationRunner;
-import io.entrain.sweep.Combination;
-import io.entrain.sweep.NetworkResult;
-import io.entrain.sweep.Sweep;
-import io.entrain.sweep.SweepFolder;
-import io.entrain.sweep.SweepListener;
-import io.entrain.sweep.SweepTable;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
@@ -33,7 +37,6 @@ import io.entrain.training.NetworkTrainer;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -41,8 +44,8 @@ import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * An experiment in a data directory. All files are those of the commands {@code entrain init}, {@code train}, {@code test} and {@code
- * plot}, so a program and the commands can work on the same directory in turn.
+ * An experiment in a data directory. The methods run the same jobs as the commands, so a program and the commands can work on the same
+ * directory in turn.
  *
  * <pre>{@code
  * Entrain network = Entrain.open(Path.of("my-data"));
@@ -50,6 +53,17 @@ import java.util.concurrent.atomic.AtomicReference;
  * network.train(TrainOptions.loops(100));
  * double[] rate = network.test(TestOptions.trials(100)).psth(0);
  * }</pre>
+ *
+ * <p>A network for a recording needs no parameters:
+ *
+ * <pre>{@code
+ * Entrain.convert(Path.of("session.nwb"), Path.of("session.h5"), ConvertOptions.defaults().align("cue").window(-1, 2).folds(5));
+ * FitResult fit = Entrain.fit(Path.of("my-network"), Path.of("session.h5"), FitOptions.defaults().seed(1));
+ * double explained = fit.comparison().orElseThrow().score().explained();
+ * }</pre>
+ *
+ * <p>The <b>default checkpoint</b> is the one that a fit has selected, unless the network was trained since. Otherwise it is the newest
+ * one, or the untrained network if there is none.
  *
  * <p>Neurons, tasks and trials count from 0, loops from 1. Methods that compute block until they are finished. A mistake of the user is a
  * {@link ConfigException}, a file that is missing or damaged a {@link io.entrain.files.DataFileException}; their messages say what to do.
@@ -92,6 +106,39 @@ public final class Entrain {
     Directories.create(directory);
     AtomicFile.writeText(file, String.join("\n", settings) + "\n");
     return open(directory);
+  }
+
+  /**
+   * Reads a recording in any format that {@link #convert} knows, and says what it contains.
+   *
+   * @param options only those count that say how the files are to be read
+   * @throws ConfigException if it is no recording, or if the files do not say enough; the message names the option that is needed
+   */
+  public static Inspection inspect(Path recording, ConvertOptions options) {
+    return Inspection.of(recording, InspectJob.run(new InspectJob.Request(recording, options.hints()), options.context()));
+  }
+
+  /**
+   * Cuts a recording into trials, and writes their spikes and mean rates to a file for {@link #fit}.
+   *
+   * @param source a file or folder
+   * @throws ConfigException if an option is invalid, or does not fit the recording
+   */
+  public static ConversionResult convert(Path source, Path target, ConvertOptions options) {
+    return ConversionResult.of(ConvertJob.run(options.request(source, target), options.context()));
+  }
+
+  /**
+   * Trains a network on a converted recording, with parameters that follow from it, and scores the network in held-out trials. Figures are
+   * drawn by {@link #plot}. If the calling thread is interrupted, the fit is {@linkplain Progress#cancelRequested cancelled}; the same call
+   * continues it.
+   *
+   * @param directory a new data directory, one with a parameter file, or that of an earlier fit to this recording
+   * @throws ConfigException if an option is invalid, or contradicts what the directory has recorded
+   */
+  public static FitResult fit(Path directory, Path recording, FitOptions options) {
+    FitJob.Result result = options.run(directory, recording);
+    return FitResult.of(open(directory), result);
   }
 
   /** The same experiment, computed by this number of threads. By default, there are as many as its size makes useful. */
@@ -141,8 +188,9 @@ public final class Entrain {
    * @throws ConfigException if an option is invalid, or if the directory is in use by another command or program
    */
   public InitialRates init(InitOptions options) {
-    InitReport report = initialise(options.resolve(threads(neurons())), new ProgressAdapter(progress, 0));
-    report.notes().forEach(progress::notice);
+    InitReport report = InitJob.run(InitJob.Request.of(directory(), options.sources(directory())), context()).report();
+    experiment.set(LocalExperiment.open(directory()));
+    report.notes().stream().filter(note -> !InitReport.isWarning(note)).forEach(progress::notice);
     return new InitialRates(report.excitatoryRateHz(), report.inhibitoryRateHz());
   }
 
@@ -162,9 +210,9 @@ public final class Entrain {
    * @throws ConfigException if an option is invalid, or if the directory is in use by another command or program
    */
   public LearningCurve train(TrainOptions options) {
-    io.entrain.training.TrainOptions resolved = options.resolve();
-    ProgressAdapter listener = new ProgressAdapter(progress, resolved.loops());
-    return LearningCurve.of(listener.train(() -> experiment().train(resolved, threads(neurons()), listener)));
+    TrainJob.Request request = new TrainJob.Request(directory(), options.resolve(), false);
+    ProgressAdapter listener = new ProgressAdapter(progress);
+    return LearningCurve.of(listener.train(() -> TrainJob.run(request, listener.context(threads))).loops());
   }
 
   /**
@@ -173,8 +221,27 @@ public final class Entrain {
    * @return the trials of the first task; those of others by {@link TestTrials#task}
    */
   public TestTrials test(TestOptions options) {
-    ProgressAdapter listener = new ProgressAdapter(progress, 0);
-    return new TestTrials(experiment().test(options.resolve(parallelTrials()), listener, listener), 0);
+    return new TestTrials(TestJob.run(options.request(directory()), context()).results(), 0);
+  }
+
+  /**
+   * Compares the last test with a recording, and writes tables to the data directory. The test must have {@linkplain TestOptions#saveSpikes
+   * saved its spikes}, as that of a fit does.
+   *
+   * @throws ConfigException if the network has learned another recording, or the fold that the options name
+   */
+  public ComparisonResult compare(Path recording, CompareOptions options) {
+    return ComparisonResult.of(CompareJob.run(options.request(directory(), recording), context()));
+  }
+
+  /** Writes all results as the page {@code report.html} in the data directory, and returns this file. */
+  public Path report() {
+    return ReportJob.run(new ReportJob.Request(directory(), null, null), context()).file();
+  }
+
+  /** Writes the report to a file. It also shows the learning curve of another network, and which parameters differ. */
+  public Path report(Path file, Entrain other) {
+    return ReportJob.run(new ReportJob.Request(directory(), file, other.directory()), context()).file();
   }
 
   /**
@@ -184,15 +251,8 @@ public final class Entrain {
    * @return the effect in the first task; those in others by {@link PerturbationEffect#task}
    */
   public PerturbationEffect perturb(Perturbation perturbation) {
-    List<PerturbationResults> results = new ArrayList<>();
-    PerturbationRunner.run(
-        experiment(), List.of(perturbation.choice()), perturbation.options(parallelTrials()),
-        new ProgressAdapter(progress, 0), results::add);
-    return new PerturbationEffect(results.getFirst(), 0);
-  }
-
-  private int parallelTrials() {
-    return threads == 0 ? Runtime.getRuntime().availableProcessors() : threads;
+    PerturbJob.Result result = PerturbJob.run(perturbation.request(directory()), context());
+    return new PerturbationEffect(result.effects().getFirst().results(), 0, result.warnings());
   }
 
   /**
@@ -203,18 +263,7 @@ public final class Entrain {
    * @throws ConfigException if a value is invalid
    */
   public List<SweepEntry> sweep(SweepOptions options) {
-    int parallel = threads == 0 ? Runtime.getRuntime().availableProcessors() : threads;
-    SweepListener listener = new SweepListener() {
-      @Override
-      public void warn(Combination combination, String message) {
-        progress.notice(combination.name() + ": " + message);
-      }
-    };
-    SweepFolder folder = SweepFolder.open(directory(), options.common());
-    Sweep sweep = new Sweep(directory(), folder, options.combinations(), options.resolve(directory(), parallel), listener);
-    List<NetworkResult> results = sweep.run();
-    SweepTable.write(folder, results);
-    return results.stream().map(SweepEntry::of).toList();
+    return SweepJob.run(options.request(directory()), context()).networks().stream().map(SweepEntry::of).toList();
   }
 
   /**
@@ -224,7 +273,9 @@ public final class Entrain {
    */
   @Deprecated
   public InitReport init(io.entrain.initialisation.InitOptions options, ProgressListener listener) {
-    return initialise(options, listener);
+    InitReport report = experiment().init(options, listener);
+    experiment.set(LocalExperiment.open(directory()));
+    return report;
   }
 
   /**
@@ -234,7 +285,7 @@ public final class Entrain {
    */
   @Deprecated
   public List<LoopSummary> train(io.entrain.training.TrainOptions options, TrainingListener listener) {
-    return experiment().train(options, threads(neurons()), listener);
+    return experiment().train(options, threads == 0 ? NetworkTrainer.usefulThreads(neurons()) : threads, listener);
   }
 
   /**
@@ -296,14 +347,20 @@ public final class Entrain {
         Experiment.read(experiment().directory()).tasks().stream().map(TaskTables::targets).toList(), config().time().learnEveryMs());
   }
 
-  /** The plastic weights in the newest checkpoint; the initial ones if there is none. */
+  /** The plastic weights in the default checkpoint. */
   public Weights weights() {
-    return learned().weights(new RestorePoint.Latest());
+    return weights(defaultCheckpoint());
   }
 
   /** The plastic weights in a checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public Weights weights(String checkpoint) {
-    return learned().weights(TrainOptions.checkpoint(checkpoint));
+    return weights(RestorePoint.of(checkpoint));
+  }
+
+  private Weights weights(RestorePoint checkpoint) {
+    Experiment read = Experiment.read(experiment().directory());
+    LearnedReader.Restored restored = learned().restore(read, checkpoint);
+    return new Weights(restored.loop(), restored.synapses(read));
   }
 
   /** As {@link #analyse(AnalysisOptions)}, in {@value AnalysisOptions#DEFAULT_TRIALS} trials of each task. */
@@ -317,7 +374,7 @@ public final class Entrain {
    * @throws ConfigException if an option is invalid
    */
   public NetworkAnalysis analyse(AnalysisOptions options) {
-    return new NetworkAnalyser(experiment().directory(), progress).analyse(options, threads(neurons()));
+    return AnalyseJob.run(options.request(directory()), context()).networks().getFirst().analysis();
   }
 
   /**
@@ -327,39 +384,39 @@ public final class Entrain {
    * @throws ConfigException if an option is invalid, or if the format has no such cells
    */
   public List<Path> export(ExportOptions options) {
-    options.format().requireCells(parameter("cell_model"));
-    Experiment read = Experiment.read(experiment().directory());
-    Weights weights = learned().weights(read, options.restorePoint());
-    ExportedNetwork network = ExportedNetwork.of(read, weights.synapses(), options.task(), options.trial());
-    return NetworkExport.write(network, NeuronAttributes.read(directory(), neurons()), options.format(), options.folder(directory()));
+    return ExportJob.run(options.request(directory()), context()).files();
   }
 
   /**
-   * The covariance P of a neuron in the newest checkpoint; the initial one if there is none.
+   * The covariance P of a neuron in the default checkpoint.
    *
    * @throws ConfigException if the network keeps a history of spike traces instead ({@code PCompute = small})
    */
   public Covariance covariance(int neuron) {
-    return learned().covariance(neuron);
+    LearnedReader.GainState state = learned().covariance(neuron, defaultCheckpoint());
+    return new Covariance(state.inputs(), state.values());
   }
 
   /**
-   * The spike traces in the last updates of the weights of a neuron, from the newest checkpoint.
+   * The spike traces in the last updates of the weights of a neuron, from the default checkpoint.
    *
    * @throws ConfigException if the network keeps covariances instead ({@code PCompute} is not {@code small})
    */
   public TraceHistory history(int neuron) {
-    return learned().history(neuron);
+    LearnedReader.GainState state = learned().history(neuron, defaultCheckpoint());
+    return new TraceHistory(state.inputs(), state.values());
   }
 
   private LearnedReader learned() {
     return new LearnedReader(experiment().directory(), progress::notice);
   }
 
-  private InitReport initialise(io.entrain.initialisation.InitOptions options, ProgressListener listener) {
-    InitReport report = experiment().init(options, listener);
-    experiment.set(LocalExperiment.open(directory()));
-    return report;
+  private RestorePoint defaultCheckpoint() {
+    return Checkpoints.chosenOrLatest(experiment().directory(), null);
+  }
+
+  private JobContext context() {
+    return new ProgressAdapter(progress).context(threads);
   }
 
   private LocalExperiment experiment() {
@@ -368,10 +425,6 @@ public final class Entrain {
 
   private int neurons() {
     return config().population().neurons();
-  }
-
-  private int threads(int neurons) {
-    return threads == 0 ? NetworkTrainer.usefulThreads(neurons) : threads;
   }
 
   /** Such as {@code my-data: 4096 neurons, trained for 100 loops}. */

@@ -2,16 +2,17 @@ package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.export.ExportFormat;
+import io.entrain.job.ExportJob;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of an export. Begin with {@link #to}; the other methods change these options and return them. By default, the newest checkpoint
- * is exported, or the untrained network if there is none, with the inputs of the first test trial of the first task.
+ * Options of an export. Begin with {@link #to}; the other methods change these options and return them. By default, the
+ * {@linkplain Entrain default checkpoint} is exported, with the inputs of the first test trial of the first task.
  */
 public final class ExportOptions {
   private final ExportFormat format;
-  private RestorePoint restorePoint = new RestorePoint.Latest();
+  private @Nullable RestorePoint restorePoint;
   private int task;
   private int trial;
   private @Nullable Path folder;
@@ -25,9 +26,9 @@ public final class ExportOptions {
     return new ExportOptions(ExportFormat.parse(format));
   }
 
-  /** Exports another checkpoint than the newest: {@code best}, or the number of its loop. */
+  /** Exports a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public ExportOptions restore(String checkpoint) {
-    restorePoint = TrainOptions.checkpoint(checkpoint);
+    restorePoint = RestorePoint.of(checkpoint);
     return this;
   }
 
@@ -49,23 +50,7 @@ public final class ExportOptions {
     return this;
   }
 
-  ExportFormat format() {
-    return format;
-  }
-
-  RestorePoint restorePoint() {
-    return restorePoint;
-  }
-
-  int task() {
-    return task;
-  }
-
-  int trial() {
-    return trial;
-  }
-
-  Path folder(Path directory) {
-    return folder == null ? directory.resolve(format.folder()) : folder;
+  ExportJob.Request request(Path directory) {
+    return new ExportJob.Request(directory, format, task, trial, restorePoint, folder);
   }
 }

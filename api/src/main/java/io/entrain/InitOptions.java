@@ -1,26 +1,18 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
-import io.entrain.config.DatasetReference;
-import io.entrain.experiment.ExperimentGenerator;
-import io.entrain.experiment.NeuronChoice;
-import io.entrain.initialisation.WiringOptions;
 import io.entrain.network.EdgeList;
-import io.entrain.recording.FeedForwardSource;
-import io.entrain.recording.TableFile;
-import io.entrain.recording.TargetSource;
+import io.entrain.provenance.InitSources;
+import io.entrain.session.format.EdgeFile;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of an initialisation: where the targets and the wiring come from. Begin with {@link #generated}, {@link #currents} or {@link
  * #rates}; the other methods change these options and return them.
- *
- * <p>For users of the Java API. It only fills in {@link io.entrain.initialisation.InitOptions}, which commands use too.
  */
 public final class InitOptions {
   private enum Kind {
@@ -32,15 +24,16 @@ public final class InitOptions {
   private final Kind kind;
   private final List<Path> files;
   private int tasks;
-  private Optional<String> dataset = Optional.empty();
-  private Optional<TargetSource.Rows> rows = Optional.empty();
-  private Optional<DatasetReference> neuronMap = Optional.empty();
-  private boolean subtractExternalInput = true;
-  private List<TableFile> feedForwardRates = List.of();
-  private Optional<EdgeList> plasticSynapses = Optional.empty();
-  private Optional<EdgeList> staticSynapses = Optional.empty();
-  private Optional<String> excitatoryNeurons = Optional.empty();
-  private Optional<String> permittedSynapses = Optional.empty();
+  private @Nullable String dataset;
+  private @Nullable String rows;
+  private @Nullable String neuronMap;
+  private @Nullable Integer fold;
+  private boolean keepExternalInput;
+  private List<Path> feedForwardRates = List.of();
+  private @Nullable EdgeList plasticSynapses;
+  private @Nullable EdgeList staticSynapses;
+  private @Nullable String excitatoryNeurons;
+  private @Nullable String permittedSynapses;
 
   private InitOptions(Kind kind, Path... files) {
     this.kind = kind;
@@ -73,49 +66,56 @@ public final class InitOptions {
 
   /** Name of the dataset in the files; needed if they contain several tables. */
   public InitOptions dataset(String name) {
-    dataset = Optional.of(name);
+    dataset = name;
+    return this;
+  }
+
+  /** Learns only the trials outside of this fold of a converted recording, counted from 1. */
+  public InitOptions fold(int number) {
+    ConfigException.requireAtLeast(1, "fold", number);
+    fold = number;
     return this;
   }
 
   /** Uses only some rows of the files: {@code first} to {@code last}, counted from 0, both included. */
   public InitOptions rows(int first, int last) {
-    rows = Optional.of(new TargetSource.Rows(first, last));
+    rows = first + ":" + last;
     return this;
   }
 
   /** Names a dataset with the column in the files for each neuron, counted from 0; -1: the neuron is not trained. */
   public InitOptions neuronMap(Path file, String name) {
-    neuronMap = Optional.of(new DatasetReference(file, name));
+    neuronMap = file + (name.startsWith("/") ? ":" : ":/") + name;
     return this;
   }
 
   /** Does not subtract the constant external input from currents that are computed from rates. */
   public InitOptions keepExternalInput() {
-    subtractExternalInput = false;
+    keepExternalInput = true;
     return this;
   }
 
   /** Recorded rates (Hz) of the {@code LX} feed-forward neurons: a file for each task, or one for all. */
   public InitOptions feedForwardRates(Path... recorded) {
-    feedForwardRates = Arrays.stream(recorded).map(file -> new TableFile(file, Optional.empty())).toList();
+    feedForwardRates = List.of(recorded);
     return this;
   }
 
   /**
-   * Lists the plastic synapses, which are otherwise drawn.
+   * Lists the plastic synapses, which are otherwise drawn. The list is saved in the data directory.
    *
    * @param from presynaptic neuron of each synapse, from 0
    * @param to postsynaptic neuron of each synapse
    * @param weightsMs weight of each synapse, ms; none: weights begin with the values of the parameters
    */
   public InitOptions wiring(int[] from, int[] to, double... weightsMs) {
-    plasticSynapses = Optional.of(edges("wiring", from, to, weightsMs));
+    plasticSynapses = edges("wiring", from, to, weightsMs);
     return this;
   }
 
   /** Lists the static synapses, as {@link #wiring} does the plastic ones. */
   public InitOptions staticWiring(int[] from, int[] to, double... weightsMs) {
-    staticSynapses = Optional.of(edges("static wiring", from, to, weightsMs));
+    staticSynapses = edges("static wiring", from, to, weightsMs);
     return this;
   }
 
@@ -130,29 +130,30 @@ public final class InitOptions {
 
   /** The excitatory neurons, such as {@code type == "pyramidal"}, by the columns of {@code neurons.csv}; by default, the first ones. */
   public InitOptions excitatory(String condition) {
-    excitatoryNeurons = Optional.of(condition);
+    excitatoryNeurons = condition;
     return this;
   }
 
   /** Draws only the plastic synapses that a condition permits, such as {@code from.area == "TH" && to.area == "ALM"}. */
   public InitOptions connect(String condition) {
-    permittedSynapses = Optional.of(condition);
+    permittedSynapses = condition;
     return this;
   }
 
-  io.entrain.initialisation.InitOptions resolve(int threads) {
-    TargetSource.Activity activity =
-        kind == Kind.RATES
-            ? new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), subtractExternalInput)
-            : new TargetSource.Activity.Currents();
-    return new io.entrain.initialisation.InitOptions(
-        tasks,
-        kind == Kind.GENERATED ? null : new TargetSource(activity, files, dataset, Optional.empty(), rows, neuronMap),
-        feedForwardRates.isEmpty() ? null : new FeedForwardSource(feedForwardRates, Optional.empty(), rows),
-        threads,
-        ExperimentGenerator.LARGEST_STIMULUS,
-        NeuronChoice.ALL,
-        new WiringOptions(plasticSynapses, staticSynapses, excitatoryNeurons, permittedSynapses));
+  /** Options that do not apply to this kind of targets are ignored. Synapses are saved, so that the directory can record their source. */
+  InitSources sources(Path directory) {
+    boolean recorded = kind != Kind.GENERATED;
+    return new InitSources(
+        names(kind == Kind.CURRENTS ? files : List.of()), names(kind == Kind.RATES ? files : List.of()), names(feedForwardRates),
+        recorded ? dataset : null, null, recorded || !feedForwardRates.isEmpty() ? rows : null, recorded ? neuronMap : null, fold, null,
+        null,
+        null, keepExternalInput && kind == Kind.RATES, tasks == 0 ? null : tasks, null,
+        plasticSynapses == null ? null : EdgeFile.save(plasticSynapses, directory),
+        staticSynapses == null ? null : EdgeFile.save(staticSynapses, directory), excitatoryNeurons, permittedSynapses);
+  }
+
+  private static List<String> names(List<Path> paths) {
+    return paths.stream().map(Path::toString).toList();
   }
 
   /** Such as {@code rates from left.h5, right.h5}. */

@@ -1,17 +1,19 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.job.PerturbJob;
+import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.InputChange;
-import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
+import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A change to some neurons, synapses or inputs, and how it is tested. Begin with {@link #silence}, {@link #drive}, {@link #cut},
  * {@link #shift}, {@link #strength} or {@link #mix}; the other methods change this object and return it. By default, the change lasts for
- * the whole trial, and the newest checkpoint is tested in {@value PerturbationOptions#TRIALS} pairs of trials.
+ * the whole trial, and the {@linkplain Entrain default checkpoint} is tested in {@value PerturbationOptions#TRIALS} pairs of trials.
  *
  * <p>Neurons are chosen by a condition on the columns of {@code neurons.csv}, on {@code neuron} (from 1) and {@code excitatory}, such as
  * {@code area == "ALM"}; or as a percentage, such as {@code 10%}.
@@ -22,6 +24,7 @@ public final class Perturbation {
   private @Nullable Double toMs;
   private int trials = PerturbationOptions.TRIALS;
   private int controls;
+  private boolean saveSpikes;
   private @Nullable RestorePoint restorePoint;
 
   private Perturbation(Change change) {
@@ -84,17 +87,24 @@ public final class Perturbation {
     return this;
   }
 
-  /** Tests another checkpoint than the newest: {@code best}, or the number of its loop. */
+  /** Tests a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public Perturbation restore(String checkpoint) {
-    restorePoint = TrainOptions.checkpoint(checkpoint);
+    restorePoint = RestorePoint.of(checkpoint);
     return this;
   }
 
-  PerturbationChoice choice() {
-    return new PerturbationChoice("", change, fromMs, toMs);
+  /** Also saves the spikes of all neurons, which {@link Entrain#compare} needs. */
+  public Perturbation saveSpikes() {
+    saveSpikes = true;
+    return this;
   }
 
-  PerturbationOptions options(int threads) {
-    return new PerturbationOptions(trials, controls, restorePoint, threads);
+  PerturbJob.Request request(Path directory) {
+    return new PerturbJob.Request(
+        directory, change, time(fromMs), time(toMs), null, trials, controls, restorePoint, saveSpikes ? SpikeFormat.SONATA : null);
+  }
+
+  private static @Nullable String time(@Nullable Double ms) {
+    return ms == null || ms.isInfinite() ? null : ms.toString();
   }
 }

@@ -1,10 +1,12 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
+import io.entrain.job.Warning;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TimeBins.Period;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -15,10 +17,12 @@ import java.util.stream.IntStream;
 public final class PerturbationEffect {
   private final PerturbationResults results;
   private final int task;
+  private final List<Warning> warnings;
 
-  PerturbationEffect(PerturbationResults results, int task) {
+  PerturbationEffect(PerturbationResults results, int task, List<Warning> warnings) {
     this.results = results;
     this.task = task;
+    this.warnings = warnings;
   }
 
   /** Number of tasks that were tested. */
@@ -31,7 +35,22 @@ public final class PerturbationEffect {
     if (index < 0 || index >= tasks()) {
       throw new ConfigException("task " + index + ": must be 0 to " + (tasks() - 1));
     }
-    return new PerturbationEffect(results, index);
+    return new PerturbationEffect(results, index, warnings);
+  }
+
+  /** What must be known before the effect is believed, such as that the recording does not determine it. */
+  public List<Warning> warnings() {
+    return warnings;
+  }
+
+  /** The name of the files with the results. */
+  public String name() {
+    return results.choice().fileName();
+  }
+
+  /** The checkpoint that was perturbed; 0: the untrained network. */
+  public int loop() {
+    return results.checkpointLoop();
   }
 
   /** The perturbed neurons. Feed-forward neurons follow the others. */

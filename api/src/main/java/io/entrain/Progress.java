@@ -1,7 +1,7 @@
 package io.entrain;
 
 /**
- * Receives what happens while an experiment is initialised, trained or tested. Every method has a default that does nothing. The methods
+ * Receives what happens while a job runs. Every method has a default that does nothing. The methods
  * are called from other threads than the one that started the work, so they must be thread-safe.
  */
 public interface Progress {
@@ -24,6 +24,14 @@ public interface Progress {
 
   /** Called between training loops; true ends the training after a last checkpoint. */
   default boolean stopRequested() {
+    return false;
+  }
+
+  /**
+   * Called whenever a job reports its progress; true cancels it. Training ends as with {@link #stopRequested}. Any other step throws a
+   * {@link java.util.concurrent.CancellationException}, and leaves the earlier results in the data directory as they are.
+   */
+  default boolean cancelRequested() {
     return false;
   }
 }

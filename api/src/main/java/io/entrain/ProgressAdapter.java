@@ -1,33 +1,34 @@
 package io.entrain;
 
-import io.entrain.experiment.ProgressListener;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.Warning;
 import io.entrain.training.LoopSummary;
-import io.entrain.training.TrainingListener;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Passes what happens during an operation on to a {@link Progress}, and ends training if the calling thread is interrupted. */
-final class ProgressAdapter implements TrainingListener, ProgressListener {
+/** Passes what happens during a job on to a {@link Progress}, and cancels a job that trains if the calling thread is interrupted. */
+final class ProgressAdapter implements JobListener {
   private final Progress progress;
-  private final int loops;
-  private int done;
   private volatile boolean interrupted;
 
-  /** {@code loops}: number of loops to train; 0 for other operations. */
-  ProgressAdapter(Progress progress, int loops) {
+  ProgressAdapter(Progress progress) {
     this.progress = progress;
-    this.loops = loops;
+  }
+
+  /** {@code threads}: 0 for the default. */
+  JobContext context(int threads) {
+    return JobContext.local(threads == 0 ? null : threads, this);
   }
 
   /**
    * Trains in a separate thread, because an interrupt closes the files that a thread writes. This thread is in no group that the caller
    * could interrupt as a whole, as JShell does on Ctrl-C. If the calling thread is interrupted, training ends after the current loop.
    */
-  List<LoopSummary> train(Callable<List<LoopSummary>> training) {
-    FutureTask<List<LoopSummary>> task = new FutureTask<>(training);
+  <T> T train(Callable<T> training) {
+    FutureTask<T> task = new FutureTask<>(training);
     ThreadGroup group = Thread.currentThread().getThreadGroup();
     while (group.getParent() != null) {
       group = group.getParent();
@@ -56,9 +57,7 @@ final class ProgressAdapter implements TrainingListener, ProgressListener {
 
   @Override
   public void loopCompleted(LoopSummary summary) {
-    done++;
     progress.loopCompleted(LearningCurve.Loop.of(summary));
-    progress.advanced("training", done, loops);
   }
 
   @Override
@@ -67,8 +66,8 @@ final class ProgressAdapter implements TrainingListener, ProgressListener {
   }
 
   @Override
-  public void warn(String message) {
-    progress.notice(message);
+  public void warn(Warning warning) {
+    progress.notice(warning.message());
   }
 
   @Override
@@ -78,6 +77,11 @@ final class ProgressAdapter implements TrainingListener, ProgressListener {
 
   @Override
   public boolean stopRequested() {
-    return interrupted || progress.stopRequested();
+    return progress.stopRequested();
+  }
+
+  @Override
+  public boolean cancelRequested() {
+    return interrupted || progress.cancelRequested();
   }
 }

@@ -1,11 +1,8 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
-import io.entrain.experiment.ExperimentFiles;
-import io.entrain.sweep.Combination;
-import io.entrain.sweep.Sweep;
+import io.entrain.job.SweepJob;
 import io.entrain.sweep.SweptParameter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SweepOptions {
   /** Default number of trials in which each network is tested. */
-  public static final int DEFAULT_TRIALS = 40;
+  public static final int DEFAULT_TRIALS = SweepJob.DEFAULT_TRIALS;
 
   private final int loops;
   private final List<SweptParameter> swept = new ArrayList<>();
@@ -52,25 +49,13 @@ public final class SweepOptions {
     return this;
   }
 
-  /** How each network is initialised; necessary if the data directory has recorded targets. */
+  /** Initialises the networks from other sources than those that the data directory has recorded. */
   public SweepOptions init(InitOptions options) {
     init = options;
     return this;
   }
 
-  List<Combination> combinations() {
-    return Combination.of(swept);
-  }
-
-  Sweep.Options resolve(Path directory, int threads) {
-    if (init == null && Files.exists(directory.resolve(ExperimentFiles.RATES))) {
-      throw new ConfigException(directory + ": has recorded targets; name them for the sweep with SweepOptions.init");
-    }
-    return new Sweep.Options(loops, trials, threads, (init == null ? InitOptions.generated() : init).resolve(1));
-  }
-
-  /** What the networks have in common besides their parameters. */
-  String common() {
-    return init == null ? "" : init.toString();
+  SweepJob.Request request(Path directory) {
+    return new SweepJob.Request(directory, swept, loops, trials, init == null ? null : init.sources(directory), false);
   }
 }

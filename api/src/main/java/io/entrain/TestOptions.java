@@ -1,17 +1,19 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.job.TestJob;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.training.TestOptions.SpikeOutput;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a test. Begin with {@link #trials}; the other methods change these options and return them. By default, the newest checkpoint
- * is tested, or the untrained network if there is none, and the first {@code example_neurons} neurons and some that figures show are
- * recorded.
- *
- * <p>For users of the Java API. It only fills in {@link io.entrain.training.TestOptions}, which commands and clusters use too.
+ * Options of a test. Begin with {@link #trials}; the other methods change these options and return them. By default, the
+ * {@linkplain Entrain default checkpoint} is tested, and the first {@code example_neurons} neurons and some that figures show are recorded.
  */
 public final class TestOptions {
   private final int trials;
+  private boolean saveSpikes;
   private int @Nullable [] neurons;
   private @Nullable RestorePoint restorePoint;
 
@@ -30,13 +32,19 @@ public final class TestOptions {
     return this;
   }
 
-  /** Tests another checkpoint than the newest: {@code best}, or the number of its loop. */
+  /** Tests a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public TestOptions restore(String checkpoint) {
-    restorePoint = TrainOptions.checkpoint(checkpoint);
+    restorePoint = RestorePoint.of(checkpoint);
     return this;
   }
 
-  io.entrain.training.TestOptions resolve(int threads) {
-    return new io.entrain.training.TestOptions(trials, neurons, restorePoint, threads);
+  /** Also saves the spikes of all neurons, which {@link Entrain#compare} needs. */
+  public TestOptions saveSpikes() {
+    saveSpikes = true;
+    return this;
+  }
+
+  TestJob.Request request(Path directory) {
+    return new TestJob.Request(directory, trials, neurons, restorePoint, saveSpikes ? new SpikeOutput(null, SpikeFormat.SONATA) : null);
   }
 }

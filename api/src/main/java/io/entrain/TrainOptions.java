@@ -1,7 +1,6 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.config.ConfigException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ public final class TrainOptions {
 
   /** Continues from a checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public TrainOptions restore(String checkpoint) {
-    restorePoint = checkpoint(checkpoint);
+    restorePoint = RestorePoint.of(checkpoint);
     return this;
   }
 
@@ -75,10 +74,5 @@ public final class TrainOptions {
   io.entrain.training.TrainOptions resolve() {
     return new io.entrain.training.TrainOptions(
         loops, correlationInterval, saveBest, restorePoint, checkpointEvery, checkpointLoops, validation, patience);
-  }
-
-  static RestorePoint checkpoint(String text) {
-    return RestorePoint.parse(text)
-        .orElseThrow(() -> new ConfigException("checkpoint " + text + ": must be latest, best, or the number of a loop"));
   }
 }

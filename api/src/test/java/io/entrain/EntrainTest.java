@@ -48,7 +48,7 @@ final class EntrainTest {
   @Test
   void shouldTrainLikeTheEngine() {
     LocalExperiment engine = LocalExperiment.open(Entrain.create(folder.resolve("engine"), SMALL).directory());
-    engine.init(InitOptions.generated().tasks(2).resolve(1), (phase, done, total) -> {});
+    engine.init(new io.entrain.initialisation.InitOptions(2, null, 1), (phase, done, total) -> {});
     long[] digests =
         engine.train(TrainOptions.loops(4).resolve(), 1, new TrainingListener() {}).stream().mapToLong(loop -> loop.digest()).toArray();
     assertThat(curve.loops().stream().mapToLong(LearningCurve.Loop::digest).toArray()).isEqualTo(digests);

@@ -1,6 +1,7 @@
 package io.entrain.comparison;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
 import io.entrain.metrics.InputBalance;
 import java.util.List;
 
@@ -25,5 +26,10 @@ public record ComparisonResults(
     shares = List.copyOf(shares);
     areas = List.copyOf(areas);
     stimulations = List.copyOf(stimulations);
+  }
+
+  /** The main result: the share of the trained neurons in the last group of trials, which are the held-out ones if there are any. */
+  public VarianceShare score() {
+    return shares.reversed().stream().filter(share -> share.neurons().equals(NeuronRole.TRAINED)).findFirst().orElse(shares.getLast());
   }
 }

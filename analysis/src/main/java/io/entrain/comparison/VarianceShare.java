@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 public record VarianceShare(
     String trials, int trialCount, String neurons, int neuronCount, Share explainable, Share explained, Share explainedByMean) {
-  private static final String HELD_OUT = "held out";
+  public static final String HELD_OUT = "held out";
 
   private static final int FEWEST_FOLDS = 3;
 
@@ -51,6 +51,11 @@ public record VarianceShare(
       double squares = IntStream.range(0, parts.length).mapToDouble(i -> parts[i] - share * wholes[i]).map(value -> value * value).sum();
       return new Share(share, Math.sqrt(squares * parts.length / (parts.length - 1.0)) / whole);
     }
+  }
+
+  /** The same share under another name of its trials. */
+  public VarianceShare withTrials(String name) {
+    return new VarianceShare(name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean);
   }
 
   /** Whether the responses stand out from the noise, by two standard errors. */

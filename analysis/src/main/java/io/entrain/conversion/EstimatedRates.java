@@ -15,6 +15,7 @@ import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialEvents.Event;
 import io.entrain.recording.TrialRates;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -287,6 +288,11 @@ public final class EstimatedRates implements RatesToLearn {
             Optional.empty(), session.stimulations(), provenance())
             .write(target, responses.ratesHz(afterMs())));
     return estimate.isPresent();
+  }
+
+  /** Whether a file that {@link #write} wrote has these rates, bit for bit. */
+  public boolean isStoredIn(Path file) {
+    return estimate.isPresent() && Arrays.deepEquals(estimate.get().ratesHz(afterMs()).toArray(), ConvertedRecording.rates(file).toArray());
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */

@@ -1,5 +1,7 @@
 package io.entrain.perturbation;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Expression;
 import io.entrain.config.expression.Quantity;
@@ -66,6 +68,13 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
       };
     }
 
+    /** Inverse of {@link #text}. */
+    @JsonCreator
+    static Change of(String text) {
+      int space = text.indexOf(' ');
+      return parse(text.substring(0, Math.max(0, space)), text.substring(space + 1));
+    }
+
     /** The option of the command line. */
     String option();
 
@@ -73,6 +82,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     String condition();
 
     /** Such as {@code drive area == "ALM": 0.2}. */
+    @JsonValue
     default String text() {
       return option().substring(2) + " " + condition() + (this instanceof Drive drive ? ": " + ValueText.plain(drive.current()) : "");
     }
@@ -146,6 +156,12 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     boolean afterEvent = Stream.of(from, to).filter(Objects::nonNull).flatMap(BETWEEN_WORDS::splitAsStream).anyMatch(events::contains);
     String signs = times.replace("+", " plus ").replace("-", " minus ").replace("*", " times ").replace("/", " over ");
     return new PerturbationChoice(name.isEmpty() && afterEvent ? fileName(change.text() + signs) : name, change, fromMs, toMs);
+  }
+
+  /** As the other method, for times that are options of a command. */
+  public static PerturbationChoice of(
+      String name, Change change, @Nullable String from, @Nullable String to, Optional<RecordedTrials> trials) {
+    return of(name, change, from, to, "--", trials);
   }
 
   /**

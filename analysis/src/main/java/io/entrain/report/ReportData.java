@@ -13,7 +13,11 @@ import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.IoFailures;
+import io.entrain.files.Json;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.Recipe;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.ShardTimesFile;
@@ -93,6 +97,8 @@ public final class ReportData {
     if (!saved.isEmpty()) {
       json.set("checkpoints", checkpoints(saved));
     }
+    Recipe.of(directory, loaded, saved.isEmpty() ? 0 : saved.getFirst().checkpoint().loop()).forEach(json.putArray("recipe")::add);
+    ProvenanceFile.stored(directory).ifPresent(provenance -> json.set("provenance", provenance(provenance)));
     if (Files.exists(directory.resolve(ShardTimesFile.NAME))) {
       json.set("times", table(AttributeCsv.read(directory.resolve(ShardTimesFile.NAME))));
     }
@@ -121,6 +127,11 @@ public final class ReportData {
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
+  }
+
+  /** Without the seed, which the parameters have as a text: JavaScript would round the number. */
+  private static ObjectNode provenance(Provenance provenance) {
+    return Json.of(provenance).retain("program", "recording", "held_out_fold", "swept_from", "selection");
   }
 
   private static ArrayNode parameters(List<Parameter> parameters) {

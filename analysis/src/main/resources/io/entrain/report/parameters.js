@@ -21,11 +21,17 @@ const Parameters = () => {
 
 const Repeat = () => {
   const seed = data.parameters.find(parameter => parameter.key === "seed")?.value;
+  const { program, recording, held_out_fold: fold, swept_from: parent, selection } = data.provenance ?? {};
   return html`<section id="repeat"><h2>Repeat and cite</h2>
-    <p>${data.program}, the parameters above and seed ${seed} give the same weights, bit for bit, on any machine. Digest of the parameters:
-      ${" "}<code>${data.digest}</code>. Copy <code>entrain.conf</code> of this directory and, if there is one,${" "}
-      <code>seed.conf</code>. If there is <code>init-options.txt</code>, give its options to <code>init</code>:</p>
-    <pre>entrain init my-copy${"\n"}entrain train my-copy -n ${data.curve?.loops ?? 100}</pre>
+    <p>Seed ${seed}; digest of the parameters: <code>${data.digest}</code>.
+      ${recording && html` The network has learned <code>${recording.file}</code>, whose SHA-256 begins with <code>${recording.sha256}</code>${
+        fold ? `, without fold ${fold}` : ""}.`}
+      ${selection && ` The fit has selected the checkpoint of loop ${selection.loop}.`}</p>
+    ${data.recipe?.length ? html`<p>With ${program ?? "the release that made this directory"}, these commands give the same weights, bit for
+      bit, on any machine. Run them in the data directory. If <code>entrain.conf</code> includes other files, copy those too.</p>
+      <pre>${data.recipe.join("\n")}</pre>`
+    : parent ? html`<p>A sweep of <code>${parent}</code> made this network. The same sweep gives the same weights.</p>`
+    : html`<p>This directory does not record all that is needed to repeat it: it was imported, or made by an earlier release.</p>`}
     <p>Please cite Entrain, and the paper of the method: Arthur, Kim, Chen, Preibisch and Darshan (2023), <em>Frontiers in
       Neuroinformatics</em> 17:1099510, doi 10.3389/fninf.2023.1099510.</p></section>`;
 };

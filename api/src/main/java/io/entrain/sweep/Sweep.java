@@ -1,7 +1,7 @@
 package io.entrain.sweep;
 
 import io.entrain.config.ConfigException;
-import io.entrain.initialisation.InitOptions;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainingForecast;
@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 
 /**
  * Initialises, trains and tests networks that differ in some parameters: several side by side, each on one thread, as far as memory
@@ -26,9 +27,9 @@ public final class Sweep {
    *
    * @param loops last loop of each network
    * @param threads number of networks that are trained at the same time
-   * @param init how each network is initialised, besides the parameters
+   * @param initialiser initialises the directory of a network with its settings; is called by several threads at the same time
    */
-  public record Options(int loops, int trials, int threads, InitOptions init) {
+  public record Options(int loops, int trials, int threads, BiConsumer<Path, GivenSettings> initialiser) {
     /**
      * @throws ConfigException if a number is too small
      */
@@ -87,7 +88,7 @@ public final class Sweep {
   /** Initialises the networks, so that others can train them. Returns the networks that could not be initialised. */
   public List<NetworkResult> initialise() {
     return run(network -> {
-      network.initialise(options.init());
+      network.initialise(options.initialiser());
       return NetworkResult.incomplete(network.combination(), network.directory(), State.STOPPED, "not trained yet", 0);
     });
   }
@@ -164,7 +165,7 @@ public final class Sweep {
 
   private NetworkResult trained(SweptNetwork network) {
     if (!listener.stopRequested()) {
-      network.initialise(options.init());
+      network.initialise(options.initialiser());
       network.train(options.loops(), new Training(network.combination()));
     }
     int done = network.trained();

@@ -13,12 +13,18 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * The folder {@value #NAME} of a data directory: the networks of all its sweeps. Each has the parameters of the
@@ -35,6 +41,9 @@ public final class SweepFolder {
       "# What the networks of a sweep have in common. The other parameters are in %s.\n".formatted(GivenSettings.FILE_NAME);
   private static final GivenSettings ANY_SEED = new GivenSettings("", List.of(Setting.seed(0).line()));
   private static final String OPTION = "--set";
+  private static final String SOURCES = "the source of targets, inputs and wiring";
+  private static final String EARLIER_SOURCES = "options of init";
+  private static final String NO_SOURCES = "none";
 
   private final Path directory;
   private final Path folder;
@@ -51,26 +60,56 @@ public final class SweepFolder {
   /**
    * Opens the folder of a data directory, which need not exist yet.
    *
-   * @param options how the networks are initialised, besides the parameters, for display
+   * @param provenance what the networks are made from, besides the parameters
    * @throws ConfigException if a parameter of the directory is invalid, or has changed since the first sweep
    */
-  public static SweepFolder open(Path directory, String options) {
+  public static SweepFolder open(Path directory, Provenance provenance) {
     BaseParameters base = BaseParameters.of(directory);
     List<Parameter> parameters = new ArrayList<>(base.with(ANY_SEED).parameters());
-    parameters.add(new Parameter("options of init", options.isEmpty() ? "none" : options, "", Parameter.DERIVED));
+    InitSources sources = Objects.requireNonNull(ProvenanceFile.relativeTo(directory, provenance).sources());
+    parameters.add(new Parameter(SOURCES, origin(byFileNames(sources), provenance), "", Parameter.DERIVED));
     SweepFolder opened = new SweepFolder(directory, base, ParameterSnapshot.of(parameters));
-    opened.requireUnchanged(parameters);
+    opened.requireUnchanged(parameters, sources);
     return opened;
   }
 
-  private void requireUnchanged(List<Parameter> parameters) {
+  /** Where files lie does not matter, so that directories can be moved. A converted recording is recognised by its checksum. */
+  private static String byFileNames(InitSources sources) {
+    List<String> lines = sources.withFiles(Path.of(""), Path::getFileName).toLines();
+    return lines.isEmpty() ? NO_SOURCES : String.join(" ", lines);
+  }
+
+  private static String origin(String sources, Provenance provenance) {
+    Provenance.Recording recording = provenance.recording();
+    return recording == null
+        ? sources
+        : sources + " (recording " + recording.sha256() + ", held-out fold " + provenance.heldOutFold() + ")";
+  }
+
+  /** Whether earlier releases stored this text for the same sources: the options with absolute paths, or a description by the Java API. */
+  private static boolean isEarlierForm(String stored, InitSources sources) {
+    if (!stored.startsWith("-")) {
+      List<Path> files = sources.targetFiles();
+      return files.isEmpty()
+          ? stored.equals("generated") || stored.equals(NO_SOURCES) && sources.equals(InitSources.GENERATED)
+          : files.stream().allMatch(file -> stored.contains(String.valueOf(file.getFileName())));
+    }
+    return byFileNames(InitSources.ofLines(List.of(stored.split(" (?=--)")))).equals(byFileNames(sources));
+  }
+
+  private void requireUnchanged(List<Parameter> parameters, InitSources sources) {
     Path file = folder.resolve(COMMON);
     if (!Files.exists(file)) {
       return;
     }
     List<String> differences;
     try {
-      differences = ParameterSnapshot.parse(Files.readString(file)).differences(parameters);
+      Map<String, String> stored = new HashMap<>(ParameterSnapshot.parse(Files.readString(file)).values());
+      String earlier = stored.remove(EARLIER_SOURCES);
+      if (earlier != null) {
+        stored.put(SOURCES, isEarlierForm(earlier, sources) ? common.values().get(SOURCES) : earlier);
+      }
+      differences = new ParameterSnapshot(stored).differences(parameters);
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }

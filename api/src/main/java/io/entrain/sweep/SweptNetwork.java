@@ -9,7 +9,6 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
-import io.entrain.initialisation.InitOptions;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.training.LocalExperiment;
@@ -18,6 +17,7 @@ import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
 
 /**
  * One network of a sweep and its data directory. After an interruption, call the same steps again: they skip what is already done.
@@ -43,19 +43,17 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
         && ExperimentDirectory.local(directory, ConfigLoader.inspect(directory)).files().complete();
   }
 
-  /** {@code options}: those besides the parameters. */
-  void initialise(InitOptions options) {
+  void initialise(BiConsumer<Path, GivenSettings> initialiser) {
     if (!isInitialised()) {
       files.run();
-      LocalExperiment.init(directory, options.with(given), ProgressListener.NONE);
+      initialiser.accept(directory, given);
     }
   }
 
   /** Trains up to a loop, or until the listener wants to stop. */
   void train(int loops, TrainingListener listener) {
-    LocalExperiment network = LocalExperiment.open(directory);
-    for (int done = trained(network.directory()); done < loops && !listener.stopRequested(); done = trained(network.directory())) {
-      network.train(TrainOptions.ofLoops(loops - done).from(done == 0 ? null : new RestorePoint.Latest()), THREADS, listener);
+    if (trained() < loops) {
+      LocalExperiment.open(directory).train(TrainOptions.ofLoops(loops), true, THREADS, listener);
     }
   }
 

@@ -7,7 +7,10 @@ import io.entrain.Entrain;
 import io.entrain.SweepEntry;
 import io.entrain.SweepOptions;
 import io.entrain.config.ConfigException;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SweepIT {
+  private static final Provenance GENERATED = Provenance.of(InitSources.GENERATED, null, null);
   private static final SweepListener SILENT = new SweepListener() {};
 
   @TempDir
@@ -40,8 +44,10 @@ class SweepIT {
   }
 
   private static Sweep sweep(Path directory, List<Combination> combinations, int loops, SweepListener listener) {
-    Sweep.Options options = new Sweep.Options(loops, 4, 2, new InitOptions(0, null, 1));
-    return new Sweep(directory, SweepFolder.open(directory, ""), combinations, options, listener);
+    Sweep.Options options = new Sweep.Options(
+        loops, 4, 2,
+        (network, settings) -> LocalExperiment.init(network, new InitOptions(0, null, 1).with(settings), ProgressListener.NONE, _ -> {}));
+    return new Sweep(directory, SweepFolder.open(directory, GENERATED), combinations, options, listener);
   }
 
   private static List<NetworkResult> run(Path directory, int seeds, String... values) {
@@ -86,7 +92,7 @@ class SweepIT {
 
   @Test
   void shouldGoOnIfANetworkFails() throws IOException {
-    SweepFolder.open(data, "").create();
+    SweepFolder.open(data, GENERATED).create();
     Files.writeString(data.resolve("sweep").resolve("seed=1"), "a file in the place of the directory");
     List<NetworkResult> results = run(data, 3);
     assertThat(results).extracting(NetworkResult::state).containsExactly(State.FAILED, State.COMPLETE, State.COMPLETE);

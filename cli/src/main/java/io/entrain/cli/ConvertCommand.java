@@ -1,35 +1,15 @@
 package io.entrain.cli;
 
-import io.entrain.attributes.AttributeTable;
-import io.entrain.config.ConfigException;
-import io.entrain.conversion.Choice;
-import io.entrain.conversion.Conversion;
-import io.entrain.conversion.ConversionSettings;
-import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.conversion.RecordingNotes;
-import io.entrain.conversion.RecordingSource;
-import io.entrain.conversion.StimulatedTrials;
-import io.entrain.files.SafeText;
-import io.entrain.metrics.SmoothingKernel;
-import io.entrain.metrics.SmoothingKernel.Shape;
-import io.entrain.recording.ConvertedRecording;
-import io.entrain.recording.ConvertedRecording.Timing;
-import io.entrain.recording.Stimulation;
-import io.entrain.session.format.ReadingOptions;
-import java.io.File;
+import io.entrain.job.ConvertJob;
+import io.entrain.job.ReadingHints;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Converts a recording to targets. */
 @Command(
@@ -45,7 +25,8 @@ import picocli.CommandLine.TypeConversionException;
       "  entrain fit my-network m1.h5"
     })
 final class ConvertCommand extends BaseCommand {
-  private static final int MAX_SHOWN = 10;
+  @Mixin
+  private SharedOptions.OutputWithProgress output;
 
   @Parameters(paramLabel = "SRC", description = "The recording: a file or a folder.")
   private Path source;
@@ -77,9 +58,9 @@ final class ConvertCommand extends BaseCommand {
     @Option(
         names = "--align",
         paramLabel = "EVENT",
-        defaultValue = "start_time",
+        defaultValue = ConvertJob.DEFAULT_ALIGNMENT,
         description = "Column of the trials with the event that is time 0 (default: ${DEFAULT-VALUE}).")
-    private String alignment = "start_time";
+    private String alignment = ConvertJob.DEFAULT_ALIGNMENT;
 
     @Option(
         names = "--window",
@@ -126,150 +107,29 @@ final class ConvertCommand extends BaseCommand {
         names = "--bin",
         paramLabel = "T",
         converter = OptionConverters.Seconds.class,
-        defaultValue = "20ms",
+        defaultValue = ConvertJob.DEFAULT_BIN_MS + "ms",
         description = "Time between two rates, which becomes learn_every (default: ${DEFAULT-VALUE}).")
-    private double bin = 0.02;
+    private double bin = ConvertJob.DEFAULT_BIN_MS / 1000.0;
 
     @Option(
         names = "--smooth",
         paramLabel = "K",
-        defaultValue = "gauss:50ms",
+        defaultValue = ConvertJob.DEFAULT_SMOOTHING,
         description = "Kernel: gauss:SD or only SD, box:WIDTH, exp:TAU (only the past) or none (default: ${DEFAULT-VALUE}).")
-    private String smooth = "gauss:50ms";
+    private String smooth = ConvertJob.DEFAULT_SMOOTHING;
   }
 
   @Override
   public Integer call() {
-    new Job(this, screen()).run();
+    ReadingHints hints = new ReadingHints(
+        reading.timeUnit, reading.samplingRate, reading.bin, reading.values, reading.meanRate, reading.dataset, reading.axes,
+        reading.firstNumber);
+    ConvertJob.Request request = new ConvertJob.Request(
+        source, dryRun ? null : target, hints, selection.trials, selection.alignment, selection.window, selection.conditions,
+        selection.keptTrials, selection.keptUnits, selection.stimulations, selection.folds, rates.bin, rates.smooth);
+    try (ConvertOutput console = new ConvertOutput(output.screen(out(), err()))) {
+      console.print(source, ConvertJob.run(request, console.context(null)));
+    }
     return ExitCode.OK;
-  }
-
-  /** Converts with the given options. Separate from the command, because {@code --help} must not load classes of the engine. */
-  private record Job(ConvertCommand given, Screen screen) {
-    void run() {
-      ConversionSettings settings = settings();
-      String trials = given.selection.trials == null ? "" : given.selection.trials;
-      int colon = new File(trials).exists() ? -1 : trials.lastIndexOf(":/");
-      boolean named = colon > 1; // not that of C:/data
-      Optional<Path> trialFile = Optional.of(named ? trials.substring(0, colon) : trials).filter(name -> !name.isEmpty()).map(Path::of);
-      Optional<String> table = named ? Optional.of(trials.substring(colon + 1)) : Optional.empty();
-      ReadingOptions options = ReadingArguments.Parser.options(given.reading, table);
-      RecordingSource recording;
-      Conversion conversion;
-      try (ProgressDisplay progress = new ProgressDisplay(screen)) {
-        recording = RecordingSource.read(given.source, trialFile, options, given.reading.hasTimeUnit(), progress);
-        conversion = recording.convert(EntrainCommand.Version.signature(), settings, progress);
-      }
-      screen.line(recording.format() + " " + given.source);
-      show(conversion);
-      recording.notes().forEach(note -> screen.line("note: " + note));
-      conversion.notes().forEach(note -> screen.line("note: " + note));
-      showPartlyObserved(conversion.result().neurons());
-      if (given.dryRun) {
-        screen.line("nothing was written, because of --dry-run");
-        return;
-      }
-      ProgressDisplay.during(screen, "writing", () -> {
-        conversion.result().write(given.target);
-        return RecordingNotes.of(conversion.result(), given.target);
-      }).forEach(note -> screen.line("note: " + note));
-      String fit = Screen.program() + " fit my-network " + SafeText.shellWord(given.target);
-      screen.line("wrote " + given.target + "; to train a network on it: " + fit);
-    }
-
-    private ConversionSettings settings() {
-      requirePositive("--bin", given.rates.bin);
-      Selection selection = given.selection;
-      return new ConversionSettings(
-          selection.alignment, Optional.ofNullable(selection.window).map(Job::window), given.rates.bin, kernel(given.rates.smooth),
-          Optional.ofNullable(selection.keptUnits), Optional.ofNullable(selection.keptTrials), selection.conditions, selection.folds,
-          selection.stimulations == null ? List.of() : StimulatedTrials.read(selection.stimulations));
-    }
-
-    private static void requirePositive(String option, double value) {
-      if (!(value > 0)) {
-        throw new ConfigException(option + ": must be above 0");
-      }
-    }
-
-    private static Window window(String text) {
-      String[] ends = text.split(":", -1);
-      if (ends.length != 2) {
-        throw new ConfigException("--window " + text + ": must be beginning and end, such as -1s:2s");
-      }
-      return new Window(seconds("--window", ends[0]), seconds("--window", ends[1]));
-    }
-
-    private static SmoothingKernel kernel(String text) {
-      if (text.equals("none")) {
-        return SmoothingKernel.NONE;
-      }
-      String[] parts = (text.matches("[0-9.].*") ? "gauss:" + text : text).split(":", -1);
-      for (Shape shape : Shape.values()) {
-        if (parts.length == 2 && parts[0].equals(shape.name().toLowerCase(Locale.ROOT))) {
-          double width = seconds("--smooth", parts[1]);
-          requirePositive("--smooth " + text, width);
-          return new SmoothingKernel(shape, width);
-        }
-      }
-      throw new ConfigException("--smooth " + text + ": must be none, or gauss, box or exp with a time, such as gauss:50ms");
-    }
-
-    private static double seconds(String option, String text) {
-      try {
-        return new OptionConverters.Seconds().convert(text);
-      } catch (TypeConversionException e) {
-        throw new ConfigException(option + ": " + e.getMessage(), e);
-      }
-    }
-
-    private void show(Conversion conversion) {
-      show("units", conversion.unitChoice(), unit -> SafeText.printable(conversion.units().text("id", unit)));
-      show("trials", conversion.trialChoice(), trial -> Integer.toString(trial + 1));
-      ConvertedRecording result = conversion.result();
-      TextTable table = new TextTable("task #", "trials", "mean rate (Hz)", "condition");
-      for (int task = 0; task < result.rates().size(); task++) {
-        double sum = 0;
-        for (float rate : result.rates().get(task)) {
-          sum += rate;
-        }
-        table.add(
-            Integer.toString(task + 1), Integer.toString(conversion.trialsOfTask()[task]),
-            String.format(Locale.ROOT, "%.2f", sum / result.rates().get(task).length), shown(result.tasks().get(task)));
-      }
-      table.lines().forEach(screen::line);
-      Timing timing = result.timing();
-      Stimulation.describe(result.stimulations(), timing.startS()).stream().map(SafeText::printable).forEach(screen::line);
-      double endS = timing.startS() + timing.rows() * timing.binWidthS();
-      screen.line(
-          timing.rows() + " rows of " + rounded(1000 * timing.binWidthS()) + " ms, from " + rounded(timing.startS()) + " s to "
-              + rounded(endS)
-              + " s");
-    }
-
-    private void showPartlyObserved(AttributeTable neurons) {
-      long partly = neurons.has("observed") ? Arrays.stream(neurons.numbers("observed")).filter(share -> share < 1).count() : 0;
-      if (partly > 0) {
-        screen.line(
-            "note: " + partly + " units were not observed all the time; their rates are means over the trials in which they were, "
-                + "but 'entrain compare' takes them as silent in the others; --keep-units 'observed == 1' leaves them out");
-      }
-    }
-
-    private static String shown(String task) {
-      return task.isEmpty() ? "" : SafeText.printable(task);
-    }
-
-    private static String rounded(double number) {
-      return AttributeTable.cell(Math.rint(number * 1e6) / 1e6);
-    }
-
-    private void show(String what, Choice choice, IntFunction<String> name) {
-      screen.line(what + ": " + choice.kept().length + " of " + choice.count() + " are used");
-      for (Map.Entry<String, List<Integer>> reason : choice.dropped().entrySet()) {
-        List<Integer> dropped = reason.getValue();
-        screen.line("  " + dropped.size() + " dropped, " + reason.getKey() + ": " + SafeText.list(dropped, MAX_SHOWN, name::apply));
-      }
-    }
   }
 }

@@ -86,7 +86,7 @@ final class DevicesCommand extends BaseCommand {
   private record Listed(String name, String description, @Nullable Backend backend, int count) {
     /** Lists all devices, or those of one backend. */
     static List<Listed> all(CommandLine line, @Nullable String backend) {
-      List<Backend> chosen = backend == null ? Backend.all() : List.of(HardwareChoice.named(line, backend));
+      List<Backend> chosen = backend == null ? Backend.all() : List.of(BackendOption.named(line, backend));
       return chosen.stream().flatMap(Listed::of).toList();
     }
 

@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.provenance.Release;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,23 +163,7 @@ final class EntrainCommand implements Runnable {
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-      return new String[] {signature(), "Java ${java.version} on ${os.name} ${os.arch}"};
-    }
-
-    /** Name and version of this program as files name it. */
-    static String signature() {
-      return "entrain " + release();
-    }
-
-    /** Name and version of this program for the heading of a page. */
-    static String title() {
-      return "Entrain " + release();
-    }
-
-    /** Version of this program. */
-    static String release() {
-      String version = Version.class.getPackage().getImplementationVersion();
-      return version == null ? "(development)" : version;
+      return new String[] {Release.signature(), "Java ${java.version} on ${os.name} ${os.arch}"};
     }
   }
 

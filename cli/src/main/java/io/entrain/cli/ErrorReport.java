@@ -88,7 +88,7 @@ final class ErrorReport {
   }
 
   private static int report(PrintWriter err, String message, int code) {
-    message.lines().forEach(line -> err.println("entrain: " + line));
+    message.lines().forEach(line -> err.println("entrain: " + Screen.withFlags(line)));
     return code;
   }
 }

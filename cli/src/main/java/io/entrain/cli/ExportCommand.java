@@ -1,9 +1,8 @@
 package io.entrain.cli;
 
-import io.entrain.Entrain;
-import io.entrain.ExportOptions;
+import io.entrain.export.ExportFormat;
+import io.entrain.job.ExportJob;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,9 +35,8 @@ final class ExportCommand extends BaseCommand {
       names = {"-r", "--restore"},
       paramLabel = "R",
       converter = OptionConverters.Checkpoint.class,
-      defaultValue = "latest",
-      description = "Checkpoint to export: loop R, 'best' or 'latest' (default: ${DEFAULT-VALUE}).")
-  private String restore;
+      description = "Checkpoint to export: loop R, 'best' or 'latest' (default: " + SharedOptions.DEFAULT_CHECKPOINT + ").")
+  private @Nullable String restore;
 
   @Option(
       names = "--task",
@@ -61,30 +59,15 @@ final class ExportCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    Screen screen = screen(outputFormat.json());
-    ExportOptions options = ExportOptions.to(format).restore(restore).task(task - 1).trial(trial - 1);
-    if (folder != null) {
-      options.into(folder);
+    ExportJob.Request request =
+        new ExportJob.Request(
+            directory, ExportFormat.parse(format), task - 1, trial - 1, OptionConverters.Checkpoint.point(restore), folder);
+    try (JobConsole console = new JobConsole(screen(outputFormat.json()))) {
+      ExportJob.Result result = ExportJob.run(request, console.context(null));
+      console.printFiles(result.files());
+      console.screen.line("run a trial with: python3 " + result.script());
+      console.screen.result(result);
     }
-    Report.export(directory, options, screen);
     return ExitCode.OK;
   }
-
-  /** Exports and prints. Separate from the command, because {@code --help} must not load classes of the engine. */
-  private static final class Report {
-    private Report() {}
-
-    static void export(Path directory, ExportOptions options, Screen screen) {
-      List<String> files;
-      try (ProgressDisplay progress = new ProgressDisplay(screen)) {
-        files = Entrain.open(directory).withProgress(progress).export(options).stream().map(Path::toString).toList();
-      }
-      files.forEach(file -> screen.line("wrote " + file));
-      screen.line("run a trial with: python3 " + files.getFirst());
-      screen.result(new Exported(files.getFirst(), files));
-    }
-  }
-
-  /** The export as JSON: the script that runs the network, and all files. */
-  private record Exported(String script, List<String> files) {}
 }

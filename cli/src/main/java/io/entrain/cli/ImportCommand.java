@@ -1,7 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.files.SafeText;
-import io.entrain.migration.OriginalImport;
+import io.entrain.job.ImportJob;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +23,9 @@ final class ImportCommand extends BaseCommand {
   @Mixin
   private SharedOptions.Threads threads;
 
+  @Mixin
+  private SharedOptions.Output output;
+
   @Parameters(index = "0", paramLabel = "SRC", description = "Data directory of TrainSpikingNet.jl with plain arrays.")
   private Path source;
 
@@ -37,8 +40,13 @@ final class ImportCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    Screen screen = screen();
-    int loop = new OriginalImport(source, directory, threads.count(), note -> screen.line("note: " + note)).run(checkpoint);
+    Screen screen = screen(output.json());
+    int loop;
+    try (JobConsole console = new JobConsole(screen)) {
+      ImportJob.Result result = ImportJob.run(new ImportJob.Request(source, directory, checkpoint), console.context(threads.given()));
+      screen.result(result);
+      loop = result.loop();
+    }
     String options = loop == 0 ? " -n 100" : " -n 100 -r latest";
     screen.line("imported " + (loop == 0 ? "the untrained network" : "the network of loop " + loop) + " to " + directory);
     screen.line("to train it: " + Screen.program() + " train " + SafeText.shellWord(directory) + options);

@@ -4,21 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
-import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.RecordingSource;
-import io.entrain.experiment.ProgressListener;
-import io.entrain.files.DataFileException;
 import io.entrain.hdf5.FileContent;
-import io.entrain.recording.ConvertedRecording;
+import io.entrain.job.InspectJob;
+import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.format.ReadingLog.Part;
-import io.entrain.session.format.ReadingOptions;
-import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,37 +20,25 @@ import java.util.Optional;
 final class InspectJson {
   private InspectJson() {}
 
-  /** Prints an object that describes a recording, or a file of Entrain with its datasets. */
-  static void print(Path path, ReadingOptions options, PrintWriter out) {
-    Optional<FileContent> own = FileContent.ofEntrain(path);
-    if (Files.exists(path.resolve(ConfigLoader.FILE_NAME))) {
-      out.println(JsonNodeFactory.instance.objectNode().put("format", "data directory"));
-    } else if (own.isPresent()) {
-      ObjectNode json = datasets("file of Entrain", own.get());
-      ArrayNode stimulations = JsonNodeFactory.instance.arrayNode();
-      for (Stimulation each : ConvertedRecording.stimulations(path)) {
-        stimulations.addObject().put("name", each.name()).put("task", each.task() + 1).put("undisturbed_task", each.undisturbed() + 1)
-            .put("neurons", each.neurons().cardinality()).put("from_ms", each.fromMs()).put("to_ms", each.toMs());
+  /** An object that describes a recording, or a file with its datasets. For anything else, the problem is thrown. */
+  static ObjectNode of(InspectJob.Result result) {
+    ObjectNode json = switch (result.content()) {
+      case InspectJob.DataDirectory _ -> JsonNodeFactory.instance.objectNode().put("format", "data directory");
+      case InspectJob.EntrainFile(FileContent content, Optional<Session> session) -> {
+        ObjectNode file = datasets("file of Entrain", content);
+        for (Stimulation each : session.map(Session::stimulations).orElse(List.of())) {
+          file.withArrayProperty("stimulations").addObject().put("name", each.name()).put("task", each.task() + 1)
+              .put("undisturbed_task", each.undisturbed() + 1).put("neurons", each.neurons().cardinality()).put("from_ms", each.fromMs())
+              .put("to_ms", each.toMs());
+        }
+        yield file;
       }
-      if (!stimulations.isEmpty()) {
-        json.set("stimulations", stimulations);
-      }
-      out.println(json);
-    } else {
-      out.println(recording(path, options));
-    }
-  }
-
-  private static ObjectNode recording(Path path, ReadingOptions options) {
-    try {
-      return recording(RecordingSource.read(path, Optional.empty(), options, true, ProgressListener.NONE));
-    } catch (ConfigException | DataFileException e) {
-      Optional<FileContent> other = FileContent.of(path);
-      if (other.isEmpty()) {
-        throw e;
-      }
-      return datasets("HDF5 file", other.get()).put("problem", e.getMessage());
-    }
+      case InspectJob.RecordedSession session -> recording(session.source());
+      case InspectJob.OtherFile file -> datasets("HDF5 file", file.datasets()).put("problem", file.problem().getMessage());
+      case InspectJob.Table table -> throw table.problem();
+      case InspectJob.HintNeeded recording -> throw recording.problem();
+    };
+    return JobConsole.json(json, result.warnings());
   }
 
   private static ObjectNode datasets(String format, FileContent content) {

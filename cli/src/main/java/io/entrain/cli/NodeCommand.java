@@ -7,6 +7,7 @@ import io.entrain.cluster.node.EntrainNode;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.config.ConfigException;
+import io.entrain.provenance.Release;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -228,7 +229,7 @@ final class NodeCommand extends BaseCommand {
         screen.notice("stopped before the node was started; nothing to save");
         return ExitCode.OK;
       }
-      EntrainNode node = EntrainNode.start(given, EntrainCommand.Version.release(), ApiServerFactory::open, screen::notice);
+      EntrainNode node = EntrainNode.start(given, Release.version(), ApiServerFactory::open, screen::notice);
       TerminationSignals.EndSignal.whenReceived(node::leave);
       node.haltAfterLongSuspension(() -> {
         Logging.end();

@@ -1,6 +1,8 @@
 package io.entrain.cli;
 
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.ConfigException;
+import io.entrain.job.ConvertJob;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,16 +77,13 @@ final class OptionConverters {
 
   /** A time in seconds, written with its unit, such as {@code 20ms} or {@code -1.5s}. */
   static final class Seconds implements ITypeConverter<Double> {
-    private static final Pattern FORM = Pattern.compile("([+-]?(?:\\d+\\.?\\d*|\\.\\d+))\\s*(ms|s)");
-
     @Override
     public Double convert(String text) {
-      Matcher matcher = FORM.matcher(text.strip());
-      if (!matcher.matches()) {
-        throw new TypeConversionException("'" + text + "' must be a time such as 20ms or 1.5s");
+      try {
+        return ConvertJob.seconds("", text);
+      } catch (ConfigException e) {
+        throw new TypeConversionException(e.getMessage());
       }
-      double value = Double.parseDouble(matcher.group(1));
-      return matcher.group(2).equals("ms") ? value / 1000 : value;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.provenance.Release;
 import io.entrain.report.PageServer;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -30,7 +31,7 @@ final class PageCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (PageServer page = PageServer.start(directory, port, EntrainCommand.Version.title())) {
+    try (PageServer page = PageServer.start(directory, port, Release.title())) {
       out().println(page.link());
       out().flush();
       new CountDownLatch(1).await();

@@ -7,6 +7,7 @@ import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -98,7 +99,7 @@ final class ParamCommand extends BaseCommand {
           parameter.key(),
           Map.of("value", number(parameter.value()), "unit", parameter.unit(), "origin", parameter.origin()));
     }
-    return JsonLines.of(objects);
+    return Json.of(objects).toString();
   }
 
   private static Object number(String text) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code test} that change some neurons or synapses. {@link PerturbationReport} interprets them. */
+/** The options of {@code test} that change some neurons or synapses. {@link PerturbationOutput} interprets them. */
 final class PerturbationArguments {
   @Option(
       names = "--silence",

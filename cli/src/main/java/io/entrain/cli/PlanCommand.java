@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.files.Json;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkMemory;
 import io.entrain.training.DataSizes;
@@ -127,7 +128,7 @@ final class PlanCommand extends BaseCommand {
       values.put("loop_s", speed.times().stream().collect(Collectors.toMap(time -> String.valueOf(time.threads()), LoopTime::seconds)));
       values.put("best_threads", speed.best().threads());
       values.put("measured_neurons", speed.measuredNeurons());
-      return JsonLines.of(values);
+      return Json.of(values).toString();
     }
   }
 }

@@ -1,8 +1,6 @@
 package io.entrain.cli;
 
-import io.entrain.Progress;
-import io.entrain.experiment.ProgressListener;
-import java.util.function.Supplier;
+import java.util.Map;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -11,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows a progress bar with the remaining time, one for each phase; without a terminal, plain lines ({@link ProgressLines}), and nothing if
- * a program reads the results. The library only formats the bar: if it drew the bar itself, it would open a JLine terminal, which replaces
- * the handlers of Ctrl-C.
+ * a program reads the results and has not asked for progress. The library only formats the bar: if it drew the bar itself, it would open a
+ * JLine terminal, which replaces the handlers of Ctrl-C.
  */
-final class ProgressDisplay implements ProgressListener, Progress, AutoCloseable {
+final class ProgressDisplay implements AutoCloseable {
   private static final int WIDTH = 79;
   private static final int UPDATE_MS = 200;
 
@@ -27,11 +25,10 @@ final class ProgressDisplay implements ProgressListener, Progress, AutoCloseable
     this.screen = screen;
   }
 
-  @Override
-  public synchronized void advanced(String phase, long done, long total) {
+  synchronized void advanced(String phase, long done, long total) {
     if (!screen.interactive()) {
-      if (screen.isRead()) {
-        lines = lines == null ? new ProgressLines(screen::progress) : lines;
+      if (screen.isRead() || screen.showsProgressAsJson()) {
+        lines = lines == null ? new ProgressLines(this::print) : lines;
         lines.advanced(phase, done, total);
       }
       return;
@@ -46,21 +43,11 @@ final class ProgressDisplay implements ProgressListener, Progress, AutoCloseable
     }
   }
 
-  @Override
-  public void warn(String message) {
-    screen.notice(message);
-  }
-
-  @Override
-  public void notice(String message) {
-    screen.notice(message);
-  }
-
-  /** Takes a step that cannot tell its progress, and says meanwhile what it does. */
-  static <T> T during(Screen screen, String phase, Supplier<T> step) {
-    try (ProgressDisplay progress = new ProgressDisplay(screen)) {
-      progress.advanced(phase, 0, 1);
-      return step.get();
+  private void print(ProgressLines.Status status) {
+    if (screen.isRead()) {
+      screen.progress(status.text());
+    } else {
+      screen.result(Map.of("progress", status));
     }
   }
 

@@ -14,7 +14,10 @@ final class ProgressLines implements AutoCloseable {
   private static final long FIRST_MS = 1000;
   private static final long LONGEST_MS = 600_000;
 
-  private final Consumer<String> output;
+  /** How far a phase is. {@code text} says it in words, with the time left. */
+  record Status(String phase, long done, long total, String text) {}
+
+  private final Consumer<Status> output;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("entrain-progress").factory());
   private String phase = "";
@@ -22,14 +25,14 @@ final class ProgressLines implements AutoCloseable {
   private long done;
   private long total;
 
-  ProgressLines(Consumer<String> output) {
+  ProgressLines(Consumer<Status> output) {
     this.output = output;
     schedule(FIRST_MS);
   }
 
   private void schedule(long delayMs) {
     Future<?> _ = timer.schedule(() -> {
-      output.accept(text());
+      output.accept(status());
       schedule(Math.min(2 * delayMs, LONGEST_MS));
     }, delayMs, TimeUnit.MILLISECONDS);
   }
@@ -45,8 +48,8 @@ final class ProgressLines implements AutoCloseable {
     total = steps;
   }
 
-  private synchronized String text() {
-    return text(phase, done, total, Duration.ofNanos(System.nanoTime() - phaseStart));
+  private synchronized Status status() {
+    return new Status(phase, done, total, text(phase, done, total, Duration.ofNanos(System.nanoTime() - phaseStart)));
   }
 
   /** What is done, and the time left; if that is not known, the time since the beginning. */

@@ -1,7 +1,8 @@
 package io.entrain.cli;
 
-import io.entrain.report.ReportPage;
+import io.entrain.job.ReportJob;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,8 +21,11 @@ final class ReportCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "Data directory.")
   private Path directory;
 
-  @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "File to write (default: report.html in DIR).")
-  private @Nullable Path output;
+  @Option(names = "-o", paramLabel = "FILE", description = "File to write (default: report.html in DIR).")
+  private @Nullable Path file;
+
+  @Option(names = "--output", paramLabel = "FILE|json", description = "As -o; but with the word json, print the result as JSON.")
+  private @Nullable String output;
 
   @Option(
       names = "--compare-with",
@@ -31,9 +35,13 @@ final class ReportCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    Path file = output == null ? directory.resolve(ReportPage.NAME) : output;
-    ReportPage.write(directory, other, file, EntrainCommand.Version.title());
-    out().println("wrote " + file);
+    boolean json = "json".equals(output);
+    ReportJob.Request request = new ReportJob.Request(directory, output == null || json ? file : Path.of(output), other);
+    try (JobConsole console = new JobConsole(screen(json))) {
+      ReportJob.Result result = ReportJob.run(request, console.context(null));
+      console.printFiles(List.of(result.file()));
+      console.screen.result(result);
+    }
     return ExitCode.OK;
   }
 }

@@ -1,7 +1,10 @@
 package io.entrain.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.files.IoFailures;
+import io.entrain.files.Json;
 import io.entrain.files.SafeText;
+import io.entrain.job.OptionNames;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,6 +35,7 @@ final class Screen {
   private final boolean interactive;
   private final boolean json;
   private String bar = "";
+  private boolean progressAsJson;
   /** File for lines that only experts need; null: they are printed like others. */
   private @Nullable Path details;
 
@@ -63,6 +67,21 @@ final class Screen {
   /** How commands that are suggested to the user begin: with the path of the program if it is not installed. */
   static String program() {
     return SafeText.shellWord(System.getProperty("entrain.typed", "entrain"));
+  }
+
+  /** Whether a program that reads JSON gets objects about the progress, too. Returns this screen. */
+  Screen withProgressAsJson(boolean wanted) {
+    progressAsJson = json && wanted;
+    return this;
+  }
+
+  boolean showsProgressAsJson() {
+    return progressAsJson;
+  }
+
+  /** Spells the options that a message of a job names as flags. */
+  static String withFlags(String message) {
+    return message.contains("`") ? OptionNames.spell(message, name -> "--" + name.replace('_', '-')) : message;
   }
 
   /** Whether a progress bar can be shown. */
@@ -129,7 +148,7 @@ final class Screen {
   /** Prints a result if the user wants JSON. {@code result}: a record; its components become the fields, in snake case. */
   synchronized void result(Object result) {
     if (json) {
-      print(out, JsonLines.of(result));
+      print(out, (result instanceof JsonNode node ? node : Json.of(result)).toString());
     }
   }
 

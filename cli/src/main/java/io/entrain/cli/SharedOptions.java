@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.training.NetworkTrainer;
 import io.entrain.training.TrainOptions;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ import picocli.CommandLine.Option;
 
 /** Options that several commands have in common. */
 final class SharedOptions {
+  /** For the help of options that name a checkpoint. */
+  static final String DEFAULT_CHECKPOINT = "the one that 'fit' has selected, unless the network was trained since; otherwise the latest";
+
   private SharedOptions() {}
 
   /**
@@ -48,6 +52,12 @@ final class SharedOptions {
         description = "Number of compute threads (default: one per processor, fewer for a small network). Does not change results.")
     private @Nullable Integer threads;
 
+    /** Null if the option is not given. */
+    @Nullable
+    Integer given() {
+      return threads;
+    }
+
     /** Number of threads for independent pieces of work. */
     int count() {
       return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
@@ -75,7 +85,7 @@ final class SharedOptions {
   }
 
   /** The option for results that programs can read. */
-  static final class Output {
+  static class Output {
     /** Format of standard output. */
     enum Format {
       TEXT,
@@ -91,6 +101,21 @@ final class SharedOptions {
 
     boolean json() {
       return format == Format.JSON;
+    }
+
+    Screen screen(PrintWriter out, PrintWriter err) {
+      return Screen.of(json(), out, err);
+    }
+  }
+
+  /** The options for output of commands that take long before they print anything. */
+  static final class OutputWithProgress extends Output {
+    @Option(names = "--progress", description = "With --output json: also print objects with the field 'progress' from time to time.")
+    private boolean progress;
+
+    @Override
+    Screen screen(PrintWriter out, PrintWriter err) {
+      return super.screen(out, err).withProgressAsJson(progress);
     }
   }
 

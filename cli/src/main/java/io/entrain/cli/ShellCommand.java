@@ -3,6 +3,7 @@ package io.entrain.cli;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.job.NewParameterFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,13 +1,7 @@
 package io.entrain.cli;
 
-import io.entrain.SweepOptions;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.initialisation.InitialCouplings;
-import io.entrain.initialisation.WiringOptions;
+import io.entrain.job.SweepJob;
 import io.entrain.plot.Format;
-import io.entrain.sweep.Sweep;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +27,6 @@ import picocli.CommandLine.Parameters;
       "Commas separate values, unless they are in quotes, brackets or braces: --set 'tau_Ij = [10, 20], [10, 50]' gives two lists."
     })
 final class SweepCommand extends ClientCommand {
-  private static final int LOOPS = 100;
-
   @Mixin
   private SharedOptions.Figures figures;
 
@@ -49,7 +41,7 @@ final class SweepCommand extends ClientCommand {
   private @Nullable Integer seeds;
 
   @Option(
-      names = SweepRun.SET,
+      names = SweepOutput.SET,
       paramLabel = "KEY=V,...",
       description = "Values of a parameter, separated by commas and written as in entrain.conf. Repeat the option for more parameters.")
   private List<String> values = List.of();
@@ -58,7 +50,7 @@ final class SweepCommand extends ClientCommand {
       names = {"-n", "--nloops"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      defaultValue = "" + LOOPS,
+      defaultValue = "" + SweepJob.DEFAULT_LOOPS,
       description = "Train each network up to loop N (default: ${DEFAULT-VALUE}).")
   private int loops;
 
@@ -66,7 +58,7 @@ final class SweepCommand extends ClientCommand {
       names = "--ntrials",
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      defaultValue = "" + SweepOptions.DEFAULT_TRIALS,
+      defaultValue = "" + SweepJob.DEFAULT_TRIALS,
       description = "Number of test trials of each task, at least 2 (default: ${DEFAULT-VALUE}).")
   private int trials;
 
@@ -94,23 +86,11 @@ final class SweepCommand extends ClientCommand {
   public Integer call() {
     Format format = Format.parse(figures.name());
     Screen screen = screen(json());
-    int parallel = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
-    Sweep.Options options = new Sweep.Options(loops, trials, parallel, Original.options(directory));
-    SweepRun run = new SweepRun(directory, SweepRun.combinations(values, seeds), options, screen);
-    return submit ? new SweepSubmission(connect(), root, screen).submit(run, loops) : run.complete(format);
-  }
-
-  /** The network that is varied. Separate from the command, because {@code --help} must not load classes of the engine. */
-  private static final class Original {
-    private Original() {}
-
-    /** How its variants are initialised. Those of a network that has learned from single trials begin with the same couplings. */
-    static InitOptions options(Path directory) {
-      InitOptions recorded = InitRecord.options(directory);
-      ExperimentDirectory original = ExperimentDirectory.open(directory);
-      return original.files().hasCouplings()
-          ? recorded.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))))
-          : recorded;
+    SweepJob.Request request = new SweepJob.Request(directory, SweepOutput.parameters(values, seeds), loops, trials, null, submit);
+    SweepSubmission submission = submit ? new SweepSubmission(connect(), root, screen) : null;
+    try (SweepOutput console = new SweepOutput(screen, submit)) {
+      SweepJob.Result result = SweepJob.run(request, console.context(threads));
+      return submission == null ? console.print(result, format) : submission.submit(result.networks(), loops);
     }
   }
 }

@@ -19,10 +19,15 @@ import java.util.List;
  * @param root root directory of the nodes, as this machine sees it
  */
 record SweepSubmission(ControlClient client, Path root, Screen screen) {
-  /** Initialises and submits the networks. To submit one again has no effect but to show its state. Returns the exit code. */
-  int submit(SweepRun sweep, int loops) {
+  SweepSubmission {
     requireRootOfNodes(root);
-    List<NetworkResult> networks = sweep.initialised();
+  }
+
+  /** Submits the networks that could be initialised. To submit one again has no effect but to show its state. Returns the exit code. */
+  int submit(List<NetworkResult> all, int loops) {
+    all.stream().filter(network -> network.state() == NetworkResult.State.FAILED)
+        .forEach(network -> screen.notice(network.directory() + ": " + network.reason()));
+    List<NetworkResult> networks = all.stream().filter(network -> network.state() != NetworkResult.State.FAILED).toList();
     TextTable table = new TextTable("network", "run", "state");
     for (NetworkResult network : networks) {
       JsonNode run = submit(relative(network.directory()), loops);
@@ -30,7 +35,7 @@ record SweepSubmission(ControlClient client, Path root, Screen screen) {
       table.add(network.combination().name(), run.path("id").asText(), run.path("state").asText());
     }
     table.lines().forEach(screen::line);
-    return networks.size() == sweep.networks() ? ExitCode.OK : ExitCode.FAILED;
+    return networks.size() == all.size() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /** Nodes keep the folder {@code .entrain} in their root directory. Elsewhere, they would not find the networks. */

@@ -5,7 +5,6 @@ import io.entrain.metrics.Validation;
 import io.entrain.training.LoopSummary;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -13,11 +12,10 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * @param everyLoop whether the table has all loops, or only those after which the network was validated
  * @param conditions what the trials of each task have in common; empty if it is not known
- * @param continuation the command that continues a training that was stopped; null: {@code entrain train} with the same options
  */
-record TrainingView(boolean everyLoop, List<String> conditions, @Nullable String continuation) {
+record TrainingView(boolean everyLoop, List<String> conditions) {
   /** That of {@code entrain train}. */
-  static final TrainingView OF_TRAIN = new TrainingView(true, List.of(), null);
+  static final TrainingView OF_TRAIN = new TrainingView(true, List.of());
 
   /** What the columns of the short table mean in a network that learns a recording. */
   static final String COLUMNS =

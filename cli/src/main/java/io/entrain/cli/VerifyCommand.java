@@ -87,7 +87,7 @@ final class VerifyCommand extends BaseCommand {
   }
 
   private boolean verifyCases() {
-    Backend hardware = HardwareChoice.named(spec().commandLine(), backend);
+    Backend hardware = BackendOption.named(spec().commandLine(), backend);
     PrintWriter out = out();
     boolean passed = true;
     for (String name : names) {

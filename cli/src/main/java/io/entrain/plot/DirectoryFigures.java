@@ -19,6 +19,13 @@ public final class DirectoryFigures implements Figures {
     return draw(directory, directory.resolve(TestResultsFile.NAME), Format.parse(format), neurons);
   }
 
+  /** Draws the learning curve, and the figures of a test that has just ended. */
+  public static List<Path> drawTestAndCurve(TestResults results, Path directory, Format format) {
+    List<Path> files = new ArrayList<>(LearningCurveFigure.write(LearningCurveFile.read(directory), results, directory, format));
+    files.addAll(TestFigures.write(results, directory, format, null));
+    return files;
+  }
+
   /**
    * As {@link #draw(Path, String, int[])}, with the test results of any file.
    *

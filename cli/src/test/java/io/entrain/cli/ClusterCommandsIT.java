@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class ClusterCommandsIT {
         Map.of("root", root.toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
     node =
         EntrainNode.start(
-            ConfigFactory.parseMap(settings).atPath("entrain.node"), EntrainCommand.Version.release(), ApiServerFactory::open, _ -> {});
+            ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
     address = node.started().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).membership().api();
   }
 

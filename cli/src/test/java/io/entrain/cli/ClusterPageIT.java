@@ -7,6 +7,7 @@ import io.entrain.cluster.control.NodeLogs;
 import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
 import io.entrain.cluster.protocol.NodeFacts;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -50,7 +51,7 @@ class ClusterPageIT {
             "name", "n1", "recovery.first-wait", "100ms");
     node =
         EntrainNode.start(
-            ConfigFactory.parseMap(settings).atPath("entrain.node"), EntrainCommand.Version.release(), ApiServerFactory::open, _ -> {});
+            ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
     address = facts().membership().api();
   }
 

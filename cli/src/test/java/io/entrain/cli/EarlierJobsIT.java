@@ -46,6 +46,8 @@ class EarlierJobsIT {
   void shouldContinueAFitWithCouplings() throws IOException {
     CommandRun.succeed("fit", stored.resolve("couplings"), stored.resolve("session.h5"), "-n", 9, "-t", 1);
     assertLastLoops("couplings", "couplings");
+    assertThat(CommandRun.of("compare", stored.resolve("couplings"), stored.resolve("session.h5"), "--fold", 2).err())
+        .contains("was made with fold 1 held out");
   }
 
   @Test

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ class EarlierReleaseIT {
             "root", directory.toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
     EntrainNode node =
         EntrainNode.start(
-            ConfigFactory.parseMap(settings).atPath("entrain.node"), EntrainCommand.Version.release(), ApiServerFactory::open, _ -> {});
+            ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
     try {
       String address = node.started().get(MINUTES, TimeUnit.MINUTES).membership().api();
       for (String expected : Files.readAllLines(directory.resolve("expected.csv"))) {

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.job.OptionNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,14 @@ class HelpTest {
   @MethodSource("commands")
   void shouldListEachCommandOnOneLine(String command) {
     assertThat(CommandRun.of("--help").out().lines()).anyMatch(line -> line.matches("  " + command + " +[A-Z].*\\."));
+  }
+
+  @Test
+  void shouldHaveAFlagForEachOptionThatJobsName() {
+    assertThat(
+        EntrainCommand.line(Map.of()).getSubcommands().values().stream()
+            .flatMap(line -> line.getCommandSpec().optionsMap().keySet().stream()))
+        .containsAll(OptionNames.ALL.stream().map(name -> Screen.withFlags("`" + name + "`")).toList());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import static io.entrain.cli.CommandRun.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,12 +22,6 @@ class OutputFormatsIT {
   @TempDir
   Path shared;
 
-  private static String run(Object... words) {
-    CommandRun run = CommandRun.of(words);
-    assertThat(run.code()).as(run.err()).isZero();
-    return run.out();
-  }
-
   /** Eight trials of two kinds, in which twelve neurons of two areas fire six times. */
   private Path convertedRecording() throws IOException {
     StringBuilder spikes = new StringBuilder("spike_time,unit,area\n");
@@ -41,7 +36,7 @@ class OutputFormatsIT {
       }
     }
     Path converted = shared.resolve("recording.h5");
-    run(
+    succeed(
         "convert", Files.writeString(recorded.resolve("spikes.csv"), spikes), converted, "--trials",
         Files.writeString(recorded.resolve("trials.csv"), trials), "--window", "0s:400ms", "--by", "side", "--folds", 2);
     return converted;
@@ -54,23 +49,23 @@ class OutputFormatsIT {
     Path data = shared.resolve("data");
     now.addJson(
         "init",
-        run(
+        succeed(
             "init", data, "--rates", recording, "--fold", 1, "--set", "seed = 1", "--set", "dt = 0.5 ms", "--set", "refrac = 0.5 ms",
             "--set",
             "LX = 10", "--output", "json"));
     Path small = TinyNetwork.in(shared.resolve("small"), "sig = 0.2\n");
-    now.addJson("init", run("init", small, "--tasks", 2, "--output", "json"));
-    now.addJson("train", run("train", small, "-n", 3, "--validate-every", 2, "--validate-trials", 2, "--output", "json"));
-    now.addJson("train", run("train", data, "-n", 2, "--validate-every", 1, "--validate-trials", 1, "--output", "json"));
-    now.addJson("test", run("test", data, "-n", 4, "--spikes", "all", "--output", "json"));
-    now.addJson("test", run("test", small, "-n", 2, "--silence", "neuron <= 8", "--output", "json"));
-    run("compare", data, recording, "--fold", 1);
-    now.addJson("analyse", run("analyse", data, "--output", "json"));
-    now.addJson("export", run("export", data, "--to", "sonata", "--output", "json"));
-    now.addParameters(run("param", data, "--output", "json"));
-    now.addJson("plan", run("plan", data, "--output", "json"));
-    now.addJson("devices", run("devices", "--output", "json"));
-    run("sweep", small, "--seeds", 2, "-n", 1, "--ntrials", 2);
+    now.addJson("init", succeed("init", small, "--tasks", 2, "--output", "json"));
+    now.addJson("train", succeed("train", small, "-n", 3, "--validate-every", 2, "--validate-trials", 2, "--output", "json"));
+    now.addJson("train", succeed("train", data, "-n", 2, "--validate-every", 1, "--validate-trials", 1, "--output", "json"));
+    now.addJson("test", succeed("test", data, "-n", 4, "--spikes", "all", "--output", "json"));
+    now.addJson("test", succeed("test", small, "-n", 2, "--silence", "neuron <= 8", "--output", "json"));
+    succeed("compare", data, recording, "--fold", 1);
+    now.addJson("analyse", succeed("analyse", data, "--output", "json"));
+    now.addJson("export", succeed("export", data, "--to", "sonata", "--output", "json"));
+    now.addParameters(succeed("param", data, "--output", "json"));
+    now.addJson("plan", succeed("plan", data, "--output", "json"));
+    now.addJson("devices", succeed("devices", "--output", "json"));
+    succeed("sweep", small, "--seeds", 2, "-n", 1, "--ntrials", 2);
     now.addFiles(shared);
 
     if (System.getProperty("interfaces.renew") != null) {

@@ -11,7 +11,7 @@ class ProgressLinesTest {
   @Test
   void shouldSayWhatAnOperationDoesWhileItRuns() throws InterruptedException {
     BlockingQueue<String> printed = new LinkedBlockingQueue<>();
-    try (ProgressLines lines = new ProgressLines(printed::add)) {
+    try (ProgressLines lines = new ProgressLines(status -> printed.add(status.text()))) {
       lines.advanced("reading", 0, 1);
       assertThat(printed.take()).startsWith("reading, for ");
       lines.advanced("trials", 0, 20);

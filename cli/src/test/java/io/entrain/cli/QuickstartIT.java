@@ -3,6 +3,7 @@ package io.entrain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.job.NewParameterFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

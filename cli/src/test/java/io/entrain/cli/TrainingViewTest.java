@@ -14,14 +14,14 @@ class TrainingViewTest {
 
   @Test
   void shouldNameTheConditionOfALoop() {
-    TrainingView view = new TrainingView(false, List.of("side = left", "side = right"), null);
+    TrainingView view = new TrainingView(false, List.of("side = left", "side = right"));
     assertThat(line(view)).matches(" *12000 +side = left +5\\.5 +0\\.75").hasSameSizeAs(view.header(false));
     assertThat(line(TrainingView.OF_TRAIN)).contains("task 1");
   }
 
   @Test
   void shouldFitATerminalWhateverTheConditionsAreCalled() {
-    TrainingView view = new TrainingView(false, List.of("direction = ".repeat(20)), null);
+    TrainingView view = new TrainingView(false, List.of("direction = ".repeat(20)));
     assertThat(line(view)).hasSizeLessThanOrEqualTo(80).contains("...").hasSameSizeAs(view.header(true));
   }
 }

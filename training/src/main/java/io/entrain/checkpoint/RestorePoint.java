@@ -1,5 +1,8 @@
 package io.entrain.checkpoint;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.entrain.config.ConfigException;
 import java.util.Optional;
 
 /** Selects the checkpoint to restore. */
@@ -14,12 +17,23 @@ public sealed interface RestorePoint {
   record Latest() implements RestorePoint {}
 
   /** The name that users and files give it: {@code latest}, {@code best}, or the number of the loop. */
+  @JsonValue
   default String text() {
     return switch (this) {
       case Latest() -> "latest";
       case Best() -> "best";
       case Loop(int loop) -> Integer.toString(loop);
     };
+  }
+
+  /**
+   * Inverse of {@link #text}.
+   *
+   * @throws ConfigException for any other text
+   */
+  @JsonCreator
+  static RestorePoint of(String text) {
+    return parse(text).orElseThrow(() -> new ConfigException("checkpoint " + text + ": must be latest, best, or the number of a loop"));
   }
 
   /** Inverse of {@link #text}; empty for any other text. */

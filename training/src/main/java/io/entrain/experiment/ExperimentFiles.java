@@ -57,12 +57,15 @@ public final class ExperimentFiles {
   /** The options of the command that has initialised the directory. */
   public static final String OPTIONS = "init-options.txt";
 
+  /** What the directory was made from, and how. */
+  public static final String PROVENANCE = "provenance.json";
+
   /** All files that an initialisation can consist of. Some are optional. */
   private static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
           STIMULATIONS, INITIAL, PARAMETERS,
-          NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS);
+          NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
   private static final String GROUP = "wpIndexIn/group";
@@ -87,11 +90,16 @@ public final class ExperimentFiles {
     this.header = FileHeader.current(config.digest());
   }
 
+  public ExperimentConfig config() {
+    return config;
+  }
+
   public void writeNeurons(AttributeTable neurons) {
     NeuronAttributes.write(directory, neurons);
   }
 
-  Path path(String name) {
+  /** Where a file of the initialisation is, or is to be written. */
+  public Path path(String name) {
     return directory.resolve(name);
   }
 

@@ -25,6 +25,7 @@ import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ public final class ExperimentInitializer {
 
   /** Runs the initialisation. If it fails, an earlier initialisation remains valid. */
   public InitReport run(InitOptions options) {
+    return run(options, _ -> {});
+  }
+
+  /** As the other method. {@code otherFiles} writes files that become valid together with the initialisation. */
+  public InitReport run(InitOptions options, Consumer<ExperimentFiles> otherFiles) {
     FeedForwardPlan inputs =
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
     TargetPlan all = plan(options, inputs.tables());
@@ -58,14 +64,18 @@ public final class ExperimentInitializer {
     AttributeTable known = NeuronAttributes.of(directory.path(), all, config.population().neurons(), notes::add);
     AttributeTable neurons = NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
     ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
-    return new ExperimentInitializer(directory, chosen, progress).run(options, all.restrictedTo(neurons), inputs, neurons, notes);
+    return new ExperimentInitializer(directory, chosen, progress)
+        .run(options, all.restrictedTo(neurons), inputs, neurons, notes, otherFiles);
   }
 
   /** {@code notes}: notes for the user; more are added. */
-  private InitReport run(InitOptions options, TargetPlan plan, FeedForwardPlan inputs, AttributeTable neurons, List<String> notes) {
+  private InitReport run(
+      InitOptions options, TargetPlan plan, FeedForwardPlan inputs, AttributeTable neurons, List<String> notes,
+      Consumer<ExperimentFiles> otherFiles) {
     WiringChoice wiring = new WiringChoice(config, generator, options.wiring(), neurons);
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
     return directory.files().replace(files -> {
+      otherFiles.accept(files);
       files.writeNeurons(neurons);
       NeuronAttributes.note(neurons).ifPresent(notes::add);
       return write(files, plan, inputs, constants, options, wiring, notes);

@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.network.Coverage;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /**
  * Initialises a data directory with several processes, none of which has the whole network in memory. Each process generates the synapses
@@ -62,10 +64,11 @@ public final class SharedInitialisation {
    * Combines the measurements of all processes and saves them. After this, the directory is initialised.
    *
    * @param parts the parts of all processes; each neuron must be in exactly one
+   * @param otherFiles writes files that become valid together with the initialisation
    * @throws DataFileException if a part cannot be read, if neurons are missing, or if the result cannot be written; the directory is then
    *     not initialised
    */
-  public InitReport complete(int tasks, List<CheckpointPart> parts) {
+  public InitReport complete(int tasks, List<CheckpointPart> parts, Consumer<ExperimentFiles> otherFiles) {
     int neurons = config.population().neurons();
     Coverage.findGapOrOverlap(parts.stream().map(CheckpointPart::neurons).toList(), neurons)
         .ifPresent(
@@ -81,6 +84,7 @@ public final class SharedInitialisation {
     }
     InitialActivity activity = InitialPass.activity(config.time(), config.population(), counts, mean, deviation);
     InitReport report = directory.files().replace(files -> {
+      otherFiles.accept(files);
       files.writeInitial(activity, tasks);
       files.writeParameters(directory.loaded());
       return InitReport.of(config, activity, tasks, List.of());

@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.RunLock;
 import io.entrain.initialisation.ExperimentInitializer;
@@ -16,6 +17,7 @@ import io.entrain.metrics.TestResultsFile;
 import io.entrain.simulation.Backend;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Initialises, trains and tests the experiment in a data directory, in this process and without actors. All methods block until they are
@@ -48,20 +50,23 @@ public record LocalExperiment(ExperimentDirectory directory, Backend backend) {
    * @throws ConfigException if an option is invalid, or if the directory is in use by another command or program
    */
   public InitReport init(InitOptions options, ProgressListener progress) {
-    return init(directory.path(), options, progress);
+    return init(directory.path(), options, progress, _ -> {});
   }
 
   /**
    * As {@link #init(InitOptions, ProgressListener)}, without opening the directory first: the parameters need to be valid only together
    * with the settings in {@code options}.
+   *
+   * @param otherFiles writes files that become valid together with the initialisation
    */
-  public static InitReport init(Path directory, InitOptions options, ProgressListener progress) {
+  public static InitReport init(
+      Path directory, InitOptions options, ProgressListener progress, Consumer<ExperimentFiles> otherFiles) {
     ConfigException.requireAtLeast(1, "threads", options.threads());
     try (RunLock _ = RunLock.forCommand(directory, progress::warn)) {
       ExperimentDirectory renewed = ExperimentDirectory.openForInitialisation(directory, options.settings());
       ExperimentConfig config = renewed.loaded().experiment();
       SharedInitialisation.requireNoCheckpoints(directory, config);
-      InitReport report = new ExperimentInitializer(renewed, progress).run(options);
+      InitReport report = new ExperimentInitializer(renewed, progress).run(options, otherFiles);
       new CheckpointStore(directory, config.digest()).deleteOrphanedFiles();
       return report;
     }
@@ -74,10 +79,16 @@ public record LocalExperiment(ExperimentDirectory directory, Backend backend) {
    * @throws ConfigException if an option is invalid, or if the directory is in use by another command or program
    */
   public List<LoopSummary> train(TrainOptions options, int threads, TrainingListener listener) {
+    return train(options, false, threads, listener);
+  }
+
+  /** As the other method. {@code until}: whether to train from the newest checkpoint, if there is one, up to the loop of the options. */
+  public List<LoopSummary> train(TrainOptions options, boolean until, int threads, TrainingListener listener) {
     ConfigException.requireAtLeast(1, "threads", threads);
     directory.loaded().notes().forEach(listener::warn);
     try (RunLock _ = RunLock.forCommand(directory.path(), listener::warn)) {
-      return new LocalTrainer(backend, directory.path(), Experiment.read(directory), directory.plugins(), listener).train(options, threads);
+      return new LocalTrainer(backend, directory.path(), Experiment.read(directory), directory.plugins(), listener)
+          .train(options, until, threads);
     }
   }
 

@@ -30,12 +30,13 @@ public final class LocalTrainer {
     this.listener = listener;
   }
 
-  public List<LoopSummary> train(TrainOptions options, int threads) {
+  /** {@code until}: as in {@link TrainingJournal#open}. */
+  public List<LoopSummary> train(TrainOptions options, boolean until, int threads) {
     ExperimentConfig config = experiment.config();
     NetworkTrainer trainer = NetworkTrainer.whole(backend, experiment, threads);
     TaskChoice tasks = TaskChoice.of(config, trainer.tasks(), plugins);
     try (TrainingJournal journal =
-        TrainingJournal.open(directory, config, options, tasks, trainer.experimentDigest(), trainer.state(), listener)) {
+        TrainingJournal.open(directory, config, options, until, tasks, trainer.experimentDigest(), trainer.state(), listener)) {
       return run(journal, trainer);
     }
   }

@@ -5,6 +5,7 @@ import io.entrain.checkpoint.CheckpointPart;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.checkpoint.LearnedFormat;
+import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.simulation.LearnedState;
@@ -52,6 +53,7 @@ public final class TrainingJournal implements AutoCloseable {
   /**
    * Starts a run, from a checkpoint if the options name one.
    *
+   * @param until whether to start from the newest checkpoint, if there is one, and to take the loops of the options as the last loop
    * @param experiment digest of the synapses, stimulus and targets
    * @param state weights and P of the whole network; replaced by those of the checkpoint
    * @param listener receives warnings, and a call for each checkpoint
@@ -60,15 +62,17 @@ public final class TrainingJournal implements AutoCloseable {
       Path directory,
       ExperimentConfig config,
       TrainOptions options,
+      boolean until,
       TaskChoice tasks,
       ExperimentDigest experiment,
       LearnedState state,
       TrainingListener listener) {
     CheckpointStore store = new CheckpointStore(directory, config.digest());
     store.setExperiment(experiment);
-    int restored = restore(options, directory, store, state, listener);
+    RestorePoint newest = until && store.highestLoop().isPresent() ? new RestorePoint.Latest() : null;
+    int restored = restore(until ? options.from(newest) : options, directory, store, state, listener);
     StartingPoint start = StartingPoint.after(restored, store, LearningCurveFile.read(directory), options, tasks.tasks(), listener::warn);
-    TrainingPlan plan = new TrainingPlan(options, tasks, start, Math.addExact(restored, options.loops()));
+    TrainingPlan plan = new TrainingPlan(options, tasks, start, until ? options.loops() : Math.addExact(restored, options.loops()));
     return continueAfter(restored, directory, config, store, plan, listener);
   }
 

@@ -51,7 +51,7 @@ class SharedInitialisationIT {
     ExperimentDirectory shared = open("parts");
     SharedInitialisation initialisation = new SharedInitialisation(shared);
     assertThat(initialisation.isComplete()).isFalse();
-    InitReport report = initialisation.complete(1, measure(shared, processes, shardsEach));
+    InitReport report = initialisation.complete(1, measure(shared, processes, shardsEach), _ -> {});
     assertThat(initialisation.isComplete()).isTrue();
     assertThat(files("parts")).containsExactlyInAnyOrder("entrain.conf", "experiment.id", "init.h5", "param.json");
     assertThat(open("parts").files().readInitial()).usingRecursiveComparison().isEqualTo(open("whole").files().readInitial());
@@ -65,7 +65,7 @@ class SharedInitialisationIT {
     LocalExperiment.open(directory.resolve("whole")).init(new InitOptions(2, null, 1), ProgressListener.NONE);
     SmallExperiment parts = new SmallExperiment(directory.resolve("parts"), "");
     ExperimentDirectory shared = open("parts");
-    new SharedInitialisation(shared).complete(2, measure(shared, 2, 1));
+    new SharedInitialisation(shared).complete(2, measure(shared, 2, 1), _ -> {});
     List<LoopSummary> loops = parts.train(2, null, 1);
     assertThat(loops).extracting(LoopSummary::task).containsExactly(1, 0);
     assertThat(SmallExperiment.digests(loops)).isEqualTo(SmallExperiment.digests(whole.train(2, null, 1)));
@@ -74,7 +74,7 @@ class SharedInitialisationIT {
   @Test
   void shouldTestATrainedNetworkWhoseTablesAreNotInFiles() throws Exception {
     SmallExperiment parts = new SmallExperiment(directory.resolve("parts"), "");
-    new SharedInitialisation(open("parts")).complete(1, measure(open("parts"), 2, 1));
+    new SharedInitialisation(open("parts")).complete(1, measure(open("parts"), 2, 1), _ -> {});
     parts.train(1, null, 1);
     LocalExperiment.open(directory.resolve("parts")).test(new TestOptions(1, null, null, 1), ProgressListener.NONE);
     assertThat(parts.file("test.h5")).exists();
@@ -84,7 +84,7 @@ class SharedInitialisationIT {
   void shouldDeleteTablesOfAnIncompleteInitialisation() throws Exception {
     new SmallExperiment(directory.resolve("parts"), "").init();
     Files.delete(directory.resolve("parts/param.json"));
-    new SharedInitialisation(open("parts")).complete(1, measure(open("parts"), 2, 1));
+    new SharedInitialisation(open("parts")).complete(1, measure(open("parts"), 2, 1), _ -> {});
     assertThat(files("parts")).containsExactlyInAnyOrder("entrain.conf", "experiment.id", "init.h5", "param.json", "run.lock");
   }
 
@@ -97,7 +97,7 @@ class SharedInitialisationIT {
     bytes[bytes.length / 2] ^= 1;
     Files.write(damaged, bytes);
     SharedInitialisation initialisation = new SharedInitialisation(open("parts"));
-    assertThatThrownBy(() -> initialisation.complete(1, parts))
+    assertThatThrownBy(() -> initialisation.complete(1, parts, _ -> {}))
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining(damaged.getFileName().toString());
     assertThat(initialisation.isComplete()).isFalse();
@@ -108,7 +108,7 @@ class SharedInitialisationIT {
     new SmallExperiment(directory.resolve("parts"), "");
     List<CheckpointPart> parts = measure(open("parts"), 2, 1);
     SharedInitialisation initialisation = new SharedInitialisation(open("parts"));
-    assertThatThrownBy(() -> initialisation.complete(1, parts.subList(1, 2)))
+    assertThatThrownBy(() -> initialisation.complete(1, parts.subList(1, 2), _ -> {}))
         .isInstanceOf(DataFileException.class)
         .hasMessageContaining("neurons 49 to 100 are in none");
     assertThat(initialisation.isComplete()).isFalse();

@@ -14,7 +14,11 @@ import io.entrain.cluster.run.RunState;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
+import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.PlannedLoop;
@@ -278,7 +282,9 @@ final class RunJournal implements AutoCloseable {
     Saving complete = saving;
     if (training == null) {
       saving = null;
-      events.accept(new JournalActor.Initialised(initialisation.complete(run.initTasks(), parts)));
+      Provenance provenance = Provenance.of(InitSources.generated(run.initTasks()), null, null);
+      InitReport report = initialisation.complete(run.initTasks(), parts, ProvenanceFile.writer(provenance, setup.directory()));
+      events.accept(new JournalActor.Initialised(report));
       proceed(step == NextStep.END ? NextStep.END : NextStep.HOLD);
     } else if (complete != null) {
       LearnedFormat format =

@@ -5,6 +5,9 @@ import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.network.EdgeList;
 import io.entrain.session.Meaning;
 import java.io.IOException;
@@ -42,6 +45,16 @@ public final class EdgeFile {
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
+  }
+
+  /** Writes synapses to a folder, and returns the file. Its name follows from the content, so it replaces no other synapses. */
+  public static Path save(EdgeList edges, Path folder) {
+    int[] hashes = {Arrays.hashCode(edges.from()), Arrays.hashCode(edges.to()), Arrays.hashCode(edges.weights())};
+    Path file = folder.resolve("wiring-" + Sha256.fingerprint(Arrays.toString(hashes)) + ".h5");
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current("")).ints("from", Arrays.stream(edges.from()).map(neuron -> neuron + 1).toArray())
+        .ints("to", Arrays.stream(edges.to()).map(neuron -> neuron + 1).toArray());
+    (edges.weights() == null ? writer : writer.doubles("weight", edges.weights())).write(file);
+    return file;
   }
 
   private EdgeList table() {

@@ -1,0 +1,153 @@
+package io.entrain.analysis;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.ConfigException;
+import io.entrain.config.PopulationConfig;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.NeuronAttributes;
+import io.entrain.experiment.ProgressListener;
+import io.entrain.experiment.RandomTrialInputs;
+import io.entrain.experiment.TaskTables;
+import io.entrain.learning.InputLists;
+import io.entrain.learning.Sharing;
+import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.ResponseSums;
+import io.entrain.network.SynapseTable;
+import io.entrain.simulation.LocalNetworkPart;
+import io.entrain.simulation.NetworkModel;
+import io.entrain.simulation.TrialKind;
+import io.entrain.training.ParallelTrials;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Runs trials of a trained network without learning, and measures what it has learned. */
+public final class NetworkAnalyser {
+  /** Neurons are left out if all of them would need more operations than this. */
+  private static final double MAX_OPERATIONS = 2e11;
+
+  private final ExperimentDirectory directory;
+  private final Experiment complete;
+  /** Without the tasks in which neurons were stimulated. */
+  private final Experiment experiment;
+  private final LearnedReader learned;
+  private final ProgressListener progress;
+
+  public NetworkAnalyser(ExperimentDirectory directory, ProgressListener progress) {
+    this.directory = directory;
+    this.progress = progress;
+    complete = Experiment.read(directory);
+    experiment = complete.undisturbed();
+    learned = new LearnedReader(directory, progress::warn);
+  }
+
+  /** {@code groups}: column of {@code neurons.csv} that names the groups between which currents flow. */
+  public NetworkAnalysis analyse(RestorePoint checkpoint, int trials, String groups, int threads) {
+    LearnedReader.Restored restored = learned.restore(complete, checkpoint);
+    SynapseTable plastic = restored.synapses(experiment);
+    List<MeanActivity[]> halves = run(restored.network(), trials, threads);
+    progress.advanced("analysis", 0, 1);
+    List<MeanActivity> activity = halves.stream().map(half -> half[0].mean(half[1])).toList();
+    double[] rates = meanRates(activity);
+    PopulationConfig population = experiment.config().population();
+    TargetShapes targets = TargetShapes.of(experiment.tasks().stream().map(TaskTables::targets).toList());
+    long seed = experiment.config().seed();
+    InputBalance balance = InputBalance.of(experiment.model(), restored.network().learned().weights(), rates);
+    WeightMatrix matrix = new WeightMatrix(experiment.model().staticSynapses(), plastic);
+    return new NetworkAnalysis(
+        restored.loop(),
+        new NetworkAnalysis.Neurons(
+            excitatory(population),
+            IntStream.range(0, population.neurons()).map(neuron -> plastic.end(neuron) - plastic.begin(neuron)).toArray(),
+            balance.excitation(), balance.inhibition(), learned.fixedDirections(restored.loop()), inputDimensions(halves, plastic)),
+        WeightSimilarity.of(plastic, targets, population::isExcitatory, rates, seed),
+        WeightSimilarity.of(plastic, targets, neuron -> !population.isExcitatory(neuron), rates, seed),
+        WeightQuantiles.of(plastic, population::isExcitatory),
+        LeadingEigenvalues.of(population.neurons(), matrix::multiply),
+        currents(plastic, activity, groups),
+        TuningWeights.of(plastic, targets, population::isExcitatory));
+  }
+
+  private static boolean[] excitatory(PopulationConfig population) {
+    boolean[] excitatory = new boolean[population.neurons()];
+    for (int neuron = 0; neuron < excitatory.length; neuron++) {
+      excitatory[neuron] = population.isExcitatory(neuron);
+    }
+    return excitatory;
+  }
+
+  /** Runs trials of all tasks. Returns the activity in each half of the trials, for each task. */
+  private List<MeanActivity[]> run(LocalNetworkPart network, int trials, int threads) {
+    int tasks = experiment.tasks().size();
+    int total = Math.multiplyExact(trials, tasks);
+    NetworkModel model = experiment.model();
+    ResponseSums[][] spikes = new ResponseSums[tasks][2];
+    Arrays.stream(spikes).forEach(halves -> Arrays.setAll(halves, _ -> ResponseSums.fromTheBeginning(model.time(), model.neurons())));
+    new ParallelTrials(network, Math.min(threads, total)).run(total, (part, trial) -> {
+      TaskTables tables = experiment.tasks().get(trial % tasks);
+      int number = trial / tasks * complete.tasks().size() + trial % tasks; // as in a test
+      part.run(
+          TrialKind.TEST, new RandomTrialInputs(experiment.config(), model.constants(), "test", number, tables),
+          spikes[trial % tasks][trial / tasks % 2].trial());
+      return trial + 1;
+    }, done -> progress.advanced("trials", done, total));
+    return IntStream.range(0, tasks).mapToObj(
+        task -> Arrays.stream(spikes[task]).map(half -> MeanActivity.of(model, half, experiment.tasks().get(task).feedForwardRates()))
+            .toArray(MeanActivity[]::new))
+        .toList();
+  }
+
+  private static double[] meanRates(List<MeanActivity> activity) {
+    double[] mean = new double[activity.getFirst().rates()[0].length];
+    for (MeanActivity task : activity) {
+      double[] rates = task.meanRates();
+      Arrays.setAll(mean, neuron -> mean[neuron] + rates[neuron] / activity.size());
+    }
+    return mean;
+  }
+
+  private double[] inputDimensions(List<MeanActivity[]> halves, SynapseTable plastic) {
+    InputLists lists = new InputLists(plastic, plastic.rows(), Sharing.OF_INPUTS);
+    double cubes =
+        IntStream.range(0, lists.count())
+            .mapToDouble(list -> StrictMath.pow(LearnedReader.inputs(plastic, lists.firstNeuron(list)).length, 3)).sum();
+    int step = (int) Math.max(1, Math.ceil(10 * cubes / MAX_OPERATIONS));
+    double[] ofList = new double[lists.count()];
+    Arrays.fill(ofList, Double.NaN);
+    IntStream.range(0, ofList.length).filter(list -> list % step == 0).parallel().forEach(list -> {
+      int[] inputs = LearnedReader.inputs(plastic, lists.firstNeuron(list));
+      ofList[list] = InputDimensions.of(traces(halves, 0, inputs), traces(halves, 1, inputs));
+    });
+    return IntStream.of(lists.listOfNeuron()).mapToDouble(list -> list < 0 ? Double.NaN : ofList[list]).toArray();
+  }
+
+  /** The traces of some neurons in one half of the trials, with a row for each time in each task. */
+  private static double[][] traces(List<MeanActivity[]> halves, int half, int[] neurons) {
+    return halves.stream().flatMap(task -> Arrays.stream(task[half].traces()))
+        .map(row -> IntStream.of(neurons).mapToDouble(neuron -> row[neuron]).toArray()).toArray(double[][]::new);
+  }
+
+  private GroupCurrents currents(SynapseTable plastic, List<MeanActivity> activity, String column) {
+    PopulationConfig population = experiment.config().population();
+    AttributeTable attributes = NeuronAttributes.read(directory.path(), population.neurons());
+    if (!attributes.has(column) && !column.equals("area")) {
+      throw new ConfigException("groups " + column + ": neurons.csv has no such column; it has " + attributes.columns());
+    }
+    String[] groupOf = new String[population.neurons() + population.feedForward()];
+    for (int neuron = 0; neuron < groupOf.length; neuron++) {
+      if (neuron >= population.neurons()) {
+        groupOf[neuron] = "feed-forward";
+      } else if (attributes.has(column)) {
+        groupOf[neuron] = attributes.textOr(column, neuron, "unknown");
+      } else {
+        groupOf[neuron] = population.isExcitatory(neuron) ? "excitatory" : "inhibitory";
+      }
+    }
+    List<String> groups = Arrays.stream(groupOf).distinct().sorted().toList();
+    int[] indices = Arrays.stream(groupOf).mapToInt(groups::indexOf).toArray();
+    return GroupCurrents
+        .of(experiment.model().staticSynapses(), plastic, activity, experiment.config().time().learnEveryMs(), groups, indices);
+  }
+}

@@ -1,0 +1,25 @@
+package io.entrain;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.conversion.Conversion;
+import io.entrain.job.ConvertJob;
+import io.entrain.job.Warning;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A converted recording.
+ *
+ * @param file the file that {@link Entrain#fit} takes
+ * @param neurons a row for each unit that is used
+ * @param tasks what the trials of each task have in common
+ * @param trials number of trials that are used
+ */
+public record ConversionResult(Path file, AttributeTable neurons, List<String> tasks, int trials, List<Warning> warnings) {
+  static ConversionResult of(ConvertJob.Result result) {
+    Conversion conversion = result.conversion();
+    return new ConversionResult(
+        result.file().orElseThrow(), conversion.result().neurons(), conversion.result().tasks(), conversion.trialChoice().kept().length,
+        result.warnings());
+  }
+}

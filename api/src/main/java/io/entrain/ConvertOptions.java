@@ -1,0 +1,175 @@
+package io.entrain;
+
+import io.entrain.job.ConvertJob;
+import io.entrain.job.JobContext;
+import io.entrain.job.ReadingHints;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How to read a recording and cut it into trials. Begin with {@link #defaults}; the other methods change these options and return them.
+ * Times are in seconds.
+ */
+public final class ConvertOptions {
+  private @Nullable String trials;
+  private String align = ConvertJob.DEFAULT_ALIGNMENT;
+  private @Nullable String window;
+  private List<String> by = List.of();
+  private @Nullable String keepTrials;
+  private @Nullable String keepUnits;
+  private @Nullable Path stimulations;
+  private int folds = 1;
+  private double bin = ConvertJob.DEFAULT_BIN_MS / 1000.0;
+  private String smooth = ConvertJob.DEFAULT_SMOOTHING;
+  private @Nullable String timeUnit;
+  private @Nullable Double samplingRate;
+  private @Nullable Double sourceBin;
+  private @Nullable String values;
+  private @Nullable Double meanRate;
+  private @Nullable String dataset;
+  private @Nullable String axes;
+  private @Nullable Integer firstNumber;
+  private Progress progress = Progress.NONE;
+
+  private ConvertOptions() {}
+
+  /** All trials are one task, from their beginning to the end of the shortest one. The files say how they are to be read. */
+  public static ConvertOptions defaults() {
+    return new ConvertOptions();
+  }
+
+  /** The trials, for a recording without them: a table with the columns {@code start_time} and {@code stop_time}, events and conditions. */
+  public ConvertOptions trials(Path file) {
+    trials = file.toString();
+    return this;
+  }
+
+  /** The trials in one of several tables of a file, such as {@code /intervals/epochs}. */
+  public ConvertOptions trials(Path file, String table) {
+    trials = file + ":" + table;
+    return this;
+  }
+
+  /** The column of the trials with the event that is time 0. */
+  public ConvertOptions align(String event) {
+    align = event;
+    return this;
+  }
+
+  /** The time window around the event. */
+  public ConvertOptions window(double begin, double end) {
+    window = BigDecimal.valueOf(begin).toPlainString() + "s:" + BigDecimal.valueOf(end).toPlainString() + "s";
+    return this;
+  }
+
+  /** Columns of the trials. Trials with equal values are averaged to one task. */
+  public ConvertOptions by(String... columns) {
+    by = List.of(columns);
+    return this;
+  }
+
+  /** Uses only some trials, such as {@code outcome == "hit"}. */
+  public ConvertOptions keepTrials(String condition) {
+    keepTrials = condition;
+    return this;
+  }
+
+  /** Uses only some units, such as {@code quality == "good" && rate > 1}. */
+  public ConvertOptions keepUnits(String condition) {
+    keepUnits = condition;
+    return this;
+  }
+
+  /** A CSV file that says in which trials which units were stimulated. */
+  public ConvertOptions stimulations(Path file) {
+    stimulations = file;
+    return this;
+  }
+
+  /** Divides the trials of each task into this number of folds for cross-validation. */
+  public ConvertOptions folds(int number) {
+    folds = number;
+    return this;
+  }
+
+  /** The time between two rates; 20 ms by default. */
+  public ConvertOptions bin(double seconds) {
+    bin = seconds;
+    return this;
+  }
+
+  /** The kernel, such as {@code gauss:50ms} (the default), {@code box:100ms}, {@code exp:50ms} or {@code none}. */
+  public ConvertOptions smooth(String kernel) {
+    smooth = kernel;
+    return this;
+  }
+
+  /** The unit of the times of spikes and trials in the files: {@code s} or {@code ms}. */
+  public ConvertOptions timeUnit(String unit) {
+    timeUnit = unit;
+    return this;
+  }
+
+  /** Spike times are numbers of samples at this rate. */
+  public ConvertOptions samplingRate(double hz) {
+    samplingRate = hz;
+    return this;
+  }
+
+  /** The length of the bins of activity that is already binned. */
+  public ConvertOptions sourceBin(double seconds) {
+    sourceBin = seconds;
+    return this;
+  }
+
+  /** What the bins contain: {@code counts}, {@code rates} or {@code deconvolved}. */
+  public ConvertOptions values(String kind) {
+    values = kind;
+    return this;
+  }
+
+  /** The mean firing rate to which each deconvolved trace is scaled. */
+  public ConvertOptions meanRate(double hz) {
+    meanRate = hz;
+    return this;
+  }
+
+  /** The array with the activity, the group with one of several recordings, or the table of units in an NWB file. */
+  public ConvertOptions dataset(String name) {
+    dataset = name;
+    return this;
+  }
+
+  /** The axes of binned activity in order, such as {@code unit,time}. */
+  public ConvertOptions axes(String order) {
+    axes = order;
+    return this;
+  }
+
+  /** Whether the numbers of units and trials in the files count from 0 or from 1. */
+  public ConvertOptions firstNumber(int number) {
+    firstNumber = number;
+    return this;
+  }
+
+  /** Receives progress and warnings, and can cancel the job. */
+  public ConvertOptions progress(Progress listener) {
+    progress = listener;
+    return this;
+  }
+
+  ReadingHints hints() {
+    return new ReadingHints(timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber);
+  }
+
+  ConvertJob.Request request(Path source, Path target) {
+    return new ConvertJob.Request(
+        source, target, hints(), trials, align, window, by, keepTrials, keepUnits, stimulations, folds, bin, smooth);
+  }
+
+  JobContext context() {
+    return new ProgressAdapter(progress).context(0);
+  }
+}

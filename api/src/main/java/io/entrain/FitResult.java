@@ -1,0 +1,25 @@
+package io.entrain;
+
+import io.entrain.job.FitJob;
+import io.entrain.job.FitVerdict;
+import io.entrain.job.Warning;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A network that was fitted to a recording.
+ *
+ * @param complete false if training was stopped; the same call continues it
+ * @param comparison empty if the fit is not complete, or if the recording has mean rates only
+ * @param verdict what limits the result; empty if there is no comparison, or if the noise of the recorded trials is not known
+ * @param warnings those of all steps
+ */
+public record FitResult(
+    Entrain network, boolean complete, Optional<ComparisonResult> comparison, Optional<FitVerdict> verdict, List<Warning> warnings) {
+  static FitResult of(Entrain network, FitJob.Result result) {
+    Optional<FitJob.Evaluation> evaluation = result.evaluation();
+    return new FitResult(
+        network, evaluation.isPresent(), evaluation.flatMap(FitJob.Evaluation::comparison).map(ComparisonResult::of),
+        evaluation.flatMap(FitJob.Evaluation::verdict), result.warnings());
+  }
+}

@@ -1,0 +1,73 @@
+package io.entrain.job;
+
+import io.entrain.analysis.Agreement;
+import io.entrain.analysis.NetworkAnalyser;
+import io.entrain.analysis.NetworkAnalysis;
+import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.ConfigException;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.perturbation.PerturbationResultsFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Measures what trained networks have learned and how they work, and how far they agree. Writes no files. */
+public final class AnalyseJob {
+  public static final int DEFAULT_TRIALS = 20;
+  public static final String DEFAULT_GROUPS = "area";
+
+  /**
+   * What to analyse.
+   *
+   * @param trials number of trials of each task in which activity is measured
+   * @param groups the column of {@code neurons.csv} that names the groups between which currents flow
+   * @param checkpoint as in {@link TestJob.Request}
+   */
+  public record Request(List<Path> directories, int trials, String groups, @Nullable RestorePoint checkpoint) {
+    public Request {
+      directories = List.copyOf(directories);
+      requireEven(trials);
+    }
+  }
+
+  /**
+   * The analysis of one network, which is reported as soon as it is known.
+   *
+   * @param doubt the warning that the recording may not determine the weights
+   */
+  public record Network(Path directory, NetworkAnalysis analysis, Optional<Warning> doubt) implements JobEvent {}
+
+  /** The networks in the order of the request, and the agreement of each pair. */
+  public record Result(List<Network> networks, List<Agreement> agreement, List<Warning> warnings) {}
+
+  private AnalyseJob() {}
+
+  /** Checks a number of trials. */
+  public static void requireEven(int trials) {
+    if (trials < 2 || trials % 2 != 0) {
+      throw new ConfigException("trials = " + trials + ": must be an even number, at least 2, because halves of the trials are compared");
+    }
+  }
+
+  public static Result run(Request request, JobContext context) {
+    Reporter reporter = new Reporter(context);
+    List<Network> networks = new ArrayList<>();
+    for (Path path : request.directories()) {
+      ExperimentDirectory directory = ExperimentDirectory.open(path);
+      NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
+          Checkpoints.chosenOrLatest(directory, request.checkpoint()), request.trials(), request.groups(),
+          context.threadsFor(directory.loaded().experiment()));
+      networks.add(new Network(path, analysis, Identifiability.warning(path, analysis.loop())));
+      networks.getLast().doubt().ifPresent(reporter::warn);
+      reporter.report(networks.getLast());
+    }
+    List<Agreement> agreement = networks.size() < 2
+        ? List.of()
+        : Agreement.of(
+            networks.stream().map(Network::analysis).toList(),
+            request.directories().stream().map(PerturbationResultsFile::changedRates).toList());
+    return new Result(networks, agreement, reporter.warnings());
+  }
+}

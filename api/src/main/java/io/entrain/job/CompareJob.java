@@ -1,0 +1,227 @@
+package io.entrain.job;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.Baseline;
+import io.entrain.comparison.Comparison;
+import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.LearnedRates;
+import io.entrain.comparison.MeanOfOtherTrials;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.StimulationEffect;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.config.ConfigException;
+import io.entrain.config.expression.ValueText;
+import io.entrain.coupling.SingleTrialScore;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.NeuronAttributes;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.linalg.Quantiles;
+import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.metrics.TestResults;
+import io.entrain.perturbation.ExpectedRates;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.Stimulation;
+import io.entrain.table.ComparisonTables;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the spikes of the last test of a network with a recording, and writes the tables of this comparison. */
+public final class CompareJob {
+  public static final int DEFAULT_BIN_MS = 50;
+
+  /** Below this ratio of their Fano factors, trials of the network vary much less than recorded ones. */
+  private static final double MIN_FANO_RATIO = 0.75;
+
+  /**
+   * What to compare.
+   *
+   * @param binMs width of the bins in which responses are compared
+   * @param fold fold of the recording that is scored separately, from 1; 0: none; null: the one that the network has not learned
+   * @param perturbation name of the files of a perturbation whose trials are compared in place of the test; null: none
+   */
+  public record Request(Path directory, Path recording, int binMs, @Nullable Integer fold, @Nullable String perturbation) {
+    public Request {
+      ConfigException.requireAtLeast(1, "bin", binMs);
+      if (fold != null && perturbation != null) {
+        throw new ConfigException("`fold`: cannot be combined with `perturbation`; the network has learned none of these trials");
+      }
+    }
+  }
+
+  /**
+   * The comparison.
+   *
+   * @param loop the checkpoint that was tested; 0: the untrained network
+   * @param heldOutFold the fold in which the score was measured, from 1; 0 if its trials are not known to be held out
+   * @param singleTrials how well the weights predict single trials, if this was measured
+   * @param period for a perturbation, which one it is and from when on its trials were compared
+   * @param folder where the files are
+   */
+  public record Result(
+      ComparisonResults results,
+      int loop,
+      int heldOutFold,
+      Optional<SingleTrialScore> singleTrials,
+      Optional<String> period,
+      Path folder,
+      List<Path> files,
+      List<Warning> warnings) implements JobEvent {}
+
+  private final Request request;
+  private final Path directory;
+  private final Path recording;
+  private final int binMs;
+  private final Reporter reporter;
+
+  private CompareJob(Request request, Reporter reporter) {
+    this.request = request;
+    this.reporter = reporter;
+    directory = request.directory();
+    recording = request.recording();
+    binMs = request.binMs();
+  }
+
+  public static Result run(Request request, JobContext context) {
+    CompareJob job = new CompareJob(request, new Reporter(context));
+    job.reporter.advanced("comparing with the recording", 0, 1);
+    return request.perturbation() == null ? job.compareTest() : job.comparePerturbation(request.perturbation());
+  }
+
+  private Result compareTest() {
+    Path spikes = spikesIn(directory, "a test with `spikes` all creates it");
+    SpikeTrains allModel = SpikeTrains.read(spikes);
+    SpikeTrains allRecorded = RecordingValidator.read(recording);
+    RecordingValidator.requireCompatible(directory, recording, allModel, allRecorded, Objects.requireNonNullElse(request.fold(), 0))
+        .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
+    Provenance provenance = ProvenanceFile.read(directory);
+    int fold = request.fold() == null ? defaultFold(provenance, allRecorded) : request.fold();
+    boolean heldOut = fold > 0 && isHeldOut(provenance, fold);
+    List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
+    int controlTasks = allModel.tasks() - stimulations.size();
+    SpikeTrains model = allModel.select(trial -> trial.task() < controlTasks);
+    SpikeTrains recorded = allRecorded.select(trial -> trial.task() < controlTasks);
+    boolean unverified = fold > 0 && !heldOut;
+    ComparisonResults results = compare(
+        spikes, model, recorded, fold, MeanOfOtherTrials.of(model, recorded, binMs, fold),
+        unverified ? "mean of the other folds (PSTH)" : "mean of the fitted trials (PSTH)",
+        StimulationEffect.of(allModel, allRecorded, fold, stimulations),
+        share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
+    int loop = testedLoop(spikes);
+    int heldOutFold = heldOut ? fold : 0;
+    Optional<SingleTrialScore> singleTrials = new SingleTrialCheck(directory, recording, heldOutFold).run(loop, reporter);
+    List<Path> files = ComparisonTables.write(results, directory);
+    return new Result(results, loop, heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
+  }
+
+  private int defaultFold(Provenance provenance, SpikeTrains recorded) {
+    int fold = Objects.requireNonNullElse(provenance.heldOutFold(), 0);
+    return recorded.trials().stream().anyMatch(trial -> trial.fold() == fold - 1) && LearnedRecording.hasSameFolds(provenance, recording)
+        ? fold
+        : 0;
+  }
+
+  /** Refuses a fold that the network is known to have learned, and warns if this cannot be known. */
+  private boolean isHeldOut(Provenance provenance, int fold) {
+    OptionalInt known = LearnedRecording.heldOutFold(directory, provenance, recording, reporter);
+    LearnedRecording.requireFold(directory, known, fold);
+    boolean heldOut = known.isPresent() && LearnedRecording.hasSameFolds(provenance, recording);
+    if (!heldOut) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          "it is not known whether the network has learned the trials of fold " + fold + ", so they are not scored as held-out trials");
+    }
+    return heldOut;
+  }
+
+  /** Compares from the time on at which the trials of the perturbation differ from the learned ones. */
+  private Result comparePerturbation(String name) {
+    PerturbationChoice choice = PerturbationResultsFile.choice(directory, name);
+    Path folder = PerturbationResultsFile.folder(directory, choice);
+    Path spikes = spikesIn(folder, "test the perturbation again with `spikes` all");
+    ExpectedRates expected = ExpectedRates.of(ExperimentDirectory.open(directory), choice);
+    double fromMs = expected.fromMs();
+    boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
+    SpikeTrains allModel = SpikeTrains.read(spikes);
+    SpikeTrains model = (mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs);
+    SpikeTrains recorded =
+        RecordingValidator.ofPerturbation(directory, recording, allModel, RecordingValidator.read(recording), mixed).from(fromMs);
+    Optional<LearnedRates> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty())
+        .map(tasks -> LearnedRates.of(tasks, expected.rowMs(), fromMs, model, recorded, binMs));
+    ComparisonResults results = compare(
+        spikes, model, recorded, 0, baseline,
+        choice.change() instanceof InputChange ? "learned responses, changed alike" : "learned responses",
+        List.of(), UnaryOperator.identity());
+    String start = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES))
+        .map(trials -> ValueText.plain(Math.rint(fromMs + trials.startMs()) / 1000) + " s after " + trials.event())
+        .orElse(ValueText.plain(fromMs) + " ms");
+    Optional<String> period = Optional.of(choice + ": compared from " + start + " on");
+    return new Result(
+        results, testedLoop(spikes), 0, Optional.empty(), period, folder, ComparisonTables.write(results, folder), reporter.warnings());
+  }
+
+  private static Path spikesIn(Path folder, String advice) {
+    Path spikes = folder.resolve(SpikeFormat.SONATA.fileName());
+    if (!Files.exists(spikes)) {
+      throw new ConfigException(spikes + ": there is no such file; " + advice);
+    }
+    return spikes;
+  }
+
+  private static int testedLoop(Path spikes) {
+    try (Hdf5File file = Hdf5File.open(spikes)) {
+      return file.hasAttribute("/", "checkpoint_loop") ? Math.toIntExact(file.integer("/", "checkpoint_loop")) : 0;
+    }
+  }
+
+  /** {@code naming}: gives the trials of each share their final name. */
+  private ComparisonResults compare(
+      Path spikes,
+      SpikeTrains model,
+      SpikeTrains recorded,
+      int fold,
+      Optional<? extends Baseline> baseline,
+      String baselineName,
+      List<StimulationEffect> stimulations,
+      UnaryOperator<VarianceShare> naming) {
+    Comparison comparison = Comparison.of(model, recorded, binMs, fold, baseline);
+    variability(comparison).ifPresent(reporter::warn);
+    AttributeTable neurons = NeuronAttributes.read(directory, model.neurons());
+    List<VarianceShare> shares = VarianceShare.of(model, recorded, binMs, fold, NeuronAttributes.roles(neurons), baseline);
+    List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
+    List<VarianceShare> areaShares =
+        areas.stream().distinct().count() < 2 ? List.of() : VarianceShare.of(model, recorded, binMs, fold, areas, baseline);
+    try (Hdf5File file = Hdf5File.open(spikes)) {
+      return new ComparisonResults(
+          comparison, shares.stream().map(naming).toList(),
+          areaShares.stream().skip(fold == 0 ? 0 : areaShares.size() / 2).map(naming).toList().reversed(),
+          InputBalance.mean(InputBalance.read(file), model.neurons()), neurons, stimulations, baselineName);
+    }
+  }
+
+  /** Warns if trials of the network vary much less than recorded ones. */
+  static Optional<Warning> variability(Comparison comparison) {
+    double model = Quantiles.of(comparison.model().fano()).median();
+    double recorded = Quantiles.of(comparison.recorded().fano()).median();
+    String message = String.format(
+        Locale.ROOT,
+        "Trials of the network vary less than recorded ones: the Fano factor of their spike counts is %.2f instead of %.2f. It has no slow "
+            + "changes of state, such as attention; judge it by mean rates, not by their spread.",
+        model, recorded);
+    return model < MIN_FANO_RATIO * recorded ? Optional.of(new Warning(Warning.Kind.LOW_VARIABILITY, message)) : Optional.empty();
+  }
+}

@@ -1,0 +1,150 @@
+package io.entrain.job;
+
+import io.entrain.comparison.Comparison;
+import io.entrain.comparison.NeuronVariances;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.files.SafeText;
+import io.entrain.metrics.RecordedTrials;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What limits the result of a fit, and what to do about it: a decision without side effects.
+ *
+ * @param limit what limits the result
+ * @param text a sentence or two, in which the names of options stand between backticks
+ */
+public record FitVerdict(Limit limit, String text) {
+  /** What can limit how much a network explains. */
+  public enum Limit {
+    /** Nothing can be said, because noise hides the responses. */
+    NOISE,
+    /** No trials were held out, so there is no baseline. */
+    NOTHING_HELD_OUT,
+    /** Too few trials: the result depends on which of them are held out. */
+    TRIALS,
+    /** The mean of the fitted trials explains no more than the network. */
+    RECORDING,
+    /** The trials are not aligned to the event that the neurons follow. */
+    ALIGNMENT,
+    /** Much of what is missing is in a few neurons. */
+    NEURONS,
+    /** The network does not know enough of what happens in a trial. */
+    INPUTS
+  }
+
+  /** Uncertainty of the explained share above which nothing else is said. */
+  private static final double MAX_ERROR = 0.1;
+
+  /** What the network may miss against the mean of the fitted trials and still be as good. */
+  private static final double MAX_SHORTFALL = 0.05;
+
+  /** Single neurons limit a fit if at most this fraction of the neurons has this fraction of the residual variance. */
+  private static final double MAX_NEURON_FRACTION = 0.05;
+
+  private static final double RESIDUAL_FRACTION = 0.5;
+  private static final int MIN_NEURONS = 20;
+  private static final int MAX_NAMES = 5;
+
+  /**
+   * Returns the factor that limits a fit.
+   *
+   * @param score the score in the held-out trials, or in all if none were held out
+   * @param heldOut whether trials were held out
+   * @param trials what is known of the recorded trials
+   * @param inputs the feed-forward neurons, which tell the network the time
+   * @param alignment says that the neurons follow another event than the trials; empty if they do not
+   */
+  static FitVerdict of(
+      VarianceShare score, Comparison comparison, boolean heldOut, Optional<RecordedTrials> trials, Inputs inputs,
+      Optional<String> alignment) {
+    if (alignment.isPresent()) {
+      return new FitVerdict(
+          Limit.ALIGNMENT, "What limits the result is how the trials are aligned: " + OptionNames.neutral(alignment.get()));
+    }
+    if (!score.hasSignal()) {
+      return new FitVerdict(
+          Limit.NOISE,
+          "What limits the result is the recording: noise hides the responses. If the neurons should respond, check that the trials are "
+              + "aligned to the right event (convert `align`).");
+    }
+    if (!heldOut) {
+      return new FitVerdict(
+          Limit.NOTHING_HELD_OUT,
+          "Whether it explains other trials as well is not known: fit it in a new directory, with a recording converted with `folds` 5.");
+    }
+    double error = uncertainty(score, comparison);
+    if (!score.explained().isKnown() || !score.explainedByMean().isKnown() || error > MAX_ERROR) {
+      String why = score.explained().isKnown() && error > MAX_ERROR && error < 1
+          ? String.format(
+              Locale.ROOT, "with others held out, it could as well explain %.0f or %.0f %%", 100 * (score.explained().value() - error),
+              100 * (score.explained().value() + error))
+          : "those that were held out are too few to say more";
+      return new FitVerdict(
+          Limit.TRIALS,
+          "What limits the result is the number of trials: " + why
+              + ". Record more trials, or hold out others, too (`fold` 2 in a new directory).");
+    }
+    String mean = String.format(Locale.ROOT, "the mean of the fitted trials explains %.0f %%", 100 * score.explainedByMean().value());
+    Share missing = comparison.variances().missing();
+    if (inputs == Inputs.CUES && missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error())) {
+      return new FitVerdict(
+          Limit.INPUTS,
+          "What limits the result is what the network has to remember: " + mean + ". With `inputs` cues, it keeps the time and the "
+              + "condition itself. If that is not your question, fit it with `inputs` tiled in a new directory.");
+    }
+    List<Integer> worst = missing.value() > MAX_SHORTFALL ? worst(comparison.variances()) : List.of();
+    if (!worst.isEmpty() && worst.size() <= MAX_NEURON_FRACTION * score.neuronCount() && score.neuronCount() >= MIN_NEURONS) {
+      return new FitVerdict(
+          Limit.NEURONS,
+          "What limits the result are single neurons: " + mean + ", and half of the difference is in " + names(worst)
+              + ". Look at their recorded responses, or leave them out (convert `keep_units`).");
+    }
+    if (!(missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error()))) {
+      return new FitVerdict(
+          Limit.RECORDING,
+          "What limits the result is mainly the recording: " + mean + ", and the network is about as good. More trials would help most.");
+    }
+    return new FitVerdict(Limit.INPUTS, "What limits the result is what the network is told: " + mean + ". " + advice(trials, inputs));
+  }
+
+  /** The error over neurons, or the difference between folds if it is larger. */
+  private static double uncertainty(VarianceShare score, Comparison comparison) {
+    double error = score.explained().error();
+    return Double.isNaN(comparison.spread()) ? error : Double.isNaN(error) ? comparison.spread() : Math.max(error, comparison.spread());
+  }
+
+  /** The fewest neurons, from 0, with half of what the network misses against the mean of the fitted trials. */
+  private static List<Integer> worst(NeuronVariances variances) {
+    double[] missing = new double[variances.byMean().length];
+    Arrays.setAll(missing, neuron -> variances.byMean()[neuron] - variances.byNetwork()[neuron]);
+    List<Integer> order =
+        IntStream.range(0, missing.length).boxed().sorted(Comparator.comparingDouble(neuron -> -missing[neuron])).toList();
+    double left = RESIDUAL_FRACTION * Arrays.stream(missing).sum();
+    int count = 0;
+    while (count < order.size() && left > 0) {
+      left -= missing[order.get(count++)];
+    }
+    return order.subList(0, count);
+  }
+
+  private static String names(List<Integer> neurons) {
+    String numbers = SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(neuron + 1));
+    return (neurons.size() == 1 ? "neuron " : neurons.size() + " neurons: ") + numbers;
+  }
+
+  private static String advice(Optional<RecordedTrials> trials, Inputs inputs) {
+    if (inputs == Inputs.NONE) {
+      return "It knows neither the time nor the condition: fit it with `inputs` tiled in a new directory.";
+    }
+    String events = trials.map(known -> String.join(", ", known.events().keySet())).orElse("");
+    return (events.isEmpty() ? "It knows no event of the trials. " : "It knows these events: " + events + ". ")
+        + "Add others to the table of trials, each as a column of times, and convert again.";
+  }
+}

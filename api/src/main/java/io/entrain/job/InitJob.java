@@ -1,0 +1,151 @@
+package io.entrain.job;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.config.Parameter;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.config.loading.LoadedConfig;
+import io.entrain.conversion.EstimatedRates;
+import io.entrain.conversion.RateTables;
+import io.entrain.conversion.RecordedNetwork;
+import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.experiment.NeuronChoice;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.InitReport;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.TargetSource;
+import io.entrain.training.LocalExperiment;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the network, the stimulus and the targets of a data directory, and its parameter file if there is none. */
+public final class InitJob {
+  public static final String DEFAULT_INPUTS = "tiled";
+
+  /** The number of training loops for each task for which couplings are prepared. Results hardly depend on it. */
+  private static final int PLANNED_LOOPS = 50;
+
+  /**
+   * What to initialise.
+   *
+   * @param settings parameters besides those in {@code entrain.conf}
+   * @param inputs what tells a new network for recorded rates the time and the condition
+   * @param bin time between two rows of tables with rates, s; with it, a new network gets parameters for these rates
+   */
+  public record Request(Path directory, InitSources sources, GivenSettings settings, Inputs inputs, @Nullable Double bin) {
+    /** For a directory that has its parameters. */
+    public static Request of(Path directory, InitSources sources) {
+      return new Request(directory, sources, GivenSettings.NONE, Inputs.parse(DEFAULT_INPUTS), null);
+    }
+  }
+
+  /** The notes of the report include the warnings that the initialisation itself gave. */
+  public record Result(InitReport report, List<Warning> warnings) implements JobEvent {}
+
+  /**
+   * A parameter file was written.
+   *
+   * @param description what the parameters were chosen for, as the end of a sentence
+   * @param events a line for each event that the inputs follow
+   */
+  public record ParametersCreated(Path file, String description, List<String> events) implements JobEvent {}
+
+  /** These parameters, which an earlier initialisation was given, still take the place of those in {@code entrain.conf}. */
+  public record SettingsKept(Path file, List<Parameter> parameters) implements JobEvent {}
+
+  private final Request request;
+  private final Reporter reporter;
+  private final InitOptions options;
+  private final Optional<Path> recording;
+  private final Optional<TargetSource> rates;
+  private final int heldOutFold;
+  private final Optional<RecordedCouplings> couplings;
+
+  private InitJob(Request request, Reporter reporter) {
+    this.request = request;
+    this.reporter = reporter;
+    InitSources sources = request.sources();
+    options = SourceResolver.resolve(sources);
+    recording = sources.targetFiles().stream().findFirst().filter(file -> ConvertedRecording.session(file).isPresent());
+    rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
+    heldOutFold = sources.heldOutFold().orElse(0);
+    boolean wholeRecording =
+        sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
+    couplings = recording.filter(_ -> wholeRecording)
+        .map(file -> new RecordedCouplings(file, heldOutFold, true, sources.excitatory(), List.of(), reporter));
+  }
+
+  public static Result run(Request request, JobContext context) {
+    return new InitJob(request, new Reporter(context)).run();
+  }
+
+  private Result run() {
+    Path directory = request.directory();
+    Double bin = request.bin();
+    if (bin != null) {
+      refuseBin(bin <= 0, "must be above 0");
+      refuseBin(rates.isEmpty(), "applies to firing rates, but `rates` names no file");
+      refuseBin(recording.isPresent(), "is not needed: the file says how far its rows are apart");
+      refuseBin(request.sources().neuronMap() != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
+    }
+    Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
+    if (NewParameterFile.writeIfMissing(directory, this::parameters)) {
+      String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
+      String description = bin != null || recording.isPresent() ? "for the recording" : "with default parameters" + hint;
+      reporter.report(new ParametersCreated(parameters, description, List.of()));
+    }
+    LoadedConfig loaded = ConfigLoader.inspect(directory, request.settings());
+    double learnEveryMs = loaded.experiment().time().learnEveryMs();
+    if (bin != null) {
+      refuseBin(
+          Math.abs(1000 * bin - learnEveryMs) > 1e-6,
+          "is %s ms, but learn_every is %s ms; delete %s to have its parameters chosen for the rates"
+              .formatted(AttributeTable.cell(1000 * bin), AttributeTable.cell(learnEveryMs), parameters));
+    }
+    List<Parameter> kept =
+        loaded.parameters().stream().filter(parameter -> parameter.origin().startsWith(GivenSettings.FILE_NAME)).toList();
+    if (!kept.isEmpty()) {
+      reporter.report(new SettingsKept(directory.resolve(GivenSettings.FILE_NAME), kept));
+    }
+    InitOptions complete = couplings.map(recorded -> recorded.addTo(options, loaded.experiment(), PLANNED_LOOPS)).orElse(options);
+    Provenance provenance =
+        Provenance.of(request.sources(), recording.map(Provenance.Recording::of).orElse(null), LearnedRecording.foldOf(request.sources()));
+    return initialise(
+        directory, complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings()), provenance, reporter);
+  }
+
+  private static void refuseBin(boolean wrong, String rule) {
+    if (wrong) {
+      throw new ConfigException("`bin`: " + rule);
+    }
+  }
+
+  private String parameters() {
+    Inputs inputs = request.inputs();
+    if (recording.isPresent()) {
+      EstimatedRates estimated = reporter.during("estimating the recorded rates", () -> EstimatedRates.of(recording.get(), heldOutFold));
+      return couplings.map(recorded -> recorded.parameters(estimated, inputs))
+          .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
+    }
+    Double bin = request.bin();
+    return bin == null
+        ? ConfigTemplate.DEFAULTS.text()
+        : RecordedNetwork.parameters(RateTables.read(rates.orElseThrow(), 1000 * bin), inputs);
+  }
+
+  /** The last step of every initialisation, also of those by fits and sweeps. */
+  static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
+    InitReport report = reporter
+        .during(
+            "reading the inputs", () -> LocalExperiment.init(directory, options, reporter, ProvenanceFile.writer(provenance, directory)));
+    report.notes().stream().filter(InitReport::isWarning).forEach(note -> reporter.warn(Warning.Kind.SILENT_NETWORK, note));
+    return new Result(report, reporter.warnings());
+  }
+}

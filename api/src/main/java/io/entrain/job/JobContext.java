@@ -1,0 +1,43 @@
+package io.entrain.job;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.simulation.Backend;
+import io.entrain.training.LocalExperiment;
+import io.entrain.training.LoopSummary;
+import io.entrain.training.NetworkTrainer;
+import io.entrain.training.TrainingListener;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a job runs. None of this changes its result.
+ *
+ * @param threads null: one for each processor, or fewer for a small network
+ * @param gpus number of GPUs; 0: as few as the network needs, or processors if that is not possible; null: the default hardware
+ */
+public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener) {
+  /** Trains a network and returns a summary of each loop. It calls the listener on the calling thread. */
+  @FunctionalInterface
+  public interface Trainer {
+    /** Trains without actors. */
+    Trainer LOCAL = (request, backend, threads, listener) -> LocalExperiment.open(request.directory(), backend)
+        .train(request.options(), request.until(), threads, listener);
+
+    List<LoopSummary> train(TrainJob.Request request, Backend backend, int threads, TrainingListener listener);
+  }
+
+  /** For the default hardware, without actors. */
+  public static JobContext local(@Nullable Integer threads, JobListener listener) {
+    return new JobContext(threads, null, Trainer.LOCAL, listener);
+  }
+
+  /** Number of threads for independent pieces of work. */
+  int parallelism() {
+    return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
+  }
+
+  /** Number of threads that simulate a network in lockstep. */
+  int threadsFor(ExperimentConfig config) {
+    return threads == null ? NetworkTrainer.usefulThreads(config.population().neurons()) : threads;
+  }
+}

@@ -1,0 +1,157 @@
+package io.entrain.job;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.EstimatedRates;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.TrialEvents;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out from its provenance which recording a network has learned, and which of its trials were held out. */
+final class LearnedRecording {
+  private LearnedRecording() {}
+
+  /** The file with the rates that a fit has estimated; empty if the network has learned something else. */
+  static Optional<Path> estimatedRates(Provenance provenance) {
+    return targetFiles(provenance).stream().filter(file -> file.endsWith(ProvenanceFile.ESTIMATED_RATES) && Files.exists(file)).findFirst();
+  }
+
+  private static List<Path> targetFiles(Provenance provenance) {
+    return provenance.sources() == null ? List.of() : provenance.sources().targetFiles();
+  }
+
+  /** Descriptions of the learned recordings, from the files with the targets. Files that are gone or have changed since say nothing. */
+  static List<Session> sessions(Provenance provenance) {
+    List<Path> files = targetFiles(provenance).stream().filter(Files::exists).toList();
+    boolean changed =
+        provenance.recording() != null && estimatedRates(provenance).isEmpty() && !files.isEmpty()
+            && !isIdentical(provenance, files.getFirst());
+    return changed ? List.of() : files.stream().flatMap(file -> RecordingValidator.session(file).stream()).toList();
+  }
+
+  private static boolean isIdentical(Provenance provenance, Path file) {
+    return provenance.recording() != null && provenance.recording().sha256().equals(Provenance.Recording.of(file).sha256());
+  }
+
+  /** Whether a network has learned this recording, perhaps converted again. If the provenance names none, any recorded rates count. */
+  static boolean isSame(Path directory, Provenance provenance, Path recording, Session session) {
+    if (isIdentical(provenance, recording)) {
+      return true;
+    }
+    if (provenance.recording() == null && estimatedRates(provenance).isEmpty()) {
+      return Files.exists(directory.resolve(ExperimentFiles.RATES));
+    }
+    return sessions(provenance).stream().anyMatch(learned -> haveSameOrigin(learned.provenance(), session.provenance()));
+  }
+
+  /**
+   * Checks that a network has learned a recording. Otherwise, it would be judged by activity that it does not know.
+   *
+   * @throws ConfigException if the network has learned something else, or the recording converted from other files or with other settings
+   */
+  static void requireSame(Path directory, Provenance provenance, Path recording, Session session) {
+    if (!isSame(directory, provenance, recording, session)) {
+      Provenance.Recording learned = provenance.recording();
+      String checksums = learned == null
+          ? ""
+          : ": its checksum is %s, and that of %s was %s"
+              .formatted(Provenance.Recording.of(recording).sha256(), learned.file(), learned.sha256());
+      throw new ConfigException(
+          "%s: is not the recording that the network in %s has learned%s; use a new directory".formatted(recording, directory, checksums));
+    }
+  }
+
+  /** Whether a recording is known to have the trials that a network has learned, in the same folds. */
+  static boolean hasSameFolds(Provenance provenance, Path recording) {
+    List<Session> learned = sessions(provenance);
+    return isIdentical(provenance, recording) || !learned.isEmpty()
+        && RecordingValidator.session(recording).filter(session -> RecordingValidator.otherSession(learned, session, 1).isEmpty())
+            .isPresent();
+  }
+
+  /** Number of folds of a recording; 0 if it is not divided. */
+  static int folds(Session session) {
+    return session.trials().has("fold")
+        ? (int) Arrays.stream(session.trials().numbers("fold")).filter(Double::isFinite).max().orElse(0)
+        : 0;
+  }
+
+  /**
+   * The fold that these sources hold out; 0: none. Null unless they name a converted recording, because other rates may have been computed
+   * from any of its trials.
+   */
+  static @Nullable Integer foldOf(InitSources sources) {
+    OptionalInt fold = sources.heldOutFold();
+    boolean converted = sources.targetFiles().stream().limit(1)
+        .anyMatch(file -> RecordingValidator.session(file).isPresent() && (fold.orElse(0) > 0 || ConvertedRecording.hasTrials(file)));
+    return converted && fold.isPresent() ? fold.getAsInt() : null;
+  }
+
+  /**
+   * The fold that a network has not learned, from 1; 0: none; empty if it cannot be known. Earlier releases did not record the fold of a
+   * fit. It is known all the same if the rates that were estimated without it can be computed again, bit for bit.
+   */
+  static OptionalInt heldOutFold(Path directory, Provenance provenance, Path recording, Reporter reporter) {
+    Optional<Path> estimated = estimatedRates(provenance);
+    Integer recorded = provenance.heldOutFold();
+    if (recorded == null && provenance.program() == null && provenance.sources() != null) {
+      recorded = foldOf(provenance.sources());
+    }
+    Optional<Session> session = RecordingValidator.session(recording);
+    if (recorded != null || estimated.isEmpty() || session.isEmpty()) {
+      return recorded == null ? OptionalInt.empty() : OptionalInt.of(recorded);
+    }
+    double binMs = ConfigLoader.inspect(directory).experiment().time().learnEveryMs();
+    return reporter.during(
+        "finding the held-out fold",
+        () -> IntStream.concat(IntStream.rangeClosed(1, folds(session.get())), IntStream.of(0))
+            .filter(
+                fold -> EstimatedRates.of(recording, fold).withRowsOf(binMs).filter(rates -> rates.isStoredIn(estimated.get())).isPresent())
+            .findFirst());
+  }
+
+  /** Refuses a fold that is not the one that was held out. */
+  static void requireFold(Path directory, OptionalInt heldOut, @Nullable Integer requested) {
+    if (requested != null && heldOut.isPresent() && heldOut.getAsInt() != requested) {
+      throw new ConfigException(
+          "`fold` %d: the network in %s %s; leave this option out, or use a new directory".formatted(
+              requested, directory,
+              heldOut.getAsInt() == 0 ? "has learned the trials of all folds" : "was made with fold " + heldOut.getAsInt() + " held out"));
+    }
+  }
+
+  /**
+   * Compares contents of files and settings, but not names of files. Smoothing concerns figures only, and settings that one of them lacks
+   * are from another release.
+   */
+  static boolean haveSameOrigin(String learned, String provenance) {
+    try {
+      ObjectMapper mapper = new ObjectMapper();
+      JsonNode first = mapper.readTree(learned);
+      JsonNode second = mapper.readTree(provenance);
+      JsonNode settings = second.at("/settings");
+      return first.at("/files").findValuesAsText("sha256").equals(second.at("/files").findValuesAsText("sha256"))
+          && first.at("/settings").propertyStream()
+              .allMatch(
+                  setting -> setting.getKey().equals(TrialEvents.SMOOTHING) || !settings.has(setting.getKey())
+                      || settings.get(setting.getKey()).equals(setting.getValue()));
+    } catch (JsonProcessingException _) {
+      return learned.equals(provenance);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.entrain.job;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Creates the parameter file of a new data directory. */
+public final class NewParameterFile {
+  private NewParameterFile() {}
+
+  /** As {@link #writeIfMissing(Path, Supplier)}, with the text of a template. */
+  public static boolean writeIfMissing(Path directory, ConfigTemplate template) {
+    return writeIfMissing(directory, template::text);
+  }
+
+  /**
+   * Writes the file unless it exists, and returns whether it was written. Creates the directory and its parents. To catch mistyped paths,
+   * an existing directory must be empty.
+   *
+   * @param text asked for only if the file is missing
+   * @throws ConfigException if the directory has other content
+   */
+  static boolean writeIfMissing(Path directory, Supplier<String> text) {
+    Path file = directory.resolve(ConfigLoader.FILE_NAME);
+    if (Files.exists(file)) {
+      return false;
+    }
+    if (Files.isDirectory(directory) && !isEmpty(directory)) {
+      throw new ConfigException(
+          "%s: contains other files, but no %s; give a new directory, or create this file (it can be empty)"
+              .formatted(directory, ConfigLoader.FILE_NAME));
+    }
+    String content = text.get();
+    Directories.create(directory);
+    AtomicFile.writeText(file, content);
+    return true;
+  }
+
+  /** Whether a directory has no files. */
+  static boolean isEmpty(Path directory) {
+    try (Stream<Path> content = Files.list(directory)) {
+      return content.findAny().isEmpty();
+    } catch (IOException e) {
+      throw new DataFileException(directory, "cannot be read", IoFailures.reason(e), e);
+    }
+  }
+
+  /** Whether the parameter file in a directory is the template, unchanged. */
+  static boolean isUnchanged(Path directory, ConfigTemplate template) {
+    Path file = directory.resolve(ConfigLoader.FILE_NAME);
+    try {
+      return Files.exists(file) && Files.readString(file).equals(template.text());
+    } catch (IOException e) {
+      throw new DataFileException(file, "cannot be read", IoFailures.reason(e), e);
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.entrain.job;
+
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** The names of options in messages. Jobs write them between backticks, and each interface can then spell them in its own way. */
+public final class OptionNames {
+  /** Other words between backticks are users' text. */
+  public static final Set<String> ALL = Set.of(
+      "align", "axes", "bin", "by", "dataset", "events", "excitatory", "feedforward_rates", "first_number", "fold", "folds", "from", "gpu",
+      "hold_out_neurons", "inputs", "keep_external_input", "keep_trials", "keep_units", "mean_rate", "neuron_map", "no_couplings",
+      "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
+      "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values", "window");
+
+  private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");
+  private static final Pattern OF_READERS = Pattern.compile("(?<![\\w-])--(" + String.join("|", ALL).replace('_', '-') + ")(?![\\w-])");
+
+  private OptionNames() {}
+
+  /** Replaces each name in a message by its spelling. */
+  public static String spell(String message, UnaryOperator<String> spelling) {
+    return QUOTED.matcher(message).replaceAll(name -> spelling.apply(name.group(1)));
+  }
+
+  /** Readers of files name options as the command line does. This changes such names to those of jobs. */
+  static String neutral(String message) {
+    return OF_READERS.matcher(message).replaceAll(name -> "`" + name.group(1).replace('-', '_') + "`");
+  }
+}

@@ -1,0 +1,122 @@
+package io.entrain.job;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.conversion.RecordedNetwork;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.NeuronAttributes;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.PerturbationFile;
+import io.entrain.perturbation.PerturbationOptions;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.perturbation.PerturbationRunner;
+import io.entrain.simulation.Backend;
+import io.entrain.training.LocalExperiment;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates pairs of trials with and without a change to neurons, synapses or inputs, and saves the effects. */
+public final class PerturbJob {
+  /**
+   * What to perturb: one change, or those in a file.
+   *
+   * @param from when the change begins, such as {@code 500ms} after the stimulus, or {@code cue+200ms}; null: with the trial
+   * @param to when it ends; null: with the trial
+   * @param file a CSV file with a perturbation in each row
+   * @param trials number of pairs of trials of each task
+   * @param controls number of random sets of neurons that are perturbed in the same way
+   * @param checkpoint as in {@link TestJob.Request}
+   * @param spikes format of a file with the spikes in the perturbed trials; null: none
+   */
+  public record Request(
+      Path directory,
+      @Nullable Change change,
+      @Nullable String from,
+      @Nullable String to,
+      @Nullable Path file,
+      int trials,
+      int controls,
+      @Nullable RestorePoint checkpoint,
+      @Nullable SpikeFormat spikes) {}
+
+  /**
+   * The effect of one perturbation, which is reported as soon as it is known.
+   *
+   * @param files the file with the results, and then the one with the spikes if there is one
+   * @param recorded what is known of the trials that the network has learned
+   * @param doubt the warning that the recording may not determine the effect
+   */
+  public record Effect(
+      PerturbationResults results,
+      List<Path> files,
+      ExperimentConfig config,
+      AttributeTable neurons,
+      Optional<RecordedTrials> recorded,
+      Optional<Warning> doubt) implements JobEvent {}
+
+  /** The effects, in the order of the request. */
+  public record Result(List<Effect> effects, List<Warning> warnings) {}
+
+  private PerturbJob() {}
+
+  public static Result run(Request request, JobContext context) {
+    Reporter reporter = new Reporter(context);
+    Path path = request.directory();
+    ExperimentDirectory directory = ExperimentDirectory.open(path);
+    ExperimentConfig config = directory.loaded().experiment();
+    Backend backend = HardwareChoice.backend(context.gpus(), path, false, reporter);
+    Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
+    List<PerturbationChoice> choices = choices(request, recorded);
+    SpikeFormat spikes = request.spikes();
+    PerturbationOptions options = new PerturbationOptions(
+        request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null), context.parallelism(),
+        spikes);
+    AttributeTable neurons = NeuronAttributes.read(path, config.population().neurons());
+    List<Effect> effects = HardwareChoice.run(backend, hardware -> {
+      List<Effect> measured = new ArrayList<>();
+      PerturbationRunner.run(new LocalExperiment(directory, hardware), choices, options, reporter, results -> {
+        Path file = PerturbationResultsFile.file(path, results.choice());
+        List<Path> files =
+            spikes == null
+                ? List.of(file)
+                : List.of(file, PerturbationResultsFile.folder(path, results.choice()).resolve(spikes.fileName()));
+        measured.add(new Effect(results, files, config, neurons, recorded, Identifiability.warning(path, results.checkpointLoop())));
+        reporter.report(measured.getLast());
+      });
+      return measured;
+    }, reporter);
+    if (recorded.isPresent() && effects.getLast().results().tasks().size() > 1 && RecordedNetwork.isToldTheTask(config)) {
+      reporter.warn(
+          Warning.Kind.BUILT_IN_RECOVERY,
+          "The inputs of this network tell it the condition throughout the trial, so its return to its own task is built in. To ask "
+              + "whether the neurons remember the condition, fit with `inputs` cues.");
+    }
+    effects.getLast().doubt().ifPresent(reporter::warn);
+    return new Result(effects, reporter.warnings());
+  }
+
+  private static List<PerturbationChoice> choices(Request request, Optional<RecordedTrials> recorded) {
+    Change change = request.change();
+    Path file = request.file();
+    if (change != null && file == null) {
+      return List.of(PerturbationChoice.of("", change, request.from(), request.to(), recorded));
+    }
+    if (change != null || file == null) {
+      throw new ConfigException("a perturbation needs either one change or a file with several");
+    }
+    if (request.from() != null || request.to() != null) {
+      throw new ConfigException("`from`, `to`: the file of `perturbations` has columns for them");
+    }
+    return PerturbationFile.read(file, recorded);
+  }
+}

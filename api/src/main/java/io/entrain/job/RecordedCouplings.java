@@ -1,0 +1,126 @@
+package io.entrain.job;
+
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.conversion.CouplingStart;
+import io.entrain.conversion.RatesToLearn;
+import io.entrain.conversion.RecordedNetwork;
+import io.entrain.coupling.CouplingEstimate;
+import io.entrain.coupling.CouplingEstimator;
+import io.entrain.coupling.Couplings;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.WiringOptions;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.Stimulation;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The couplings between the neurons of a recording with which a network begins, if the recording determines them. */
+final class RecordedCouplings {
+
+  private final Path recording;
+  private final int heldOutFold;
+  private final boolean estimated;
+  private final @Nullable String excitatory;
+  private final int[] signs;
+  /** The stimulations that are included in training. */
+  private final List<Stimulation> stimulations;
+  private final Set<Integer> predicted;
+  private final int tasks;
+  private final Reporter reporter;
+
+  /** The last estimate; null: there is none. */
+  private @Nullable CouplingEstimate estimate;
+
+  /**
+   * @param recording a converted recording
+   * @param heldOutFold fold that is not used, from 1; 0: none
+   * @param estimated whether couplings are estimated at all
+   * @param excitatory condition on the excitatory neurons; null: the recording decides
+   * @param predicted names of stimulations that are not used
+   */
+  RecordedCouplings(
+      Path recording, int heldOutFold, boolean estimated, @Nullable String excitatory, List<String> predicted, Reporter reporter) {
+    this.recording = recording;
+    this.heldOutFold = heldOutFold;
+    this.estimated = estimated;
+    this.excitatory = excitatory;
+    this.reporter = reporter;
+    ConvertedRecording.Session session = ConvertedRecording.session(recording).orElseThrow();
+    stimulations = session.stimulations().stream().filter(each -> !predicted.contains(each.name())).toList();
+    this.predicted =
+        session.stimulations().stream().filter(each -> predicted.contains(each.name())).map(Stimulation::task).collect(Collectors.toSet());
+    tasks = session.undisturbedTasks();
+    signs = new int[session.neurons().rows()];
+    if (excitatory != null) {
+      boolean[] matches = session.neurons().matching("`excitatory`", excitatory);
+      Arrays.setAll(signs, neuron -> matches[neuron] ? 1 : -1);
+    }
+  }
+
+  /** Estimates couplings, and chooses the parameters of a network that can begin with them. */
+  String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs) {
+    estimate(OptionalDouble.empty());
+    if (determined().isEmpty() && excitatory == null) {
+      reporter.warn(
+          Warning.Kind.COUPLINGS,
+          "it is not known which neurons excite, so each may both excite and inhibit. If you know them: `excitatory`");
+    }
+    OptionalInt count =
+        excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
+    return RecordedNetwork.parameters(rates, inputs, determined(), count);
+  }
+
+  /**
+   * Adds couplings to the options of an initialisation, if the recording determines them and the parameters allow it.
+   *
+   * @param loops number of training loops that are planned for each task
+   */
+  InitOptions addTo(InitOptions options, ExperimentConfig config, int loops) {
+    OptionalDouble tauMs = CouplingStart.tauMs(config);
+    if (tauMs.isPresent()
+        && !(estimate instanceof CouplingEstimate.NotDetermined)
+        && determined().filter(found -> found.tauMs() == tauMs.getAsDouble()).isEmpty()) {
+      estimate(tauMs);
+    }
+    Optional<Couplings> couplings = determined();
+    if (tauMs.isEmpty() || couplings.isEmpty()) {
+      return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
+    }
+    return options.with(WiringOptions.of(CouplingStart.of(couplings.get(), config, loops * tasks)));
+  }
+
+  private Optional<Couplings> determined() {
+    return estimate instanceof CouplingEstimate.Determined(Couplings couplings) ? Optional.of(couplings) : Optional.empty();
+  }
+
+  private void estimate(OptionalDouble tauMs) {
+    if (!estimated || !ConvertedRecording.hasTrials(recording)) {
+      return;
+    }
+    if (signs.length > RecordedNetwork.MOST_COUPLED) {
+      reporter.warn(
+          Warning.Kind.COUPLINGS,
+          "couplings are estimated for up to " + RecordedNetwork.MOST_COUPLED + " neurons; only mean responses are learned");
+      return;
+    }
+    CouplingEstimate result = reporter.during("estimating couplings between neurons", () -> {
+      SpikeTrains trials =
+          SpikeTrains.read(recording).select(trial -> trial.fold() != heldOutFold - 1 && !predicted.contains(trial.task()));
+      return CouplingEstimator.estimate(trials, signs, stimulations, tauMs);
+    });
+    if (result instanceof CouplingEstimate.NotDetermined(String reason)) {
+      reporter.warn(
+          Warning.Kind.COUPLINGS,
+          "the recording does not determine couplings between neurons: " + reason + "; only mean responses are learned");
+    }
+    estimate = result;
+  }
+}

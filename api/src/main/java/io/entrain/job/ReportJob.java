@@ -1,0 +1,30 @@
+package io.entrain.job;
+
+import io.entrain.provenance.Release;
+import io.entrain.report.ReportPage;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Writes all results of a data directory as one HTML page. */
+public final class ReportJob {
+  /**
+   * What to report.
+   *
+   * @param file null: {@value ReportPage#NAME} in the directory
+   * @param compareWith another directory whose parameters and learning curve are shown beside these; null: none
+   */
+  public record Request(Path directory, @Nullable Path file, @Nullable Path compareWith) {}
+
+  /** The page that was written. */
+  public record Result(Path file) {}
+
+  private ReportJob() {}
+
+  public static Result run(Request request, JobContext context) {
+    new Reporter(context).advanced("writing the report", 0, 1);
+    Path file = Objects.requireNonNullElse(request.file(), request.directory().resolve(ReportPage.NAME));
+    ReportPage.write(request.directory(), request.compareWith(), file, Release.title());
+    return new Result(file);
+  }
+}

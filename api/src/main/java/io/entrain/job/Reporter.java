@@ -1,0 +1,87 @@
+package io.entrain.job;
+
+import io.entrain.training.LoopSummary;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Supplier;
+
+/** The listener of one running job. It passes everything on, collects the warnings for the result, and cancels the job. Thread-safe. */
+final class Reporter implements JobListener {
+  /** The phase that is not cancelled by an exception, because it must end with a checkpoint. */
+  static final String TRAINING = "training";
+
+  private final JobContext context;
+  private final JobListener listener;
+  private final Set<Warning> warnings = new CopyOnWriteArraySet<>();
+
+  Reporter(JobContext context) {
+    this.context = context;
+    listener = context.listener();
+  }
+
+  /** The context for another job that is a step of this one, and whose warnings are those of this one too. */
+  JobContext context() {
+    return new JobContext(context.threads(), context.gpus(), context.trainer(), this);
+  }
+
+  /** The warnings so far, each once. */
+  List<Warning> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Takes a step that cannot tell its progress. */
+  <T> T during(String phase, Supplier<T> step) {
+    advanced(phase, 0, 1);
+    return step.get();
+  }
+
+  void warn(Warning.Kind kind, String message) {
+    warn(new Warning(kind, message));
+  }
+
+  @Override
+  public void warn(Warning warning) {
+    warnings.add(warning);
+    listener.warn(warning);
+  }
+
+  @Override
+  public void advanced(String phase, long done, long total) {
+    if (cancelRequested() && !phase.equals(TRAINING)) {
+      throw new CancellationException("cancelled during this step: " + phase);
+    }
+    listener.advanced(phase, done, total);
+  }
+
+  @Override
+  public void report(JobEvent event) {
+    listener.report(event);
+  }
+
+  @Override
+  public void loopCompleted(LoopSummary summary) {
+    listener.loopCompleted(summary);
+  }
+
+  @Override
+  public void trialCompleted(int trial, int task, double seconds) {
+    listener.trialCompleted(trial, task, seconds);
+  }
+
+  @Override
+  public void stoppedEarly(String why) {
+    listener.stoppedEarly(why);
+  }
+
+  @Override
+  public boolean stopRequested() {
+    return listener.stopRequested() || cancelRequested();
+  }
+
+  @Override
+  public boolean cancelRequested() {
+    return listener.cancelRequested();
+  }
+}

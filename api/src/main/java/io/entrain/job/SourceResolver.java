@@ -1,0 +1,158 @@
+package io.entrain.job;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.DatasetReference;
+import io.entrain.config.expression.Condition;
+import io.entrain.experiment.NeuronChoice;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.WiringOptions;
+import io.entrain.provenance.InitSources;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.FeedForwardSource;
+import io.entrain.recording.TableFile;
+import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSource.Activity;
+import io.entrain.recording.TargetSource.Rows;
+import io.entrain.recording.TargetSource.Sigma;
+import io.entrain.recording.TargetSource.TimeAxis;
+import io.entrain.session.format.EdgeFile;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the sources of an initialisation, and converts them to the options of the engine. */
+final class SourceResolver {
+  private final InitSources sources;
+
+  private SourceResolver(InitSources sources) {
+    this.sources = sources;
+  }
+
+  /**
+   * Returns the options for one thread, and reads the files with synapses.
+   *
+   * @throws ConfigException if a value is invalid, or values contradict each other
+   */
+  static InitOptions resolve(InitSources sources) {
+    SourceResolver resolver = new SourceResolver(sources);
+    return new InitOptions(
+        Objects.requireNonNullElse(sources.tasks(), 0), resolver.targets(), resolver.feedForwardRates(), 1,
+        (long) Objects.requireNonNullElse(sources.stimulusLimit(), InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
+        new NeuronChoice(Optional.ofNullable(sources.trainOnly()), Optional.ofNullable(sources.holdOutNeurons())),
+        new WiringOptions(
+            Optional.ofNullable(sources.wiring()).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring()).map(EdgeFile::read),
+            Optional.ofNullable(sources.excitatory()), Optional.ofNullable(sources.connect())));
+  }
+
+  private @Nullable FeedForwardSource feedForwardRates() {
+    return sources.feedforwardRates().isEmpty()
+        ? null
+        : new FeedForwardSource(
+            names("`feedforward_rates`", sources.feedforwardRates()).stream().map(SourceResolver::tableFile).toList(),
+            Optional.ofNullable(sources.timeAxis()).map(SourceResolver::timeAxis),
+            Optional.ofNullable(sources.rows()).map(SourceResolver::rows));
+  }
+
+  /** A file, optionally with a dataset. The colon in {@code C:/data/rates.h5} belongs to the file. */
+  private static TableFile tableFile(String text) {
+    if (new File(text).exists() || !DatasetReference.isMeantBy(text.substring(Math.min(2, text.length())))) {
+      return new TableFile(Path.of(text), Optional.empty());
+    }
+    DatasetReference reference = DatasetReference.parse(text);
+    return new TableFile(reference.file(), Optional.of(reference.dataset()));
+  }
+
+  private @Nullable TargetSource targets() {
+    boolean currents = !sources.targets().isEmpty();
+    boolean rates = !sources.rates().isEmpty();
+    if (currents && rates) {
+      throw new ConfigException("`targets` and `rates`: only one of them can be given");
+    }
+    if (!currents && !rates) {
+      requireNothingElse();
+      return null;
+    }
+    if (currents) {
+      requireNothingForRates();
+    }
+    refuse("`fold`", sources.fold() != null && sources.dataset() != null, "cannot be combined with `dataset`");
+    return new TargetSource(
+        rates ? new Activity.Rates(sigma(sources.sigma()), !sources.keepExternalInput()) : new Activity.Currents(),
+        (rates ? names("`rates`", sources.rates()) : names("`targets`", sources.targets())).stream().map(Path::of).toList(),
+        Optional.ofNullable(sources.fold()).map(ConvertedRecording::fold).or(() -> Optional.ofNullable(sources.dataset())),
+        Optional.ofNullable(sources.timeAxis()).map(SourceResolver::timeAxis),
+        Optional.ofNullable(sources.rows()).map(SourceResolver::rows),
+        Optional.ofNullable(sources.neuronMap()).map(DatasetReference::parse));
+  }
+
+  private static List<String> names(String option, List<String> given) {
+    List<String> names = InitSources.split(given, Path.of(""));
+    refuse(option, names.isEmpty() || names.contains(""), "needs the name of a file");
+    return names;
+  }
+
+  private void requireNothingElse() {
+    String rule = "applies to target files, but neither `targets` nor `rates` names one";
+    refuse("`dataset`", sources.dataset() != null, rule);
+    if (sources.feedforwardRates().isEmpty()) {
+      refuse("`time_axis`", sources.timeAxis() != null, rule);
+      refuse("`rows`", sources.rows() != null, rule);
+    }
+    refuse("`neuron_map`", sources.neuronMap() != null, rule);
+    refuse("`fold`", sources.fold() != null, rule);
+    refuse("`train_only`", sources.trainOnly() != null, rule);
+    refuse("`hold_out_neurons`", sources.holdOutNeurons() != null, rule);
+    refuse("`sigma`", sources.sigma() != null, rule);
+    refuse("`keep_external_input`", sources.keepExternalInput(), rule);
+  }
+
+  private void requireNothingForRates() {
+    String rule = "applies to firing rates, but `targets` names files of currents; use `rates` for rates";
+    refuse("`sigma`", sources.sigma() != null, rule);
+    refuse("`keep_external_input`", sources.keepExternalInput(), rule);
+  }
+
+  private static void refuse(String option, boolean given, String rule) {
+    if (given) {
+      throw new ConfigException(option + ": " + rule);
+    }
+  }
+
+  private static TimeAxis timeAxis(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "first" -> TimeAxis.FIRST;
+      case "last" -> TimeAxis.LAST;
+      default -> throw new ConfigException("`time_axis` " + text + ": must be first or last");
+    };
+  }
+
+  private static Rows rows(String text) {
+    if (text.matches("\\d{1,9}:\\d{1,9}")) {
+      String[] ends = text.split(":");
+      int first = Integer.parseInt(ends[0]);
+      int last = Integer.parseInt(ends[1]);
+      if (first <= last) {
+        return new Rows(first, last);
+      }
+    }
+    throw new ConfigException("`rows` " + text + ": must be first and last row, counted from 0, such as 0:99");
+  }
+
+  private static Sigma sigma(@Nullable String text) {
+    if (text == null) {
+      return new Sigma.Measured();
+    }
+    if (DatasetReference.isMeantBy(text)) {
+      return new Sigma.PerColumn(DatasetReference.parse(text));
+    }
+    double value = Condition.number(text);
+    if (!(value >= 0 && Double.isFinite(value))) {
+      throw new ConfigException("`sigma` " + text + ": must be a number of at least 0, or a dataset such as file.h5:/sigma");
+    }
+    return new Sigma.Given(value);
+  }
+}

@@ -1,0 +1,146 @@
+package io.entrain.job;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.PilotRunRefinement;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.InitialCouplings;
+import io.entrain.initialisation.WiringOptions;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.sweep.Combination;
+import io.entrain.sweep.NetworkResult;
+import io.entrain.sweep.Sweep;
+import io.entrain.sweep.SweepFolder;
+import io.entrain.sweep.SweepListener;
+import io.entrain.sweep.SweepTable;
+import io.entrain.sweep.SweptParameter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
+public final class SweepJob implements SweepListener {
+  public static final int DEFAULT_LOOPS = 100;
+  public static final int DEFAULT_TRIALS = 40;
+
+  /**
+   * What to sweep.
+   *
+   * @param parameters each value of each is combined with each value of the others
+   * @param loops last loop of each network
+   * @param trials number of test trials of each task
+   * @param sources null: those that the directory was made from
+   * @param initialiseOnly whether the networks are left untrained, for a cluster to train
+   */
+  public record Request(
+      Path directory, List<SweptParameter> parameters, int loops, int trials, @Nullable InitSources sources, boolean initialiseOnly) {
+    public Request {
+      parameters = List.copyOf(parameters);
+    }
+  }
+
+  /** What became of each network, and the tables that say so. */
+  public record Result(Path folder, List<NetworkResult> networks, List<Path> files, List<Warning> warnings) {}
+
+  /** The sweep begins. {@code reused}: the networks that an earlier sweep has completed. */
+  public record Started(Path folder, int networks, List<Combination> reused) implements JobEvent {}
+
+  /** A network is complete, has failed, or was stopped. */
+  public record NetworkEnded(NetworkResult result) implements JobEvent {}
+
+  private final Reporter reporter;
+  private final long totalLoops;
+  private final AtomicLong trainedLoops = new AtomicLong();
+
+  private SweepJob(JobContext context, long totalLoops) {
+    reporter = new Reporter(context);
+    this.totalLoops = totalLoops;
+  }
+
+  public static Result run(Request request, JobContext context) {
+    List<Combination> combinations = Combination.of(request.parameters());
+    return new SweepJob(context, (long) combinations.size() * request.loops()).run(request, combinations, context.parallelism());
+  }
+
+  private Result run(Request request, List<Combination> combinations, int threads) {
+    Path directory = request.directory();
+    Provenance original = ProvenanceFile.read(directory);
+    InitSources sources = request.sources();
+    boolean ownSources = sources == null || isSame(sources, original, directory);
+    Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
+    InitOptions options = options(directory, provenance, ownSources);
+    SweepFolder folder = SweepFolder.open(directory, provenance);
+    BiConsumer<Path, GivenSettings> initialiser =
+        (network, settings) -> InitJob
+            .initialise(network, options.with(settings), provenance, new Reporter(JobContext.local(1, JobListener.NONE)));
+    Sweep sweep =
+        new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
+    reporter.report(new Started(folder.path(), combinations.size(), sweep.complete()));
+    if (request.initialiseOnly()) {
+      return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
+    }
+    trainedLoops.set(sweep.loopsDone());
+    reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
+    List<NetworkResult> networks = sweep.run();
+    return new Result(folder.path(), networks, SweepTable.write(folder, networks), reporter.warnings());
+  }
+
+  private static boolean isSame(InitSources sources, Provenance original, Path directory) {
+    InitSources given = ProvenanceFile.relativeTo(directory, Provenance.of(sources, null, null)).sources();
+    return Objects.equals(given, ProvenanceFile.relativeTo(directory, original).sources());
+  }
+
+  /** Variants begin with the couplings of the original, and refine their targets as it did. */
+  private InitOptions options(Path directory, Provenance provenance, boolean ownSources) {
+    InitSources sources = provenance.sources();
+    if (sources == null) {
+      throw new ConfigException(
+          "%s: is missing, so it is not known what %s was initialised with; write the options of the initialisation to it, one a line"
+              .formatted(directory.resolve(ExperimentFiles.OPTIONS), directory));
+    }
+    InitOptions options = SourceResolver.resolve(sources);
+    ExperimentDirectory original = ExperimentDirectory.open(directory);
+    if (ownSources && original.files().hasCouplings()) {
+      options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
+    }
+    Provenance.Refinement pilotRun = provenance.pilotRun();
+    if (pilotRun != null) {
+      return options.with(new PilotRunRefinement(pilotRun.afterMs(), pilotRun.loopsPerTask(), 1));
+    }
+    if (LearnedRecording.estimatedRates(provenance).isPresent()) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          ("an earlier release fitted %s, and did not record how it refined the targets. The networks of the sweep learn unrefined "
+              + "targets: compare them with each other only, or fit again in a new directory").formatted(directory));
+    }
+    return options;
+  }
+
+  @Override
+  public void loopCompleted() {
+    reporter.advanced(Reporter.TRAINING, Math.min(trainedLoops.incrementAndGet(), totalLoops), totalLoops);
+  }
+
+  @Override
+  public void ended(NetworkResult result) {
+    reporter.report(new NetworkEnded(result));
+  }
+
+  @Override
+  public void warn(Combination combination, String message) {
+    reporter.warn(combination.name() + ": " + message);
+  }
+
+  @Override
+  public boolean stopRequested() {
+    return reporter.stopRequested();
+  }
+}

@@ -1,0 +1,48 @@
+package io.entrain.job;
+
+import io.entrain.checkpoint.RestorePoint;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.metrics.TestResults;
+import io.entrain.metrics.TestResultsFile;
+import io.entrain.simulation.Backend;
+import io.entrain.training.LocalExperiment;
+import io.entrain.training.TestOptions;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates trials without learning, and saves them in {@code test.h5}. */
+public final class TestJob {
+  public static final int DEFAULT_TRIALS = 1;
+
+  /**
+   * What to test.
+   *
+   * @param trials number of trials of each task
+   * @param neurons those whose currents and spikes are recorded, from 0; null: the first {@code example_neurons}, and those that
+   *     figures show
+   * @param checkpoint null: the one that a fit has selected, or else the newest, or else the untrained network
+   * @param spikes spikes that are written to a separate file; null: none
+   */
+  public record Request(
+      Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes) {}
+
+  /** What was measured, and the files that have it. */
+  public record Result(TestResults results, List<Path> files, List<Warning> warnings) implements JobEvent {}
+
+  private TestJob() {}
+
+  public static Result run(Request request, JobContext context) {
+    Reporter reporter = new Reporter(context);
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
+    Backend backend = HardwareChoice.backend(context.gpus(), directory.path(), false, reporter);
+    RestorePoint checkpoint = Checkpoints.chosen(directory, request.checkpoint()).orElse(null);
+    TestOptions.SpikeOutput spikes = request.spikes();
+    TestOptions options = new TestOptions(request.trials(), request.neurons(), checkpoint, context.parallelism(), spikes);
+    reporter.advanced("reading the network", 0, 1);
+    TestResults results =
+        HardwareChoice.run(backend, hardware -> new LocalExperiment(directory, hardware).test(options, reporter, reporter), reporter);
+    List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, spikes.format().fileName());
+    return new Result(results, names.stream().map(directory.path()::resolve).toList(), reporter.warnings());
+  }
+}

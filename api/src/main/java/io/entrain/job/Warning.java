@@ -1,0 +1,39 @@
+package io.entrain.job;
+
+/**
+ * Something that users must know before they rely on a result. The job has continued.
+ *
+ * @param kind what it is about; programs decide by this, because the wording of messages may change
+ * @param message a line of text, in which the names of options stand between backticks
+ */
+public record Warning(Kind kind, String message) {
+  /** What a warning is about. Later releases may add kinds. */
+  public enum Kind {
+    /** Parameters, files, hardware or the course of the training, such as a damaged checkpoint for which an earlier one is used. */
+    RUN,
+    /** The recording, or the choice of its units and trials. */
+    RECORDING,
+    /** The events of the trials, or their times. */
+    EVENTS,
+    /** Couplings between neurons were not estimated, or their signs are not known. */
+    COUPLINGS,
+    /** What an import has assumed or left out. */
+    IMPORT,
+    /** The neurons hardly fire, so the network will not learn. */
+    SILENT_NETWORK,
+    /** The directory does not record enough to check an option, to know the held-out trials, or to repeat its targets. */
+    UNKNOWN_PROVENANCE,
+    /** The network cannot be compared with the recording. */
+    NOT_COMPARED,
+    /** Trials of the network vary much less than recorded ones. */
+    LOW_VARIABILITY,
+    /** Nothing shows that the recording determines the weights, and with them the effects of perturbations. */
+    UNDETERMINED_WEIGHTS,
+    /** The inputs tell the network its condition all the time, so its recovery from a perturbation says nothing about memory. */
+    BUILT_IN_RECOVERY
+  }
+
+  public Warning {
+    message = OptionNames.neutral(message);
+  }
+}

@@ -1,0 +1,138 @@
+package io.entrain.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.comparison.Comparison;
+import io.entrain.comparison.NeuronVariances;
+import io.entrain.comparison.SpikeStatistics;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.job.FitVerdict.Limit;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.SmoothingKernel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FitVerdictTest {
+  private static final int NEURONS = 100;
+  private static final Optional<RecordedTrials> TRIALS =
+      Optional.of(new RecordedTrials(List.of(""), "cue", 0, SmoothingKernel.NONE, Map.of("cue", new double[] {0}), new double[0]));
+
+  /** The same value for each neuron. */
+  private static double[] all(double value) {
+    double[] values = new double[NEURONS];
+    Arrays.fill(values, value);
+    return values;
+  }
+
+  private static SpikeStatistics statistics(double fano) {
+    return new SpikeStatistics(all(5), all(1), all(fano), all(0));
+  }
+
+  /** What the network and the mean of the fitted trials explain of each neuron. */
+  private static Comparison comparison(double[] byNetwork, double byMean, double spread) {
+    return new Comparison(
+        statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(byMean)), spread);
+  }
+
+  private static VarianceShare judged(Share explainable, Share explained, double byMean) {
+    return new VarianceShare("held out", 20, "all", NEURONS, explainable, explained, new Share(byMean, 0.02));
+  }
+
+  /** Of a network that explains the same of each neuron. */
+  private static FitVerdict verdict(double explained, double byMean, double spread) {
+    return FitVerdict.of(
+        judged(new Share(0.5, 0.02), new Share(explained, 0.02), byMean), comparison(all(explained), byMean, spread), true, TRIALS,
+        Inputs.TILED,
+        Optional.empty());
+  }
+
+  @Test
+  void shouldBlameNoiseIfItHidesTheResponses() {
+    VarianceShare noise = judged(new Share(0.02, 0.02), new Share(12, 97), 0.5);
+    FitVerdict verdict = FitVerdict.of(noise, comparison(all(0), 0, 0), true, TRIALS, Inputs.TILED, Optional.empty());
+    assertThat(verdict.limit()).isEqualTo(Limit.NOISE);
+    assertThat(verdict.text()).contains("noise", "`align`");
+  }
+
+  @Test
+  void shouldAskForFoldsIfNothingWasHeldOut() {
+    VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.9, 0.02), Double.NaN);
+    assertThat(FitVerdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, TRIALS, Inputs.TILED, Optional.empty()).limit())
+        .isEqualTo(Limit.NOTHING_HELD_OUT);
+  }
+
+  @Test
+  void shouldBlameTheNumberOfTrialsIfFoldsDiffer() {
+    FitVerdict verdict = verdict(0.55, 0.97, 0.25);
+    assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
+    assertThat(verdict.text()).contains("30 or 80 %");
+  }
+
+  @Test
+  void shouldNotPrintAValueThatSaysNothing() {
+    VarianceShare judged = judged(new Share(0.5, 0.02), new Share(11.987, 97.384), 0.5);
+    FitVerdict verdict = FitVerdict.of(judged, comparison(all(0.5), 0.5, 0), true, TRIALS, Inputs.TILED, Optional.empty());
+    assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
+    assertThat(verdict.text()).doesNotContain("%,");
+  }
+
+  @Test
+  void shouldBlameTheRecordingIfTheMeanOfItsTrialsExplainsNoMore() {
+    FitVerdict verdict = verdict(0.86, 0.88, 0.03);
+    assertThat(verdict.limit()).isEqualTo(Limit.RECORDING);
+    assertThat(verdict.text()).contains("88 %");
+    assertThat(verdict(1.02, 0.97, 0.03).limit()).isEqualTo(Limit.RECORDING);
+  }
+
+  @Test
+  void shouldBlameTheInputsIfAllNeuronsMissSomething() {
+    FitVerdict verdict = verdict(0.66, 0.97, 0.03);
+    assertThat(verdict.limit()).isEqualTo(Limit.INPUTS);
+    assertThat(verdict.text()).contains("97 %", "these events: cue");
+  }
+
+  @Test
+  void shouldSuggestInputsToANetworkWithout() {
+    VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.1, 0.02), 0.9);
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.NONE, Optional.empty()).text())
+        .contains("`inputs` tiled");
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.CUES, Optional.empty()).text())
+        .contains("what the network has to remember", "`inputs` tiled");
+  }
+
+  @Test
+  void shouldSayThatTrialsAreAlignedToAnotherEvent() {
+    FitVerdict verdict = FitVerdict.of(
+        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, TRIALS, Inputs.TILED,
+        Optional.of("the neurons follow go, not cue."));
+    assertThat(verdict.limit()).isEqualTo(Limit.ALIGNMENT);
+    assertThat(verdict.text()).endsWith("the neurons follow go, not cue.");
+  }
+
+  @Test
+  void shouldNameSingleNeuronsThatMissMost() {
+    double[] byNetwork = all(0.95);
+    byNetwork[6] = -9;
+    byNetwork[41] = -8;
+    FitVerdict verdict = FitVerdict.of(
+        judged(new Share(0.5, 0.02), new Share(0.75, 0.05), 0.95),
+        new Comparison(
+            statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0.96)), 0.03),
+        true, TRIALS, Inputs.TILED, Optional.empty());
+    assertThat(verdict.limit()).isEqualTo(Limit.NEURONS);
+    assertThat(verdict.text()).contains("neuron 7");
+  }
+
+  @Test
+  void shouldSayThatTrialsOfTheNetworkVaryTooLittle() {
+    Comparison tooRegular = new Comparison(
+        statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1)), 0);
+    assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54");
+    assertThat(CompareJob.variability(comparison(all(1), 1, 0))).isEmpty();
+  }
+}

@@ -1,0 +1,77 @@
+package io.entrain.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.coupling.SingleTrialScore;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.ExperimentIdentity;
+import io.entrain.job.Identifiability.CheckpointScore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class IdentifiabilityTest {
+  @TempDir
+  private Path directory;
+
+  @BeforeEach
+  void learnRecording() throws IOException {
+    Files.createFile(directory.resolve(ExperimentFiles.RATES));
+    ExperimentIdentity.create(directory);
+  }
+
+  private void judge(double network) {
+    new Identifiability(List.of(new CheckpointScore(50, new SingleTrialScore(network, 0.001, 0.1))), "").write(directory);
+  }
+
+  @Test
+  void shouldWarnIfTheScoreIsBelowHalfOfTheBest() {
+    judge(0.03);
+    assertThat(Identifiability.warning(directory, 50)).hasValueSatisfying(
+        warning -> assertThat(warning.message()).contains("does not determine", "0.03", "0.10"));
+  }
+
+  @Test
+  void shouldNotWarnIfTheRecordingDeterminesTheWeights() {
+    judge(0.08);
+    assertThat(Identifiability.warning(directory, 50)).isEmpty();
+  }
+
+  @Test
+  void shouldSayThatAnotherCheckpointWasNotCompared() {
+    judge(0.08);
+    assertThat(Identifiability.warning(directory, 60))
+        .hasValueSatisfying(warning -> assertThat(warning.message()).contains("Nothing shows", "loop 60"));
+  }
+
+  @Test
+  void shouldSayWhyThereIsNoScore() {
+    Identifiability.unknown("it is a test").write(directory);
+    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).endsWith(": it is a test. Do not rely on such effects.");
+  }
+
+  @Test
+  void shouldForgetTheScoreAfterANewInitialisation() {
+    judge(0.08);
+    ExperimentIdentity.create(directory);
+    assertThat(Identifiability.warning(directory, 50))
+        .hasValueSatisfying(warning -> assertThat(warning.message()).contains("not compared"));
+  }
+
+  @Test
+  void shouldNotWarnAboutNetworksThatHaveNotLearnedARecording() throws IOException {
+    Files.delete(directory.resolve(ExperimentFiles.RATES));
+    assertThat(Identifiability.warning(directory, 50)).isEmpty();
+  }
+
+  @Test
+  void shouldNotFailIfTheFileIsDamaged() throws IOException {
+    Files.writeString(directory.resolve(Identifiability.FILE), "{");
+    assertThat(Identifiability.warning(directory, 50))
+        .hasValueSatisfying(warning -> assertThat(warning.message()).contains("Nothing shows", "damaged"));
+  }
+}

@@ -1,0 +1,47 @@
+package io.entrain.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.provenance.Provenance;
+import io.entrain.recording.ConvertedRecording;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LearnedRecordingTest {
+  @TempDir
+  Path folder;
+
+  @Test
+  void shouldRefuseANetworkThatHasLearnedNoRecording() throws IOException {
+    AttributeTable one = AttributeTable.ofRows(1);
+    ConvertedRecording.Session session =
+        new ConvertedRecording.Session(one, one, List.of("task"), new ConvertedRecording.Timing(0, 0.02, 10), "{}");
+    Provenance unknown = Provenance.of(null, null, null);
+    assertThatThrownBy(() -> LearnedRecording.requireSame(folder, unknown, Path.of("session.h5"), session))
+        .isInstanceOf(ConfigException.class)
+        .hasMessage("session.h5: is not the recording that the network in " + folder + " has learned; use a new directory");
+    Files.createFile(folder.resolve("rates.h5"));
+    assertThatCode(() -> LearnedRecording.requireSame(folder, unknown, Path.of("session.h5"), session)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"', value = {
+        "ab, 'folds': 5, true", "cd, 'folds': 5, false", "ab, 'folds': 4, false", "ab, 'smooth': 'none', true", "ab, 'new': 1, true"
+      })
+  void shouldRecogniseTheSameFilesAndSettings(String sha256, String setting, boolean same) {
+    String learned = "{'files': [{'file': 'a', 'sha256': 'ab'}], 'settings': {'folds': 5, 'smooth': 'gaussian 10 ms'}}";
+    String other = "{'files': [{'file': 'b', 'sha256': '%s'}], 'settings': {%s}}".formatted(sha256, setting);
+    assertThat(LearnedRecording.haveSameOrigin(learned.replace('\'', '"'), other.replace('\'', '"'))).isEqualTo(same);
+  }
+}

@@ -1,0 +1,159 @@
+package io.entrain.cli;
+
+import io.entrain.comparison.Comparison;
+import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.SpikeStatistics;
+import io.entrain.comparison.StimulationEffect;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.files.SafeText;
+import io.entrain.job.CompareJob;
+import io.entrain.linalg.Quantiles;
+import io.entrain.metrics.InputBalance;
+import io.entrain.plot.ComparisonFigure;
+import io.entrain.plot.Format;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Prints and draws the comparison of a network with a recording. */
+final class CompareOutput {
+  /** A stimulation as JSON. */
+  private record StimulationFields(
+      String stimulation,
+      boolean learned,
+      int trials,
+      double networkHz,
+      double recordedHz,
+      double correlation,
+      double ceiling,
+      double chance) {}
+
+  private CompareOutput() {}
+
+  static void print(CompareJob.Result result, JobConsole console) {
+    Screen screen = console.screen;
+    result.period().ifPresent(screen::line);
+    printTables(screen, result.results(), result.heldOutFold() > 0 ? "HELD-OUT TRIALS" : "RECORDED TRIALS");
+    printStimulations(result.results().stimulations(), screen);
+    result.singleTrials().ifPresent(
+        score -> screen.detail(
+            String.format(
+                Locale.ROOT,
+                "correlation of fluctuations in held-out trials with those that the weights predict: %.3f (by chance %.3f); "
+                    + "couplings estimated from the recording reach %.3f",
+                score.network(), score.chance(), score.couplings())));
+    console.endStep();
+  }
+
+  /** An object for each group of trials and neurons, and one for each stimulation. */
+  static void printJson(CompareJob.Result result, Screen screen) {
+    for (VarianceShare share : result.results().shares()) {
+      screen.result(JobConsole.json(share, result.warnings()).put("checkpoint_loop", result.loop()));
+    }
+    for (StimulationEffect effect : result.results().stimulations()) {
+      screen.result(
+          new StimulationFields(
+              effect.name(), effect.learned(), effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(),
+              effect.ceiling(), effect.chance()));
+    }
+  }
+
+  static void draw(CompareJob.Result result, Format format, JobConsole console) {
+    List<Path> figures = console.during("drawing figures", () -> ComparisonFigure.write(result.results(), result.folder(), format));
+    Stream.concat(figures.stream(), result.files().stream()).forEach(file -> console.screen.detail("wrote " + file));
+  }
+
+  private static void printStimulations(List<StimulationEffect> effects, Screen screen) {
+    if (effects.isEmpty()) {
+      return;
+    }
+    TextTable table = new TextTable("STIMULATION", "TRIALS", "CHANGE (HZ)", "RECORDED", "CORRELATION", "AT MOST", "BY CHANCE");
+    for (StimulationEffect effect : effects) {
+      table.add(
+          SafeText.printable(effect.name()) + (effect.learned() ? "" : " (not learned)"), String.valueOf(effect.trials()),
+          RunText.number("%.2f", effect.networkHz()), RunText.number("%.2f", effect.recordedHz()),
+          RunText.number("%.2f", effect.correlation()), RunText.number("%.2f", effect.ceiling()), RunText.number("%.2f", effect.chance()));
+    }
+    table.lines().forEach(screen::line);
+  }
+
+  /** {@code trials}: heading of the trials in which network and baseline are compared. */
+  private static void printTables(Screen screen, ComparisonResults results, String trials) {
+    Comparison comparison = results.comparison();
+    InputBalance balance = results.balance();
+    List<VarianceShare> shares = results.shares();
+    TextTable table = new TextTable("MEDIAN", "NETWORK", "RECORDING", "DISTANCE");
+    add(table, "firing rate (Hz)", comparison, SpikeStatistics::ratesHz);
+    add(table, "CV of intervals", comparison, SpikeStatistics::intervalCv);
+    add(table, "Fano factor", comparison, SpikeStatistics::fano);
+    add(table, "correlation of counts", comparison, SpikeStatistics::countCorrelations);
+    table.lines().forEach(screen::detail);
+    double ceiling = median(comparison.ceiling());
+    screen.detail(
+        String.format(Locale.ROOT, "correlation of responses: median %.3f", median(comparison.correlation()))
+            + (Double.isNaN(ceiling) ? "" : String.format(Locale.ROOT, "; at most %.3f can be expected", ceiling)));
+    double bits = median(comparison.bitsPerSpike());
+    if (!Double.isNaN(bits)) {
+      screen.detail(String.format(Locale.ROOT, "bits per spike: median %.3f", bits));
+      if (bits < 0) {
+        screen.detail(
+            "Below 0: most neurons are predicted worse than by their mean rate. In the explained variance, strong responses count most.");
+      }
+    }
+    if (Quantiles.of(balance.excitation()).count() > 0) {
+      screen.detail(
+          String.format(
+              Locale.ROOT, "mean synaptic current in the network: excitation %.3f, inhibition %.3f (medians)",
+              median(balance.excitation()),
+              median(balance.inhibition())));
+    }
+    TextTable variance = new TextTable("RECORDED TRIALS", "NEURONS", "EXPLAINABLE VARIANCE", "EXPLAINED BY THE NETWORK");
+    for (VarianceShare share : shares) {
+      variance.add(
+          share.trials() + " (" + share.trialCount() + ")", share.neurons() + " (" + share.neuronCount() + ")",
+          percent(share.explainable()), percent(share.explained()));
+    }
+    variance.lines().forEach(screen::detail);
+    if (shares.getFirst().trials().equals("fitted") && shares.getFirst().explained().value() > 1.005) {
+      screen.detail("More than 100 % in fitted trials: the network has also learned some of their noise. Judge it by held-out trials.");
+    }
+    TextTable baseline = new TextTable(trials, "NEURONS", "NETWORK", results.baseline().toUpperCase(Locale.ROOT));
+    shares.stream().filter(share -> share.explainedByMean().isKnown()).forEach(
+        share -> baseline.add(
+            String.valueOf(share.trialCount()), share.neurons() + " (" + share.neuronCount() + ")", percent(share.explained()),
+            percent(share.explainedByMean())));
+    if (baseline.rows() > 0) {
+      baseline.lines().forEach(screen::line);
+    }
+    if (shares.stream().allMatch(share -> Double.isNaN(share.explained().value()))) {
+      screen.line(
+          "the explained variance is not known: it needs two trials of the network and of a recorded task, with more than noise");
+    }
+    screen.detail("DISTANCE is 0 if a measure has the same distribution in network and recording, and 1 if they do not overlap");
+  }
+
+  private static void add(TextTable table, String name, Comparison comparison, Function<SpikeStatistics, double[]> measure) {
+    double[] model = measure.apply(comparison.model());
+    double[] recorded = measure.apply(comparison.recorded());
+    table.add(name, text(median(model)), text(median(recorded)), text(Comparison.distance(model, recorded)));
+  }
+
+  private static String text(double value) {
+    return RunText.number("%.3f", value);
+  }
+
+  private static double median(double[] values) {
+    return Quantiles.of(values).median();
+  }
+
+  private static String percent(VarianceShare.Share share) {
+    if (!share.isKnown()) {
+      return "-";
+    }
+    return Double.isNaN(share.error())
+        ? String.format(Locale.ROOT, "%.1f %%", 100 * share.value())
+        : String.format(Locale.ROOT, "%.1f \u00b1 %.1f %%", 100 * share.value(), 100 * share.error());
+  }
+}

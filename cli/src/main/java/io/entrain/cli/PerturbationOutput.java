@@ -1,0 +1,261 @@
+package io.entrain.cli;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.PopulationConfig;
+import io.entrain.config.WeightSign;
+import io.entrain.config.expression.ValueText;
+import io.entrain.files.SafeText;
+import io.entrain.job.JobEvent;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.TestResults;
+import io.entrain.perturbation.Effect;
+import io.entrain.perturbation.Effect.PeriodEffect;
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.PerturbationResults.NeuronSet;
+import io.entrain.perturbation.TaskEffects;
+import io.entrain.perturbation.TaskPosition;
+import io.entrain.perturbation.TimeBins;
+import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.plot.Format;
+import io.entrain.plot.PerturbationFigure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the effects of perturbations, and draws them. */
+final class PerturbationOutput extends JobConsole {
+  private static final int MAX_NAMES = 8;
+
+  private static final String COLUMNS =
+      "Neurons that are silenced or driven are not counted. BEYOND 3 S.E. is the share of neurons whose own rate changes clearly, SHAM "
+          + "the share that seems to by chance. CONTROLS is that share if random sets are perturbed instead (--controls). A small "
+          + "change of many neurons shows only in CHANGE OF RATE. TARGETS are the currents that the network has learned; the "
+          + "correlation with them is that of single trials, and is low in a period in which they hardly change.";
+
+  private final Path directory;
+  private final @Nullable Format figures;
+
+  /** {@code figures}: their format; null: none are drawn. */
+  PerturbationOutput(Screen screen, Path directory, @Nullable Format figures) {
+    super(screen);
+    this.directory = directory;
+    this.figures = figures;
+  }
+
+  /** The change that the options name; null if a file has the perturbations. */
+  static @Nullable Change change(PerturbationArguments given) {
+    Map<String, String> changes = given.changes();
+    if (changes.size() + (given.file == null ? 0 : 1) > 1) {
+      String options = Change.KINDS.stream().map(kind -> "--" + kind).collect(Collectors.joining(", "));
+      throw new ConfigException(options + ", --perturbations: only one can be given; the file can contain several");
+    }
+    return changes.entrySet().stream().map(change -> Change.parse(change.getKey(), change.getValue())).findFirst().orElse(null);
+  }
+
+  @Override
+  public void report(JobEvent event) {
+    PerturbJob.Effect effect = (PerturbJob.Effect) event;
+    show(effect);
+    printFiles(effect.files().subList(1, effect.files().size()));
+    neurons(effect.results(), effect.config(), effect.neurons(), effect.recorded().isPresent()).ifPresent(screen::text);
+  }
+
+  /** Says how to read the tables. The warnings follow. */
+  void printLegend() {
+    screen.text(COLUMNS);
+  }
+
+  /**
+   * Names the neurons that were silenced or driven, and the areas of the others; empty if there are none, or if they are feed-forward
+   * neurons. Their kind is left out if it is only a name, as in a network that has learned {@code recorded} trials with free signs.
+   */
+  private static Optional<String> neurons(
+      PerturbationResults results, ExperimentConfig config, AttributeTable attributes, boolean recorded) {
+    PopulationConfig population = config.population();
+    int[] neurons = results.perturbed().neurons();
+    if (results.synapses() > 0 || neurons.length == 0 || neurons[neurons.length - 1] >= population.neurons()) {
+      return Optional.empty();
+    }
+    List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
+    StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
+    text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
+    if (!recorded || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+      long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
+      text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
+    }
+    if (attributes.has(TestResults.ID)) {
+      text.append("; your units ").append(SafeText.list(perturbed, MAX_NAMES, neuron -> attributes.text(TestResults.ID, neuron)));
+    }
+    List<String> areas = IntStream.range(0, population.neurons()).filter(neuron -> Arrays.binarySearch(neurons, neuron) < 0)
+        .mapToObj(neuron -> attributes.textOr(TestResults.AREA, neuron, "")).filter(area -> !area.isEmpty()).distinct().sorted().toList();
+    return Optional.of(text + (areas.isEmpty() ? "" : "; the others are in " + SafeText.list(areas, MAX_NAMES, area -> area)));
+  }
+
+  /** The time of a perturbation, counted from the event that the recorded trials are aligned to. */
+  private static String time(PerturbationResults results, Optional<RecordedTrials> recorded) {
+    TimeBins bins = results.bins();
+    boolean whole = results.choice().fromMs() == null && results.choice().toMs() == null;
+    return whole
+        ? ""
+        : recorded.map(
+            trials -> " (" + seconds(bins.edgeMs(bins.begin(Period.DURING)) + trials.startMs()) + " to "
+                + seconds(bins.edgeMs(bins.end(Period.DURING)) + trials.startMs()) + " s from " + trials.event() + ")")
+            .orElse("");
+  }
+
+  private static String seconds(double ms) {
+    return ValueText.plain(Math.rint(ms) / 1000);
+  }
+
+  private void show(PerturbJob.Effect effect) {
+    PerturbationResults results = effect.results();
+    Optional<RecordedTrials> recorded = effect.recorded();
+    Path file = effect.files().getFirst();
+    String network = results.checkpointLoop() == 0 ? "untrained network" : "network of loop " + results.checkpointLoop();
+    String time = time(results, recorded);
+    String what = ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network;
+    if (screen.interactive() && !time.isEmpty()) {
+      screen.text(results.choice().change().text() + time + what);
+    } else {
+      screen.line(results.choice() + what + time);
+    }
+    Optional<String> warning = effect.doubt().map(Warning::message).map(Screen::withFlags);
+    for (int task = 0; task < results.tasks().size(); task++) {
+      TaskEffects effects = results.tasks().get(task);
+      screen.result(json(fields(results, task, file, warning), effect.doubt().stream().toList()));
+      List<String> conditions = recorded.map(RecordedTrials::conditions).orElse(List.of());
+      if (task < conditions.size() && !conditions.get(task).isEmpty()) {
+        screen.line("task #" + (task + 1) + ": " + conditions.get(task));
+      }
+      table(task, effects).lines().forEach(screen::line);
+      if (!Double.isNaN(effects.halfTimeMs())) {
+        screen.line(
+            "half of the effect is gone " + (Double.isInfinite(effects.halfTimeMs())
+                ? "only after the trial"
+                : String.format(Locale.ROOT, "after %.0f ms", effects.halfTimeMs())));
+      }
+      if (results.tasks().size() > 1) {
+        positions(task, effects.perturbation().position()).forEach(screen::line);
+      }
+      if (effects.perturbation().events() > 0) {
+        screen.line(
+            "not included: " + effects.perturbation().events() + " pairs with a population event, in which the rate changed by "
+                + hz(effects.perturbation().eventChangeHz()));
+      }
+    }
+    screen.line("wrote " + file);
+    if (figures != null) {
+      printFiles(PerturbationFigure.write(results, directory, figures, warning.isPresent()));
+    }
+  }
+
+  private static String changed(PerturbationResults results) {
+    if (results.choice().change() instanceof InputChange) {
+      return "other inputs";
+    }
+    NeuronSet neurons = results.perturbed();
+    return results.synapses() > 0
+        ? results.synapses() + " synapses"
+        : neurons.neurons().length + " neurons"
+            + (Double.isNaN(neurons.rateHz()) ? "" : String.format(Locale.ROOT, " (mean rate %.2f Hz)", neurons.rateHz()));
+  }
+
+  private static TextTable table(int task, TaskEffects effects) {
+    String neurons = effects.groups().getFirst().size() + " NEURONS";
+    TextTable table =
+        new TextTable(
+            "TASK #" + (task + 1), "CHANGE OF RATE (" + neurons + ")", "BEYOND 3 S.E.", "SHAM", "CONTROLS", "CORRELATION WITH TARGETS");
+    for (Period period : Period.values()) {
+      PeriodEffect effect = effects.perturbation().in(period);
+      if (!Double.isNaN(effect.changeHz().mean())) {
+        table.add(
+            period.name().toLowerCase(Locale.ROOT), hz(effect.changeHz()), percent(effect.beyond()),
+            percent(effects.sham().in(period).beyond()), controls(effects.controls(), period),
+            String.format(Locale.ROOT, "%.3f -> %.3f", effect.correlationAlone().mean(), effect.correlationChanged().mean()));
+      }
+    }
+    return table;
+  }
+
+  /** How far the activity moves towards another task. */
+  private static List<String> positions(int task, TaskPosition position) {
+    List<String> lines = new ArrayList<>();
+    String periods = Stream.of(Period.values()).filter(period -> !Double.isNaN(position.in(period).mean()))
+        .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + decimals(position.in(period))).collect(Collectors.joining(", "));
+    if (position.other() >= 0 && !periods.isEmpty()) {
+      lines.add("between task #%d (0) and task #%d (1): %s".formatted(position.other() + 1, task + 1, periods));
+    } else {
+      lines.add("between the tasks: not known, because their activity does not differ more than by chance; more trials (-n) may show it");
+    }
+    if (!Double.isNaN(position.nearerChanged())) {
+      lines.add(
+          "%s of the trials end nearer to another task, %s without the perturbation"
+              .formatted(percent(position.nearerChanged()), percent(position.nearerAlone())));
+    } else if (!periods.isEmpty()) {
+      lines.add("near which task the trials end is not known: the tasks do not differ enough at their end");
+    }
+    return lines;
+  }
+
+  private static String decimals(Estimate value) {
+    return String.format(Locale.ROOT, "%.2f \u00b1 %.2f", value.mean(), value.error());
+  }
+
+  private static String controls(List<Effect> controls, Period period) {
+    DoubleSummaryStatistics shares = controls.stream().mapToDouble(control -> control.in(period).beyond()).summaryStatistics();
+    return controls.isEmpty()
+        ? "-"
+        : percent(shares.getAverage()) + " (" + percent(shares.getMin()) + " to " + percent(shares.getMax()) + ")";
+  }
+
+  private static String percent(double share) {
+    return String.format(Locale.ROOT, "%.1f %%", 100 * share);
+  }
+
+  private static String hz(Estimate rate) {
+    return Double.isNaN(rate.error())
+        ? String.format(Locale.ROOT, "%+.3f Hz", rate.mean())
+        : String.format(Locale.ROOT, "%+.3f \u00b1 %.3f Hz", rate.mean(), rate.error());
+  }
+
+  /** The effect in one task as JSON. What the perturbation changes is measured while it lasts. */
+  private static Map<String, @Nullable Object> fields(PerturbationResults results, int task, Path file, Optional<String> warning) {
+    TaskEffects effects = results.tasks().get(task);
+    PeriodEffect during = effects.perturbation().in(Period.DURING);
+    TaskPosition position = effects.perturbation().position();
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("task", task + 1);
+    fields.put("perturbation", results.choice().toString());
+    fields.put("file", file.toString());
+    fields.put("checkpoint_loop", results.checkpointLoop());
+    fields.put("neurons", results.perturbed().neurons().length);
+    fields.put("pairs", effects.perturbation().pairs());
+    fields.put("event_pairs", effects.perturbation().events());
+    fields.put("beyond", during.beyond());
+    fields.put("beyond_in_sham", effects.sham().in(Period.DURING).beyond());
+    fields.put("change_hz", during.changeHz().mean());
+    fields.put("change_error_hz", during.changeHz().error());
+    fields.put("half_time_ms", Double.isInfinite(effects.halfTimeMs()) ? -1 : effects.halfTimeMs()); // -1: longer than the trial
+    fields.put("position", position.in(Period.DURING).mean());
+    fields.put("nearer_other", position.nearerChanged());
+    fields.put("warning", warning.orElse(null));
+    return fields;
+  }
+}

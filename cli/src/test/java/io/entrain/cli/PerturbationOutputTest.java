@@ -1,0 +1,81 @@
+package io.entrain.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Perturbs a tiny network with two tasks. */
+class PerturbationOutputTest {
+  @TempDir
+  static Path shared;
+  private static Path data;
+
+  @BeforeAll
+  static void init() throws IOException {
+    data = TinyNetwork.in(shared.resolve("data"), "sig = 0.3");
+    assertThat(CommandRun.of("init", data, "--tasks", 2).code()).isZero();
+  }
+
+  @Test
+  void shouldPrintAndDrawTheEffectAndKeepTheResultsOfTheTest() throws IOException {
+    Path test = Files.writeString(data.resolve("test.h5"), "results of an earlier test");
+    CommandRun run =
+        CommandRun.of("test", data, "--silence", "25%", "--from", "20ms", "--to", 60, "--controls", 2, "-n", 4, "--format", "svg");
+    assertThat(run.code()).as(run.err()).isZero();
+    assertThat(run.out())
+        .startsWith("silence 25% from 20 ms to 60 ms: 16 neurons (mean rate ")
+        .contains("TASK #1   CHANGE OF RATE (48 NEURONS)", "TASK #2")
+        .containsPattern("before    \\+0\\.000 \u00b1 0\\.000 Hz  +0\\.0 % .* % \\(.* to .*\\)")
+        .containsPattern("during  .*\nafter  ")
+        .contains("perturbed neurons, counted from 1: 4, 8, 12, 16, 20, 24, 28, 32, ... (8 excitatory, 8 inhibitory)", "SHAM the share")
+        .doesNotContain("--inputs cues");
+    assertThat(test).hasContent("results of an earlier test");
+    Path folder = data.resolve("perturbations");
+    String name = "silence-25-percent-from-20-ms-to-60-ms";
+    assertThat(folder.resolve(name + ".h5")).isNotEmptyFile();
+    assertThat(folder.resolve(name + ".svg")).content().contains("<title>silence 25% from 20 ms to 60 ms</title>");
+    assertThat(Files.readAllLines(folder.resolve(name + ".csv"))).hasSize(1 + 2 * 3 * 4);
+    assertThat(folder.resolve(name + "-tasks.csv")).isNotEmptyFile();
+    assertThat(Files.readAllLines(folder.resolve(name + "-areas.csv"))).hasSize(1 + 2 * 2 * 3);
+    assertThat(Files.readAllLines(folder.resolve(name + "-neurons.csv"))).hasSize(1 + 2 * 64 * 3);
+  }
+
+  @Test
+  void shouldTestSeveralFromAFileAndPrintJson() throws IOException {
+    Path several = Files.writeString(shared.resolve("several.csv"), "name,silence,cut\nhalf,50%,\nuncoupled,,from.neuron > 0\n");
+    CommandRun run = CommandRun.of("test", data, "--perturbations", several, "-n", 2, "--no-plot", "--output", "json");
+    assertThat(run.code()).as(run.err()).isZero();
+    JsonNode last = new ObjectMapper().readTree(run.out().lines().toList().getLast());
+    assertThat(run.out().lines()).hasSize(4);
+    assertThat(last.path("perturbation").asText()).isEqualTo("cut from.neuron > 0");
+    assertThat(Path.of(last.path("file").asText())).isEqualTo(data.resolve("perturbations/uncoupled.h5")).isNotEmptyFile();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--from 20 | --from, --to, --controls: need --silence, --drive, --cut or --perturbations",
+        "--silence 10% --drive 10%:1 | --mix, --perturbations: only one can be given; the file can contain several",
+        "--silence 10% -n 1 | trials = 1: a perturbation needs at least 2, for the standard errors",
+        "--silence 10% --spikes 1:4 | --neurons: cannot be combined with a perturbation, whose results contain all neurons",
+        "--shift cue:20ms --from 10ms | --from, --to: cannot be combined with --shift, which says itself when inputs change",
+        "--strength cue:0% | --strength: the network has no feed-forward neurons, which tell it of events and tasks",
+        "--mix 1:50%,2:50% --controls 2 | --controls: these are sets of neurons, and --mix changes the inputs of the network"
+      })
+  void shouldRefuseWhatMakesNoSense(String options, String message) {
+    Object[] words = ("test " + data + " " + options).split(" ");
+    CommandRun run = CommandRun.of(words);
+    assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains(message);
+  }
+}
