@@ -1,18 +1,35 @@
 package io.entrain;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.GeneralCodingRules;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.provenance.InitSources;
+import io.entrain.report.PageServer;
+import io.entrain.training.LocalExperiment;
+import java.io.Console;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -30,6 +47,17 @@ final class ArchitectureTest {
   private static final String[] OTHER_ARITHMETIC = {
     "io.entrain.config..", "io.entrain.metrics", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training"
   };
+
+  /** The packages with which jobs compute. */
+  private static final String[] BELOW_JOBS = {
+    "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.session..", "io.entrain.checkpoint", "io.entrain.metrics",
+    "io.entrain.recording", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training", "io.entrain.analysis",
+    "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
+    "io.entrain.migration", "io.entrain.provenance", "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain"
+  };
+
+  /** Commands that write no results: they show parameters, check or measure this machine, or hand the Java API to the user. */
+  private static final String WITHOUT_JOBS = ".*\\.((Param|Plan|Verify|Devices)Command|ShellSession)(\\$.*)?";
 
   /** Functions of {@link Math} whose last bit may differ between machines. */
   private static final Set<String> MACHINE_DEPENDENT =
@@ -101,6 +129,18 @@ final class ArchitectureTest {
       noClasses().that().resideOutsideOfPackage("io.entrain.cli")
           .should().dependOnClassesThat().resideInAnyPackage("picocli..", "me.tongfei..", "sun.misc..");
 
+  /** Whatever computes begins with a file, or with a network or recording that was read from one. */
+  @ArchTest
+  static final ArchRule shouldLetCommandsComputeOnlyThroughJobs =
+      noClasses().that(resideInAPackage("io.entrain.cli").and(nameMatching(WITHOUT_JOBS).negate()))
+          .should().accessTargetWhere(computation());
+
+  @ArchTest
+  static final ArchRule shouldNotLetJobsPrint =
+      noClasses().that().resideInAnyPackage(BELOW_JOBS).or().resideInAnyPackage("io.entrain.job")
+          .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
+          .orShould().dependOnClassesThat().belongToAnyOf(PrintWriter.class, PrintStream.class, Console.class, IO.class);
+
   @ArchTest
   static final ArchRule shouldKeepDrawingLibrariesInOnePackage =
       noClasses().that().resideOutsideOfPackage("io.entrain.plot")
@@ -127,6 +167,18 @@ final class ArchitectureTest {
           .should().dependOnClassesThat(resideInAnyPackage(later.toArray(String[]::new)))
           .check(classes);
     }
+  }
+
+  /** The page server only shows files, and the sources are a part of a request. */
+  private static DescribedPredicate<JavaAccess<?>> computation() {
+    DescribedPredicate<JavaClass> input = belongToAnyOf(
+        Path.class, Entrain.class, ExperimentDirectory.class, Experiment.class, LocalExperiment.class, SpikeTrains.class, Hdf5File.class);
+    return DescribedPredicate.describe(
+        "code below the jobs is given a file, a network or a recording",
+        access -> resideInAnyPackage(BELOW_JOBS).test(access.getTargetOwner()) 
+            && !belongToAnyOf(PageServer.class, InitSources.class).test(access.getTargetOwner())
+            && access.getTarget() instanceof CodeUnitAccessTarget target
+            && (input.test(target.getOwner()) || target.getRawParameterTypes().stream().anyMatch(input)));
   }
 
   private static DescribedPredicate<JavaMethodCall> machineDependent() {

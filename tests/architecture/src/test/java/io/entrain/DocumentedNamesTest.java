@@ -2,6 +2,7 @@ package io.entrain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.job.OptionNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,10 +63,39 @@ class DocumentedNamesTest {
   }
 
   @Test
+  void shouldMarkAllPackagesButTheApiAsInternal() throws IOException {
+    Set<String> unmarked = new TreeSet<>(packagesInOrder());
+    for (Path file : sources("src/main/java")) {
+      if (file.endsWith("package-info.java") && Files.readString(file).matches("(?s)/\\*\\*[\\s*]+Internal[.,].*")) {
+        unmarked.remove(packageOf(file));
+      }
+    }
+    assertThat(unmarked).containsExactly("io.entrain", "io.entrain.config");
+  }
+
+  /** Texts of jobs reach Java and Python too, where there are no flags. */
+  @Test
+  void shouldNameOptionsOfJobsWithoutFlags() throws IOException {
+    Set<String> quoted = new TreeSet<>();
+    for (Path file : sources("src/main/java")) {
+      if (packageOf(file).equals("io.entrain.job")) {
+        String text = Files.readString(file);
+        assertThat(text).as(file.toString()).doesNotContainPattern("--[a-z]");
+        Pattern.compile("`([a-z_]+)`").matcher(text).results().forEach(name -> quoted.add(name.group(1)));
+      }
+    }
+    assertThat(quoted).isNotEmpty().isSubsetOf(OptionNames.ALL);
+  }
+
+  private static String packageOf(Path file) {
+    return file.getParent().toString().replace('\\', '/').replaceFirst(".*/src/main/java/", "").replace('/', '.');
+  }
+
+  @Test
   void shouldDescribeEachPackage() throws IOException {
     Set<String> packages = new TreeSet<>();
     for (Path file : sources("src/main/java")) {
-      packages.add(file.getParent().toString().replace('\\', '/').replaceFirst(".*/src/main/java/", "").replace('/', '.'));
+      packages.add(packageOf(file));
     }
     assertThat(packagesInOrder()).containsExactlyInAnyOrderElementsOf(packages);
     assertThat(packages).containsAll(names(PACKAGE, 1, "CONTRIBUTING.md"));
