@@ -2,7 +2,7 @@
 
 import json
 from pathlib import Path
-from typing import Any, Dict, Optional, Union
+from typing import Any, Dict, List, Optional, Union
 
 import h5py
 import numpy as np
@@ -16,12 +16,12 @@ Checkpoint = Union[str, int]
 Manifest = Dict[str, Any]
 
 
-def find(directory: Path, checkpoint: Checkpoint) -> Optional[Manifest]:
-    """The manifest of a checkpoint: ``"latest"``, ``"best"`` or a loop. None if ``"latest"`` is asked for and there is none."""
+def find(directory: Path, checkpoint: Optional[Checkpoint]) -> Optional[Manifest]:
+    """The manifest of a checkpoint: ``"latest"``, ``"best"``, a loop, or None for the default. None if there is no latest one."""
     manifests = [json.loads(file.read_text()) for file in directory.glob("ckpt[0-9]*.json")]
     manifests.sort(key=lambda manifest: (manifest["rank"], manifest["sequence"], manifest["revision"]))
-    loop = checkpoint
-    if checkpoint == "latest":
+    loop = _default(directory, manifests) if checkpoint is None else checkpoint
+    if loop == "latest":
         return manifests[-1] if manifests else None
     if checkpoint == "best":
         marks = [json.loads(file.read_text()) for file in directory.glob("ckpt-best*.json")]
@@ -33,6 +33,16 @@ def find(directory: Path, checkpoint: Checkpoint) -> Optional[Manifest]:
         loops = ", ".join(str(each) for each in sorted({manifest["loop"] for manifest in manifests}))
         raise EntrainError(f"{directory}: no checkpoint of loop {loop}: there are those of loops {loops or '(none)'}")
     return found[-1]
+
+
+def _default(directory: Path, manifests: List[Manifest]) -> Checkpoint:
+    """The loop that a fit has selected, unless the network was trained since."""
+    file = directory / "provenance.json"
+    selection = json.loads(file.read_text(encoding="utf-8"))["selection"] if file.exists() else None
+    if selection is None or all(manifest["loop"] != selection["loop"] for manifest in manifests):
+        return "latest"
+    unchanged = (manifests[-1]["loop"], manifests[-1]["weights_digest"]) == (selection["last_loop"], selection["last_digest"])
+    return int(selection["loop"]) if unchanged else "latest"
 
 
 def weights(directory: Path, manifest: Manifest) -> np.ndarray:

@@ -7,8 +7,9 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from contextlib import closing
 from pathlib import Path
-from typing import Generator, List, Mapping, Set
+from typing import Generator, List, Mapping, Sequence, Set
 
 from .progress import Progress
 from .record import Record
@@ -112,41 +113,33 @@ def lines(*words: object) -> Generator[Record, None, None]:
             messages.seek(0)
             text = _WARNING.sub("", messages.read()).strip()
         if code != 0:
-            raise EntrainError(re.sub("(?m)^entrain: ", "", text) or f"entrain {words[0]} ended with exit code {code}")
+            raise _error(words, code, text)
         if text:
             print(text, file=sys.stderr)
 
 
-def show(*words: object) -> List[str]:
-    """Runs a command that prints no records, with a progress display. Returns its notes.
+def follow(*words: object) -> List[Record]:
+    """As ``run``, with a progress display. If it is interrupted, this waits until the command has saved what it can continue from."""
+    results = []
+    with closing(Progress()) as progress, closing(lines(*words, "--progress")) as records:
+        for record in records:
+            if "progress" in record:
+                progress.show(record.progress)
+            else:
+                results.append(record)
+    return results
 
-    If it is interrupted, this waits until the command has ended, after it has saved what it can continue from.
-    """
-    progress = Progress()
-    messages: List[str] = []
-    with subprocess.Popen(
-        [ready(), *map(str, words)],
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-        encoding="utf-8",
-        errors="replace",
-    ) as process:
-        assert process.stdout is not None
-        completed = False
-        try:
-            for line in process.stdout:
-                if not progress.take(line) and not _WARNING.match(line):
-                    messages.append(line.rstrip())
-            completed = True
-        finally:
-            if not completed:
-                _stop(process)
-            progress.close()
-    if process.returncode != 0:
-        errors = [line for line in messages if line.startswith("entrain: ")] or messages[-1:]
-        raise EntrainError("\n".join(errors).replace("entrain: ", "") or f"entrain {words[0]} ended with exit code {process.returncode}")
-    return [line[len("note: ") :] for line in messages if line.startswith("note: ")]
+
+def show(*words: object) -> List[str]:
+    """Runs a command that prints text, and returns its notes. Deprecated: the results of ``run`` have the warnings as values."""
+    done = subprocess.run([ready(), *map(str, words)], stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", errors="replace")
+    if done.returncode != 0:
+        raise _error(words, done.returncode, _WARNING.sub("", done.stderr).strip())
+    return re.findall("(?m)^note: (.*)", done.stdout)
+
+
+def _error(words: Sequence[object], code: int, messages: str) -> EntrainError:
+    return EntrainError(re.sub("(?m)^entrain: ", "", messages) or f"entrain {words[0]} ended with exit code {code}")
 
 
 def _stop(process: "subprocess.Popen[str]") -> None:

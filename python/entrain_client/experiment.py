@@ -152,7 +152,7 @@ class Experiment:
         given["strength"] = None if strength is None else f"{strength[0]}: {100 * strength[1]}%"
         given["mix"] = None if mix is None else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items())
         shown = command.run("test", self.directory, *command.options({**given, **options}))
-        return PerturbationResults(shown[0].file)
+        return PerturbationResults(shown[0].file, shown[0].warnings)
 
     def sweep(
         self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object
@@ -173,7 +173,7 @@ class Experiment:
         except EntrainError:
             if not networks:  # otherwise, some networks have failed
                 raise
-        names = [name for name in networks[0] if name != "settings"]
+        names = [name for name in networks[0] if name not in ("settings", "warnings")]
         columns = {name: np.array([_or_nan(network[name]) for network in networks]) for name in names}
         swept = {name: np.array([_number(network.settings[name]) for network in networks]) for name in networks[0].settings}
         return Record({"network": columns.pop("network"), **swept, **columns})
@@ -182,11 +182,11 @@ class Experiment:
         """Measures what the network has learned and how it works. Returns a record of tables, each of which has an array for each column.
 
         ``analysis.neurons.excitation`` is the column ``excitation`` of ``analysis-neurons.csv``; the other tables are ``weights``,
-        ``similarity``, ``eigenvalues`` and ``currents``. Other options are those of ``entrain analyse``.
+        ``similarity``, ``eigenvalues`` and ``currents``. The record also has ``warnings``. Other options are those of ``entrain analyse``.
         """
-        command.run("analyse", self.directory, *command.options({"ntrials": trials, **options}))
+        (result,) = command.run("analyse", self.directory, *command.options({"ntrials": trials, **options}))
         names = ("neurons", "weights", "similarity", "eigenvalues", "currents")
-        return Record((name, read_table(self.directory / f"analysis-{name}.csv")) for name in names)
+        return Record({name: read_table(self.directory / f"analysis-{name}.csv") for name in names}, warnings=result.warnings)
 
     def export(self, to: str, **options: object) -> Path:
         """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``.
@@ -208,10 +208,11 @@ class Experiment:
             header, *rows = csv.reader(file)
         return Record((name, _column(name, [row[i] for row in rows])) for i, name in enumerate(header))
 
-    def plastic_synapses(self, checkpoint: Checkpoint = "latest") -> Synapses:
+    def plastic_synapses(self, checkpoint: Optional[Checkpoint] = None) -> Synapses:
         """The synapses that learn, by postsynaptic neuron.
 
-        ``checkpoint``: ``"latest"`` (the initial weights if there is none), ``"best"``, a loop, or 0 for the initial weights.
+        ``checkpoint``: ``"latest"`` (the initial weights if there is none), ``"best"``, a loop, or 0 for the initial weights. By default,
+        it is the one that ``fit`` has selected, unless the network was trained since; otherwise the latest.
         """
         manifest = None if checkpoint == 0 else checkpoints.find(self.directory, checkpoint)
         synapses = self._synapses("wpIndexIn", "wpWeightIn")
@@ -223,7 +224,7 @@ class Experiment:
         """The synapses that do not learn, by presynaptic neuron."""
         return self._synapses("w0Index", "w0Weights")
 
-    def covariance(self, neuron: int, checkpoint: Checkpoint = "latest") -> np.ndarray:
+    def covariance(self, neuron: int, checkpoint: Optional[Checkpoint] = None) -> np.ndarray:
         """The covariance P of a neuron, a matrix over its plastic inputs in the order of :meth:`plastic_synapses`."""
         manifest = checkpoints.find(self.directory, checkpoint)
         if manifest is None:

@@ -1,6 +1,6 @@
-"""Figures of test results. Needs Matplotlib."""
+"""Figures of arrays. Needs Matplotlib."""
 
-from typing import TYPE_CHECKING, Collection
+from typing import Collection, Sequence
 
 import numpy as np
 
@@ -10,28 +10,25 @@ try:
 except ImportError as missing:
     raise ImportError("figures need Matplotlib: pip install matplotlib") from missing
 
-if TYPE_CHECKING:
-    from .recordings import Recording
-    from .results import PerturbationResults, TestResults
 
-
-def neurons(results: "TestResults", chosen: Collection[int], task: int) -> Figure:
-    """For each neuron, its current and its firing rate beside their targets."""
+def neurons(
+    chosen: Collection[int], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
+    recorded: bool,
+) -> Figure:
+    """Currents and rates of neurons beside their targets. ``currents`` is (trials, time, neurons), the others are (time, neurons)."""
     figure, axes = plt.subplots(
         2, len(chosen), figsize=(2.8 * len(chosen), 4.6), sharex=True, sharey="row", squeeze=False, layout="constrained"
     )
-    times = results.times_ms
-    for neuron, current, rate in zip(chosen, *axes):
-        m = results.position(neuron)
-        trials = results.currents[task, :, :, m]
+    for m, (neuron, current, rate) in enumerate(zip(chosen, *axes)):
+        trials = currents[:, :, m]
         mean, spread = trials.mean(axis=0), trials.std(axis=0)
         current.fill_between(times, mean - spread, mean + spread, color="tab:blue", alpha=0.3, linewidth=0)
         current.plot(times, mean, color="tab:blue", label="model, mean ± s.d.")
-        current.plot(times, results.targets[task, :, m], color="black", linewidth=1, label="target")
+        current.plot(times, targets[:, m], color="black", linewidth=1, label="target")
         current.set_title(f"neuron {neuron}")
-        rate.plot(times, results.psth(neuron, task), color="tab:blue", label="model")
-        label = "recorded" if results.recorded else "predicted from target"
-        rate.plot(times, results.rates_hz[task, :, m], color="black", linewidth=1, label=label)
+        rate.plot(times, model_hz[:, m], color="tab:blue", label="model")
+        label = "recorded" if recorded else "predicted from target"
+        rate.plot(times, target_hz[:, m], color="black", linewidth=1, label=label)
         rate.set_xlabel("time after the stimulus (ms)")
     axes[0, 0].set_ylabel("synaptic current (threshold)")
     axes[1, 0].set_ylabel("firing rate (Hz)")
@@ -40,10 +37,9 @@ def neurons(results: "TestResults", chosen: Collection[int], task: int) -> Figur
     return figure
 
 
-def raster(results: "TestResults", trial: int, task: int) -> Figure:
+def raster(spikes: Sequence[np.ndarray]) -> Figure:
     """Spikes of all tested neurons in one trial."""
     figure, axes = plt.subplots(figsize=(7, 4), layout="constrained")
-    spikes = [results.spikes(trial, neuron, task) for neuron in results.neurons]
     axes.eventplot(spikes, lineoffsets=np.arange(len(spikes)), linelengths=0.8, color="black")
     axes.axvline(0, color="tab:red", linewidth=1, label="end of the stimulus")
     axes.set_xlabel("time after the stimulus (ms)")
@@ -52,14 +48,13 @@ def raster(results: "TestResults", trial: int, task: int) -> Figure:
     return figure
 
 
-def recorded_rates(recording: "Recording") -> Figure:
+def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str]) -> Figure:
     """A heat map for each task, with the neurons sorted by the time of their peak in the first one."""
-    tasks = recording.rates_hz
     order = np.argsort(tasks[0].argmax(axis=0), kind="stable")
-    width = recording.times_s[1] - recording.times_s[0] if len(recording.times_s) > 1 else 1
-    extent = (recording.times_s[0], recording.times_s[-1] + width, len(order), 0)
+    width = times_s[1] - times_s[0] if len(times_s) > 1 else 1
+    extent = (times_s[0], times_s[-1] + width, len(order), 0)
     figure, axes = plt.subplots(1, len(tasks), figsize=(1 + 3.5 * len(tasks), 3.5), sharey=True, squeeze=False, layout="constrained")
-    for axis, rates, name in zip(axes[0], tasks, recording.tasks):
+    for axis, rates, name in zip(axes[0], tasks, names):
         image = axis.imshow(rates[:, order].T, aspect="auto", extent=extent, vmin=0, vmax=np.percentile(tasks, 99), cmap="magma")
         axis.set(title=name, xlabel="time after the event (s)")
     axes[0, 0].set_ylabel("neuron")
@@ -67,15 +62,15 @@ def recorded_rates(recording: "Recording") -> Figure:
     return figure
 
 
-def effect(results: "PerturbationResults") -> Figure:
+def effect(times_ms: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray) -> Figure:
     """The mean rate of the other neurons with and without the perturbation, for each task."""
-    tasks = len(results.mean_rate_hz)
+    tasks = len(rates_hz)
     figure, axes = plt.subplots(1, tasks, figsize=(1 + 3.5 * tasks, 3.2), sharey=True, squeeze=False, layout="constrained")
-    rows = zip(axes[0], results.mean_rate_hz, results.mean_change_hz, results.mean_change_error_hz)
+    rows = zip(axes[0], rates_hz, changes_hz, errors_hz)
     for task, (axis, rate, change, error) in enumerate(rows, start=1):
-        axis.plot(results.times_ms, rate, color="black", label="without")
-        axis.plot(results.times_ms, rate + change, color="tab:red", label="with the perturbation")
-        axis.fill_between(results.times_ms, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
+        axis.plot(times_ms, rate, color="black", label="without")
+        axis.plot(times_ms, rate + change, color="tab:red", label="with the perturbation")
+        axis.fill_between(times_ms, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
         axis.set(title=f"task {task}", xlabel="time after the stimulus (ms)")
     axes[0, 0].set_ylabel("mean rate of the other neurons (Hz)")
     axes[0, 0].legend(fontsize="small")

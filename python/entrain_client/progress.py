@@ -1,34 +1,27 @@
 """Shows how far a command is: a bar in notebooks, one line in terminals, nothing elsewhere."""
 
 import html
-import re
 import sys
 from typing import Any, Optional
 
-# Such as "... training: 12 of 100, 8s left".
-_LINE = re.compile(r"\.\.\. (?P<text>(?P<phase>[^:,]+)(?:: (?P<done>\d+) of (?P<total>\d+))?.*)")
+from .record import Record
 
 
 class Progress:
-    """Takes the lines that a command prints about its progress."""
+    """Shows what a command reports about its progress."""
 
     def __init__(self) -> None:
         self._bar = _notebook_display()
         self._length = 0
 
-    def take(self, line: str) -> bool:
-        """Shows a line. Returns false if it is not about progress."""
-        found = _LINE.match(line)
-        if found is None:
-            return False
+    def show(self, status: Record) -> None:
+        """Shows the steps that are ``done`` of a ``total``, and the ``text`` that describes them."""
         if self._bar is not None:
-            done, total = found["done"], found["total"]
-            size = f' value="{done}" max="{total}"' if done else ""
-            self._show(f"<progress{size}></progress> {html.escape(found['text'])}")
+            size = f' value="{status.done}" max="{status.total}"' if status.total > 1 else ""
+            self._show(f"<progress{size}></progress> {html.escape(status.text)}")
         elif sys.stderr.isatty():
-            print("\r" + found["text"].ljust(self._length), end="", file=sys.stderr, flush=True)
-            self._length = len(found["text"])
-        return True
+            print("\r" + status.text.ljust(self._length), end="", file=sys.stderr, flush=True)
+            self._length = len(status.text)
 
     def close(self) -> None:
         """Removes what was shown."""

@@ -1,7 +1,6 @@
 """From a recording to a fitted network: ``inspect``, ``convert``, ``fit`` and ``compare``, with the options of the commands."""
 
 import os
-import sys
 import tempfile
 from pathlib import Path
 from typing import Any, Dict, List, Optional, Sequence, Union
@@ -21,10 +20,12 @@ class Recording:
 
     ``rates_hz`` (tasks, time, neurons): mean rates of the trials of each task. ``times_s`` (time): the beginning of each bin, after the
     event. ``tasks``: what the trials of each task have in common. ``neurons`` and ``trials``: records with an array for each column.
+    ``warnings``: those of the conversion, each with a ``kind`` and a ``message``.
     """
 
-    def __init__(self, file: Union[str, "os.PathLike[str]"]) -> None:
+    def __init__(self, file: Union[str, "os.PathLike[str]"], warnings: Sequence[Record] = ()) -> None:
         self.file = Path(file)
+        self.warnings = list(warnings)
         with h5py.File(self.file, "r") as source:
             if "targets" not in source.attrs or "tasks" not in source:
                 raise EntrainError(f"{file}: was not written by convert()")
@@ -45,7 +46,7 @@ class Recording:
         """Draws the rates of all neurons, sorted by the time of their peak. Needs Matplotlib; returns its figure."""
         from . import figures
 
-        return figures.recorded_rates(self)
+        return figures.recorded_rates(self.rates_hz, self.times_s, self.tasks)
 
 
 class Comparison(Record):
@@ -53,12 +54,15 @@ class Comparison(Record):
 
     ``variance``: the explained and the explainable share of the variance, in percent, in a row for each group of trials and neurons.
     ``neurons``: rates, correlations and explained share of each neuron. ``areas``: as ``variance``, for each area, if there are several.
+    ``warnings``: each with a ``kind`` and a ``message``.
     """
 
     @property
     def explained(self) -> float:
-        """The explained share of the explainable variance in percent: in the held-out trials, if there are any."""
-        return float(self["variance"].explained[-1])
+        """The explained share of the explainable variance in percent: of the trained neurons, in the held-out trials if there are any."""
+        variance = self["variance"]
+        trained = np.flatnonzero(np.char.endswith(variance.group, ", trained neurons"))
+        return float(variance.explained[trained[-1] if len(trained) else -1])
 
     def __repr__(self) -> str:
         return f"the network explains {self.explained:.1f} % of the variance that can be explained"
@@ -67,14 +71,25 @@ class Comparison(Record):
 class FittedNetwork(Experiment):
     """A network that :func:`fit` has trained on a recording, with everything that an :class:`Experiment` offers.
 
-    ``comparison``: how well it explains the recording; see :class:`Comparison`. ``notes``: what the command said of the recording.
+    ``comparison``: how well it explains the recording; see :class:`Comparison`. ``verdict``: what limits this, with a ``limit`` and a
+    ``text``; None if that is not known. ``checkpoint_loop``: the checkpoint that was scored, and that other calls use by default.
+    ``held_out_fold``: the fold in which it was scored, from 1; None if no trials are known to be held out. ``warnings``: each with a
+    ``kind`` and a ``message``. ``notes``: their messages.
     """
 
-    def __init__(self, directory: Union[str, "os.PathLike[str]"], recording: Recording, notes: Sequence[str] = ()) -> None:
+    def __init__(
+        self, directory: Union[str, "os.PathLike[str]"], recording: Recording, notes: Sequence[str] = (), result: Optional[Record] = None
+    ) -> None:
         super().__init__(directory)
         self.recording = recording
         self.notes = list(notes)
-        self.comparison = _comparison(self.directory) if (self.directory / "comparison-variance.csv").exists() else None
+        fields = result or Record()
+        self.verdict: Optional[Record] = fields.get("verdict")
+        self.checkpoint_loop: Optional[int] = fields.get("checkpoint_loop")
+        self.held_out_fold: Optional[int] = fields.get("held_out_fold")
+        self.warnings: List[Record] = fields.get("warnings", [])
+        compared = (self.directory / "comparison-variance.csv").exists()
+        self.comparison = _comparison(self.directory, self.warnings) if compared else None
 
     def __repr__(self) -> str:
         return f"{super().__repr__()}: {self.comparison or 'not compared, because the recording has mean rates only'}"
@@ -114,9 +129,8 @@ def convert(
     """
     with tempfile.TemporaryDirectory() as folder:
         given: Dict[str, object] = {"trials": None if trials is None else trials_file(trials, Path(folder)), **options}
-        for note in command.show("convert", session_file(session, Path(folder)), target, *command.options(given, joined=True)):
-            print("note:", note, file=sys.stderr)
-    return Recording(target)
+        (result,) = command.follow("convert", session_file(session, Path(folder)), target, *command.options(given, joined=True))
+    return Recording(target, result.warnings)
 
 
 def fit(
@@ -124,14 +138,14 @@ def fit(
 ) -> FittedNetwork:
     """Trains a network on a recording from :func:`convert`, tests it, and compares both.
 
-    If it is interrupted, the same call continues it. Options are those of ``entrain fit``, such as ``nloops=50`` or ``set="seed = 1"``.
+    If it is interrupted, the same call continues it. Options are those of ``entrain fit``, such as ``nloops=50`` or ``seed=1``.
 
     >>> network = entrain.fit("my-network", "session.h5")
     >>> network.comparison
     the network explains 95.2 % of the variance that can be explained
     """
-    notes = command.show("fit", directory, os.fspath(recording), *command.options(options, joined=True))
-    return FittedNetwork(directory, Recording(recording), notes)
+    (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(options, joined=True))
+    return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)
 
 
 def compare(
@@ -139,7 +153,7 @@ def compare(
 ) -> Comparison:
     """Compares the last test of a network with a recording, after ``test(100, spikes="all")``. Options are those of ``entrain compare``.
 
-    >>> entrain.compare("my-network", "session.h5", fold=1).neurons.explained
+    >>> entrain.compare("my-network", "session.h5").neurons.explained
     array([0.97, 0.91, ...
 
     Recorded trials with the same perturbation are compared with its result:
@@ -148,14 +162,16 @@ def compare(
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
     the network explains 76.6 % of the variance that can be explained
     """
-    command.show("compare", directory, os.fspath(recording), *command.options(options, joined=True))
+    scores = command.follow("compare", directory, os.fspath(recording), *command.options(options, joined=True))
     perturbation = options.get("perturbation")
-    return _comparison(Path(directory) if perturbation is None else Path(directory) / "perturbations" / str(perturbation))
+    folder = Path(directory) if perturbation is None else Path(directory) / "perturbations" / str(perturbation)
+    return _comparison(folder, scores[0].warnings)
 
 
-def _comparison(directory: Path) -> Comparison:
+def _comparison(directory: Path, warnings: List[Record]) -> Comparison:
     files = {"variance": "comparison-variance.csv", "neurons": "comparison.csv", "areas": "comparison-areas.csv"}
-    return Comparison((name, read_table(directory / file)) for name, file in files.items() if (directory / file).exists())
+    tables = {name: read_table(directory / file) for name, file in files.items() if (directory / file).exists()}
+    return Comparison(tables, warnings=warnings)
 
 
 def _columns(source: h5py.File, group: str) -> Record:

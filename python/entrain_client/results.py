@@ -1,12 +1,13 @@
 """Results of test trials."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Collection, Optional, Union
+from typing import TYPE_CHECKING, Collection, Optional, Sequence, Union
 
 import h5py
 import numpy as np
 
 from .command import EntrainError
+from .record import Record
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -76,13 +77,17 @@ class TestResults:
         """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure."""
         from . import figures
 
-        return figures.neurons(self, self.neurons[:4] if neurons is None else neurons, task)
+        chosen = self.neurons[:4] if neurons is None else neurons
+        columns = [self.position(neuron) for neuron in chosen]
+        model_hz = np.stack([self.psth(neuron, task) for neuron in chosen], axis=1)
+        currents, targets, target_hz = (table[task][..., columns] for table in (self.currents, self.targets, self.rates_hz))
+        return figures.neurons(chosen, self.times_ms, currents, targets, model_hz, target_hz, self.recorded)
 
     def plot_raster(self, trial: int = 0, task: int = 0) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""
         from . import figures
 
-        return figures.raster(self, trial, task)
+        return figures.raster([self.spikes(trial, neuron, task) for neuron in self.neurons])
 
 
 class PerturbationResults:
@@ -101,9 +106,12 @@ class PerturbationResults:
     without the perturbation (1), ``position_error`` its standard error, ``period_position`` the same before, during and after, and
     ``other_task`` (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that
     end nearer to another task.
+
+    ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
     """
 
-    def __init__(self, file: str) -> None:
+    def __init__(self, file: str, warnings: Sequence[Record] = ()) -> None:
+        self.warnings = list(warnings)
         with h5py.File(file, "r") as source:
             perturbation = source.attrs["perturbation"]
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
@@ -139,4 +147,4 @@ class PerturbationResults:
         """Draws the mean rate of the other neurons with and without the perturbation. Needs Matplotlib; returns its figure."""
         from . import figures
 
-        return figures.effect(self)
+        return figures.effect(self.times_ms, self.mean_rate_hz, self.mean_change_hz, self.mean_change_error_hz)

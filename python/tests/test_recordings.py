@@ -1,9 +1,12 @@
 """Tests of the way from a recording in memory to a fitted network. They need the entrain command."""
 
+import contextlib
+import io
 import tempfile
 import types
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import numpy as np
 
@@ -68,15 +71,26 @@ class RecordingsTest(unittest.TestCase):
         effect = entrain.perturb(network.directory, 2, silence=[0])
         self.assertEqual(effect.neurons.tolist(), [0])
 
+    def test_scores_the_trained_neurons_if_others_are_held_out(self) -> None:
+        recording = self.convert(session(), folds=5)
+        network = entrain.open(self.folder / "network")
+        network.init(rates=recording.file, fold=2, hold_out_neurons="30%", set="seed = 1")
+        network.test(4, spikes="all")
+        comparison = entrain.compare(network.directory, recording)
+        explained = dict(zip(comparison.variance.group, comparison.variance.explained))
+        self.assertEqual(comparison.explained, explained["held out trials, trained neurons"])
+        self.assertNotEqual(comparison.explained, explained["held out trials, held out neurons"])
+
     def test_names_the_next_command(self) -> None:
         file = session_file(session(), self.folder)
         with self.assertRaisesRegex(entrain.EntrainError, "must be converted first: entrain convert"):
             entrain.fit(self.folder / "network", file)
 
-    def test_recognises_progress(self) -> None:
-        progress = Progress()
-        self.assertTrue(progress.take("... training: 12 of 100, 8s left\n"))
-        self.assertFalse(progress.take("note: 12 of 100\n"))
+    def test_shows_progress(self) -> None:
+        terminal = io.StringIO()
+        with mock.patch.object(terminal, "isatty", return_value=True), contextlib.redirect_stderr(terminal):
+            Progress().show(entrain.Record(done=12, total=100, text="training: 12 of 100, 8s left"))
+        self.assertEqual(terminal.getvalue(), "\rtraining: 12 of 100, 8s left")
 
 
 if __name__ == "__main__":

@@ -2,11 +2,26 @@ package io.entrain.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.ConversionResult;
+import io.entrain.ConvertOptions;
+import io.entrain.Entrain;
+import io.entrain.FitOptions;
+import io.entrain.FitResult;
+import io.entrain.Weights;
+import io.entrain.files.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +71,55 @@ class PythonClientIT {
   @Test
   void shouldGoFromARecordingToANetwork() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
+  }
+
+  /** In 24 trials, each of 10 units fires most at another time. */
+  private static String spikes() {
+    StringBuilder spikes = new StringBuilder("trial,unit,time\n");
+    SplittableRandom random = new SplittableRandom(1);
+    for (int spike = 0; spike < 24 * 60; spike++) {
+      spikes
+          .append(spike / 60 + "," + spike % 10 + "," + Math.clamp(random.nextGaussian(0.08 + 0.025 * (spike % 10), 0.05), 0, 0.39) + "\n");
+    }
+    return spikes.toString();
+  }
+
+  private JsonNode command(String... words) throws IOException, InterruptedException {
+    String[] line = Stream.of(new String[] {folder.resolve("bin/entrain").toString()}, words, new String[] {"--output", "json"})
+        .flatMap(Stream::of).toArray(String[]::new);
+    return new ObjectMapper().readTree(run(QUICK_START, line).lines().filter(text -> text.startsWith("{")).findFirst().orElseThrow());
+  }
+
+  private static List<Double> weights(Weights weights) {
+    return IntStream.range(0, weights.neurons()).mapToObj(weights::onto).flatMapToDouble(DoubleStream::of).boxed().toList();
+  }
+
+  @Test
+  void shouldFitAsTheCommandLineAndJavaDo() throws IOException, InterruptedException {
+    Path spikes = Files.writeString(folder.resolve("spikes.csv"), spikes());
+    ConversionResult converted = Entrain.convert(spikes, folder.resolve("java.h5"), ConvertOptions.defaults().window(0, 0.4).folds(3));
+    FitResult java = Entrain.fit(folder.resolve("java"), converted.file(), FitOptions.defaults().fold(2).seed(1).loops(12));
+    Weights weights = java.network().weights();
+    double explained = java.comparison().orElseThrow().score().explained();
+    JsonNode verdict = Json.of(java.verdict().orElseThrow());
+    List<ObjectNode> warnings = Stream.concat(converted.warnings().stream(), java.warnings().stream()).map(Json::of).toList();
+    assertThat(warnings).isNotEmpty();
+    assertThat(weights.loop()).isLessThan(java.network().weights("latest").loop());
+
+    JsonNode conversion = command("convert", "spikes.csv", "command.h5", "--window=0s:0.4s", "--folds=3");
+    JsonNode fit = command("fit", "command", "command.h5", "--fold=2", "--seed=1", "--nloops=12");
+    assertThat(weights(Entrain.open(folder.resolve("command")).weights(fit.path("checkpoint_loop").asText()))).isEqualTo(weights(weights));
+    assertThat(fit.at("/score/explained/value").asDouble()).isEqualTo(explained);
+    assertThat(fit.path("verdict")).isEqualTo(verdict);
+    assertThat(Stream.of(conversion, fit).flatMap(result -> result.path("warnings").valueStream())).containsExactlyElementsOf(warnings);
+
+    run(QUICK_START, python, TESTS.resolve("fit_session.py").toString(), folder.toString());
+    JsonNode ofPython = new ObjectMapper().readTree(folder.resolve("python.json").toFile());
+    assertThat(ofPython.path("weights").valueStream().map(JsonNode::asDouble)).containsExactlyElementsOf(weights(weights));
+    assertThat(ofPython.path("checkpoint_loop").asInt()).isEqualTo(weights.loop());
+    assertThat(ofPython.path("explained_percent").asDouble()).isEqualTo(100 * explained);
+    assertThat(ofPython.path("verdict")).isEqualTo(verdict);
+    assertThat(ofPython.path("warnings")).containsExactlyElementsOf(warnings);
   }
 
   @Test
