@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -25,6 +26,14 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
   /** Indices of the trials of a task. */
   int[] ofTask(int task) {
     return IntStream.range(0, trials()).filter(trial -> tasks[trial] == task).toArray();
+  }
+
+  /** Mean counts in the trials of a task, [neuron][bin]; 0 if it has none. */
+  double[][] mean(int task) {
+    double[][] mean = new double[neurons][bins];
+    int[] own = ofTask(task);
+    Arrays.stream(own).forEach(trial -> counts.get(trial).addTo(mean, 1.0 / own.length));
+    return mean;
   }
 
   /** Mean rate of each neuron in some of the trials, Hz. */

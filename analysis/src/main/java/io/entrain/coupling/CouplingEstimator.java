@@ -36,6 +36,9 @@ public final class CouplingEstimator {
   private static final double SAME_NEURON = 0.5;
   /** Variance of a trace that is a rounding error, 1/ms^2. */
   private static final double NO_VARIANCE = 1e-15;
+  /** The weights of trials with a stimulation that are tried: 1, 4, 16, and so on. */
+  private static final double WEIGHT_STEP = 4;
+  private static final double MAX_STIMULATION_WEIGHT = 256;
 
   private final BinnedTrials trials;
   private final Optional<StimulatedSpikes> stimulated;
@@ -112,7 +115,7 @@ public final class CouplingEstimator {
     Arrays.fill(fitted, true);
     ExpectedCounts ofAll = new ExpectedCounts(trials, fitted);
     Regression regression = new Regression(new FluctuationCovariance(ofAll, trials.bins()), ofAll, best.tauMs);
-    Optional<Regression> withStimulated = stimulated.map(spikes -> new Regression(spikes.covariance(), ofAll, best.tauMs));
+    Optional<Regression> withStimulated = stimulated.map(spikes -> weighted(spikes, ofAll, best.tauMs));
     double[][] couplings = couplings(regression, withStimulated, knownSigns);
     int[] signs = regression.signs(couplings);
     if (best.oneSign) {
@@ -122,6 +125,37 @@ public final class CouplingEstimator {
         new Couplings(
             best.tauMs, couplings, signs, best.oneSign, regression.ratesHz, regression.covariance.atAnyTime(), best.explained.value(),
             best.explained.error()));
+  }
+
+  /**
+   * The regression with the trials in which neurons were stimulated. They are few, but only they tell influence from shared input. So the
+   * mean change by each stimulation gets the least weight with which the couplings explain it within its noise (discrepancy principle).
+   */
+  private Regression weighted(StimulatedSpikes spikes, ExpectedCounts expected, double tauMs) {
+    FluctuationCovariance fluctuations = spikes.covariance();
+    FluctuationCovariance.OfTraces plain = fluctuations.ofTraces(tauMs);
+    List<StimulationResponse> responses = StimulationResponse.of(spikes.trials(), spikes.stimulations());
+    int[] others = IntStream.range(0, trials.neurons()).filter(neuron -> !spikes.isStimulated(neuron)).toArray();
+    int[] all = IntStream.range(0, trials.neurons()).toArray();
+    double[] weights = new double[responses.size()];
+    Arrays.fill(weights, 1);
+    while (true) {
+      FluctuationCovariance.OfTraces covariance = plain;
+      for (int i = 0; i < weights.length; i++) {
+        StimulationResponse response = responses.get(i);
+        covariance =
+            covariance
+                .plus(response.traces(plain.trace()), response.rates(), (weights[i] - 1) * response.samples() / fluctuations.samples());
+      }
+      Regression regression = new Regression(fluctuations, covariance, expected);
+      double[][] couplings = regression.couplings(all, knownSigns);
+      int[] unexplained = IntStream.range(0, weights.length)
+          .filter(i -> weights[i] < MAX_STIMULATION_WEIGHT && !responses.get(i).isExplainedBy(couplings, plain.trace(), others)).toArray();
+      if (unexplained.length == 0) {
+        return regression;
+      }
+      Arrays.stream(unexplained).forEach(i -> weights[i] *= WEIGHT_STEP);
+    }
   }
 
   /** Couplings onto all neurons. Trials with stimulations tell nothing of those onto the stimulated neurons. */
@@ -183,8 +217,12 @@ public final class CouplingEstimator {
     private final Lasso lasso;
 
     Regression(FluctuationCovariance fluctuations, ExpectedCounts expected, double tauMs) {
+      this(fluctuations, fluctuations.ofTraces(tauMs), expected);
+    }
+
+    Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance, ExpectedCounts expected) {
       ofCounts = fluctuations.ofCounts();
-      covariance = fluctuations.ofTraces(tauMs);
+      this.covariance = covariance;
       int neurons = ofCounts.length;
       double[][] ofTraces = covariance.ofTraces();
       deviations = IntStream.range(0, neurons)

@@ -53,6 +53,17 @@ final class FluctuationCovariance {
    * @param withRates covariance of the rate of a neuron (first index) with the earlier spike trace of another, 1/ms^2
    */
   record OfTraces(SpikeTrace trace, double[][] ofTraces, double[][] withRates) {
+    /** The covariances with a change of the traces and rates added, as if it had been observed in this fraction of the bins. */
+    OfTraces plus(double[] traces, double[] rates, double weight) {
+      return new OfTraces(trace, plus(ofTraces, traces, traces, weight), plus(withRates, rates, traces, weight));
+    }
+
+    private static double[][] plus(double[][] matrix, double[] left, double[] right, double weight) {
+      return IntStream.range(0, matrix.length)
+          .mapToObj(i -> IntStream.range(0, right.length).mapToDouble(j -> matrix[i][j] + weight * (left[i] * right[j])).toArray())
+          .toArray(double[][]::new);
+    }
+
     /** Covariance of the traces at any time, not of their means in bins, 1/ms^2. */
     double[][] atAnyTime() {
       double scale = 1 / (trace.meanOfBin * trace.meanOfBin);

@@ -1,6 +1,7 @@
 package io.entrain.perturbation;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A mean over trials, or over pairs of trials.
@@ -12,12 +13,18 @@ public record Estimate(double mean, double error) {
   private static final double ERRORS = 3;
 
   /** The mean of values, of which some may be NaN. */
-  static Estimate of(double[] values) {
+  public static Estimate of(double[] values) {
     double[] defined = Arrays.stream(values).filter(value -> !Double.isNaN(value)).toArray();
     int count = defined.length;
     double mean = Arrays.stream(defined).average().orElse(Double.NaN);
     double squares = Arrays.stream(defined).map(value -> (value - mean) * (value - mean)).sum();
     return new Estimate(mean, count < 2 ? Double.NaN : Math.sqrt(squares / (count - 1) / count));
+  }
+
+  /** The mean of independent estimates. */
+  public static Estimate average(List<Estimate> estimates) {
+    double squares = estimates.stream().mapToDouble(each -> each.error * each.error).sum();
+    return new Estimate(estimates.stream().mapToDouble(Estimate::mean).sum() / estimates.size(), Math.sqrt(squares) / estimates.size());
   }
 
   /** Whether the mean is more than three standard errors from 0. */

@@ -169,6 +169,28 @@ final class CouplingEstimatorTest {
         .allSatisfy(coupling -> assertThat(coupling).isCloseTo(0, within(0.05)));
   }
 
+  /** Shared input makes the first four neurons seem to drive the others. In 20 trials they are silenced, and nothing follows. */
+  @Test
+  void shouldLetAFewTrialsWithAStimulationOutweighSharedInput() {
+    PoissonNetwork network = PoissonNetwork.withSharedInput();
+    SpikeTrains undisturbed = PoissonNetwork.withoutLast(network.trials(new int[400]));
+    Arrays.fill(network.ratesHz, 0, 4, 0);
+    IntStream.range(0, 4).forEach(silenced -> network.couplings[silenced][8] = 0);
+    Stream<Trial> silenced = PoissonNetwork.withoutLast(network.trials(new int[20])).trials().stream()
+        .map(trial -> new Trial(1, trial.fold(), trial.timesMs(), trial.neurons()));
+    SpikeTrains all = new SpikeTrains(8, undisturbed.periodMs(), Stream.concat(undisturbed.trials().stream(), silenced).toList());
+    List<Stimulation> light = List.of(new Stimulation(1, 0, "A", 0, PoissonNetwork.PERIOD_MS, BitSet.valueOf(new long[] {0b1111}), true));
+    OptionalDouble tauMs = OptionalDouble.of(PoissonNetwork.TAU_MS);
+    assertThat(meanInputHz(CouplingEstimator.estimate(undisturbed, new int[8], List.of(), tauMs))).isGreaterThan(5);
+    assertThat(meanInputHz(CouplingEstimator.estimate(all, new int[8], light, tauMs))).isCloseTo(0, within(1.5));
+  }
+
+  /** What the first four neurons add to the rate of each of the others. */
+  private static double meanInputHz(CouplingEstimate estimate) {
+    Couplings couplings = determined(estimate);
+    return IntStream.range(0, 16).mapToDouble(i -> couplings.coupling(i % 4, 4 + i / 4) * couplings.ratesHz()[i % 4]).sum() / 4;
+  }
+
   @Test
   void shouldNotTakeStimulatedSpikesForAnEffectOfOthers() {
     SpikeTrains trials = stimulated(coupled());

@@ -72,6 +72,23 @@ final class PoissonNetwork {
         task, fold, times.stream().mapToDouble(Double::doubleValue).toArray(), spikes.stream().mapToInt(Integer::intValue).toArray());
   }
 
+  /** The same trials as if nobody had recorded the last neuron. */
+  static SpikeTrains withoutLast(SpikeTrains trains) {
+    return new SpikeTrains(trains.neurons() - 1, trains.periodMs(), trains.trials().stream().map(trial -> {
+      int[] kept = IntStream.range(0, trial.neurons().length).filter(i -> trial.neurons()[i] < trains.neurons() - 1).toArray();
+      return new Trial(
+          trial.task(), trial.fold(), Arrays.stream(kept).mapToDouble(i -> trial.timesMs()[i]).toArray(),
+          Arrays.stream(kept).map(i -> trial.neurons()[i]).toArray());
+    }).toList());
+  }
+
+  /** Eight neurons without connections, and a ninth one that drives them all. */
+  static PoissonNetwork withSharedInput() {
+    PoissonNetwork network = new PoissonNetwork(9);
+    IntStream.range(0, 8).forEach(to -> network.couplings[to][8] = 1);
+    return network;
+  }
+
   /** The same spikes, with others in place of those of a neuron. */
   static SpikeTrains replace(SpikeTrains trains, int neuron, int source) {
     return new SpikeTrains(

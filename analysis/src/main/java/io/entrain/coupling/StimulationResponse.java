@@ -1,0 +1,106 @@
+package io.entrain.coupling;
+
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.linalg.Vectors;
+import io.entrain.perturbation.Estimate;
+import io.entrain.recording.Stimulation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What a stimulation changed in the recorded neurons, on average over its trials and the time that it lasted. */
+public final class StimulationResponse {
+  private final Stimulation stimulation;
+
+  /** For each trial, the rate of each neuron less its mean in the undisturbed trials of the same condition, 1/ms. */
+  private final List<double[]> trials = new ArrayList<>();
+
+  /** The same differences in each bin of the trial, summed over the trials, [neuron][bin], spikes. */
+  private final double[][] sums;
+
+  private final int from;
+  private final int to;
+  private int controlTrials;
+
+  private StimulationResponse(BinnedTrials all, List<Stimulation> tasks) {
+    stimulation = tasks.getFirst();
+    sums = new double[all.neurons()][all.bins()];
+    from = Math.clamp(Math.round(stimulation.fromMs() / SpikeCounts.BIN_MS), 0, all.bins() - 1);
+    to = Math.clamp(Math.round(stimulation.toMs() / SpikeCounts.BIN_MS), from + 1, all.bins());
+    tasks.stream().filter(task -> all.ofTask(task.undisturbed()).length > 0).forEach(task -> add(all, task));
+  }
+
+  /** The responses to all stimulations that have at least two trials. {@code recording}: also the undisturbed trials. */
+  public static List<StimulationResponse> of(SpikeTrains recording, List<Stimulation> stimulations) {
+    return stimulations.isEmpty() ? List.of() : of(BinnedTrials.of(recording), stimulations);
+  }
+
+  /** Tasks in which the stimulation began or ended at other times are not pooled. */
+  static List<StimulationResponse> of(BinnedTrials all, List<Stimulation> stimulations) {
+    Function<Stimulation, List<Object>> key =
+        each -> List.of(each.name(), Math.round(each.fromMs() / SpikeCounts.BIN_MS), Math.round(each.toMs() / SpikeCounts.BIN_MS));
+    return stimulations.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values().stream()
+        .map(tasks -> new StimulationResponse(all, tasks)).filter(response -> response.trials.size() > 1).toList();
+  }
+
+  private void add(BinnedTrials all, Stimulation task) {
+    double[][] control = all.mean(task.undisturbed());
+    for (int trial : all.ofTask(task.task())) {
+      double[][] change = new double[all.neurons()][all.bins()];
+      all.counts().get(trial).addTo(change, 1);
+      for (int neuron = 0; neuron < change.length; neuron++) {
+        RowSums.add(change[neuron], control[neuron], -1);
+        RowSums.add(sums[neuron], change[neuron], 1);
+      }
+      trials.add(during(change, 1 / SpikeCounts.BIN_MS));
+    }
+    controlTrials += all.ofTask(task.undisturbed()).length;
+  }
+
+  /** The means of rows over the bins of the stimulation, multiplied by a factor. */
+  private double[] during(double[][] rows, double factor) {
+    return Arrays.stream(rows).mapToDouble(row -> factor * Arrays.stream(row, from, to).sum() / (to - from)).toArray();
+  }
+
+  /** The stimulation, as it was in one of its tasks. */
+  public Stimulation stimulation() {
+    return stimulation;
+  }
+
+  /** The change of the mean rate of some neurons. The error includes that of the undisturbed trials. */
+  public Estimate changeHz(int... neurons) {
+    Estimate mean = Estimate
+        .of(trials.stream().mapToDouble(trial -> 1000 * Arrays.stream(neurons).mapToDouble(i -> trial[i]).average().orElse(0)).toArray());
+    return new Estimate(mean.mean(), mean.error() * Math.sqrt(1 + (double) trials.size() / controlTrials));
+  }
+
+  /** Number of bins in which neurons were stimulated, in all trials. */
+  double samples() {
+    return (double) trials.size() * (to - from);
+  }
+
+  /** Mean change of the rate of each neuron, 1/ms. */
+  double[] rates() {
+    return during(sums, 1 / SpikeCounts.BIN_MS / trials.size());
+  }
+
+  /** Mean change of the spike trace of each neuron, 1/ms. */
+  double[] traces(SpikeTrace trace) {
+    double[][] traces = Arrays.stream(sums).map(double[]::clone).toArray(double[][]::new);
+    trace.apply(traces);
+    return during(traces, 1.0 / trials.size());
+  }
+
+  /** Whether couplings account for the changes of other neurons within a standard error, both neuron by neuron and in their mean. */
+  boolean isExplainedBy(double[][] couplings, SpikeTrace trace, int[] others) {
+    double[] traces = traces(trace);
+    double[] rates = rates();
+    double[] residualsHz = Arrays.stream(others).mapToDouble(i -> 1000 * (rates[i] - Vectors.dot(couplings[i], traces))).toArray();
+    double[] errorsHz = Arrays.stream(others).mapToDouble(i -> changeHz(i).error()).toArray();
+    return Vectors.dot(residualsHz, residualsHz) <= Vectors.dot(errorsHz, errorsHz)
+        && Math.abs(Arrays.stream(residualsHz).average().orElse(0)) <= changeHz(others).error();
+  }
+}
