@@ -12,10 +12,12 @@ import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.SharedPlasticWiring;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,14 +67,36 @@ public final class CouplingStart {
    * The weights with which a network begins.
    *
    * @param loops number of training loops that are planned
+   * @param groups sets of neurons, such as areas, whose mean current into each neuron is held as well
    */
-  public static InitialCouplings of(Couplings couplings, ExperimentConfig config, int loops) {
+  public static InitialCouplings of(Couplings couplings, ExperimentConfig config, int loops, List<BitSet> groups) {
     double[][] weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)));
     double updates = (double) loops * config.time().targetRows();
-    return new InitialCouplings(
-        scaled(weights, 1 + 1 / STRENGTH),
-        new ChangePenalty(scaled(couplings.traceCovariance(), STRENGTH * updates)),
-        excitatory(couplings, config.population().excitatory()));
+    double[][] penalty = scaled(couplings.traceCovariance(), STRENGTH * updates);
+    double[][] surplus = scaled(weights, 1 / STRENGTH);
+    for (BitSet group : groups) {
+      double[] traces = IntStream.range(0, weights.length).mapToDouble(i -> group.get(i) ? couplings.ratesHz()[i] / 1000 : 0).toArray();
+      hold(traces, STRENGTH * updates, penalty, surplus);
+    }
+    for (int neuron = 0; neuron < weights.length; neuron++) {
+      add(weights[neuron], surplus[neuron], 1);
+    }
+    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()));
+  }
+
+  /** Adds a penalty on changes of the current from these mean traces. Learning cannot remove a surplus there, so none is given. */
+  private static void hold(double[] traces, double strength, double[][] penalty, double[][] surplus) {
+    double squares = Vectors.dot(traces, traces);
+    for (int i = 0; squares > 0 && i < traces.length; i++) {
+      for (int j = 0; j < traces.length; j++) {
+        penalty[i][j] += strength * (traces[i] * traces[j]);
+      }
+      add(surplus[i], traces, -Vectors.dot(surplus[i], traces) / squares);
+    }
+  }
+
+  private static void add(double[] sum, double[] values, double factor) {
+    Arrays.setAll(sum, i -> sum[i] + factor * values[i]);
   }
 
   /**

@@ -12,13 +12,22 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.PilotRun;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoubleConsumer;
+import java.util.function.DoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Corrects targets for what a network makes of them. A trained network misses the recorded rates in a systematic way: penalties blunt sharp
  * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained for a short time, and
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
  * needs. Networks with static synapses keep their targets: their noise is not known well enough to compare currents.
+ *
+ * <p>The pilot run also validates the strength of the couplings, with the trials that are learned. Couplings are a linear description
+ * around the mean rates. Where rates differ much between tasks, as in an attractor, they can make the network unstable. They are then
+ * halved until it follows the recorded responses.
  */
 public final class PilotRunRefinement implements TargetRefinement {
   private static final int MAX_LOOPS = 20;
@@ -35,41 +44,117 @@ public final class PilotRunRefinement implements TargetRefinement {
   /** Differences between lower rates do not count, Hz. */
   private static final double MIN_RATE_HZ = 0.5;
 
+  /** A network that misses at most this fraction of the variance of the responses keeps its couplings. */
+  private static final double MAX_UNEXPLAINED = 0.12;
+
+  /** Weaker couplings must explain this fraction in addition. */
+  private static final double MIN_IMPROVEMENT = 0.04;
+
+  /** A network that misses more than this fraction may be unstable, so that only much weaker couplings improve it. */
+  private static final double UNSTABLE = 0.5;
+
+  private static final double MIN_STRENGTH = 0.125;
+
+  /** Responses below this fraction of the mean rate are too small to choose couplings by. */
+  private static final double MIN_MODULATION = 0.2;
+
   private final double afterMs;
   private final int loops;
   private final int parallel;
+  private final @Nullable DoubleConsumer weakened;
 
   /**
    * @param afterMs time of the rates to be learned after the centres of their rows
    * @param loops number of loops of each task that the network will be trained; the pilot run has no more
    * @param parallel number of trials without learning that run at the same time; does not change the result
+   * @param weakened receives the strength of the couplings if it is lowered; null: the couplings stay as they are
    */
-  public PilotRunRefinement(double afterMs, int loops, int parallel) {
+  public PilotRunRefinement(double afterMs, int loops, int parallel, @Nullable DoubleConsumer weakened) {
     this.afterMs = afterMs;
     this.loops = Math.clamp(loops, 1, MAX_LOOPS);
     this.parallel = parallel;
+    this.weakened = weakened;
   }
+
+  /**
+   * The outcome of a pilot run.
+   *
+   * @param excessHz by how much the rates of the network exceed those to be learned, for each task
+   * @param unexplained the fraction of the variance of the responses that this is
+   */
+  record Pilot(double strength, List<float[]> excessHz, double unexplained) {}
 
   @Override
   public List<NeuronTable> refine(Experiment draft, int threads, ProgressListener progress) {
+    return new PilotRunRefinement(afterMs, loops, parallel, null).refineWithCouplings(draft, threads, progress).targets();
+  }
+
+  @Override
+  public Refined refineWithCouplings(Experiment draft, int threads, ProgressListener progress) {
     ExperimentConfig config = draft.config();
     if (config.dynamics().synapses().k() > 0) {
-      return TargetRefinement.NONE.refine(draft, threads, progress);
+      return TargetRefinement.NONE.refineWithCouplings(draft, threads, progress);
     }
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     double[] external = draft.model().constants().synapses().externalInput();
     List<NeuronTable> targets = draft.tasks().stream().map(task -> task.targets()).toList();
     List<float[]> targetHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
-    List<SpikeTrains.Trial> trials =
-        PilotRun.run(draft, loops, Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size()), threads, parallel, progress).stream()
-            .map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
-    SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials);
-    List<float[]> excess = ResponseEstimate.excess(spikes, targetHz, config.time().learnEveryMs(), afterMs);
+    Pilot best = run(draft, 1, targetHz, threads, progress);
+    if (weakened != null && draft.model().changePenalty() != null) {
+      best = weaken(best, strength -> run(draft, strength, targetHz, threads, progress));
+      if (best.strength() < 1) {
+        weakened.accept(best.strength());
+      }
+    }
     List<NeuronTable> refined = new ArrayList<>();
     for (int task = 0; task < targets.size(); task++) {
-      refined.add(refined(targets.get(task), targetHz.get(task), excess.get(task), transfers));
+      refined.add(refined(targets.get(task), targetHz.get(task), best.excessHz().get(task), transfers));
     }
-    return refined;
+    return new Refined(refined, best.strength());
+  }
+
+  /** Halves the couplings for as long as the network misses much of the responses, and this helps. */
+  static Pilot weaken(Pilot first, DoubleFunction<Pilot> run) {
+    Pilot best = first;
+    for (double strength = 0.5; strength >= MIN_STRENGTH && best.unexplained() > MAX_UNEXPLAINED; strength /= 2) {
+      Pilot weaker = run.apply(strength);
+      if (weaker.unexplained() < best.unexplained() - MIN_IMPROVEMENT) {
+        best = weaker;
+      } else if (best.unexplained() < UNSTABLE) {
+        break;
+      }
+    }
+    return best;
+  }
+
+  private Pilot run(Experiment draft, double strength, List<float[]> targetHz, int threads, ProgressListener progress) {
+    ExperimentConfig config = draft.config();
+    int neurons = config.population().neurons();
+    int trialsPerTask = Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size());
+    List<SpikeTrains.Trial> trials = PilotRun.run(draft.withCouplingStrength(strength), loops, trialsPerTask, threads, parallel, progress)
+        .stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
+    SpikeTrains spikes = new SpikeTrains(neurons, config.time().trainDurationMs(), trials);
+    List<float[]> excessHz = ResponseEstimate.excess(spikes, targetHz, config.time().learnEveryMs(), afterMs);
+    int undisturbed = draft.undisturbed().tasks().size();
+    return new Pilot(strength, excessHz, unexplained(excessHz.subList(0, undisturbed), targetHz.subList(0, undisturbed), neurons));
+  }
+
+  private static double unexplained(List<float[]> excessHz, List<float[]> targetHz, int neurons) {
+    double missed = 0;
+    double variance = 0;
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      double[] target = ofNeuron(targetHz, neuron, neurons);
+      double mean = Arrays.stream(target).average().orElse(0);
+      missed += Arrays.stream(ofNeuron(excessHz, neuron, neurons)).map(excess -> excess * excess).sum();
+      variance += Arrays.stream(target).map(rate -> (rate - mean) * (rate - mean) + MIN_MODULATION * MIN_MODULATION * mean * mean).sum();
+    }
+    return missed / variance;
+  }
+
+  private static double[] ofNeuron(List<float[]> tables, int neuron, int neurons) {
+    return tables.stream()
+        .flatMapToDouble(table -> IntStream.range(0, table.length / neurons).mapToDouble(row -> table[row * neurons + neuron]))
+        .toArray();
   }
 
   private static float[] ratesHz(NeuronTable targets, RicciardiTransfer[] transfers, double[] external) {

@@ -12,6 +12,7 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Four neurons: 1 and 3 excite, 2 inhibits, and the sign of 0 is not known. */
@@ -37,7 +38,7 @@ class CouplingStartTest {
   @Test
   void shouldEndAtTheCouplingsWhenAllUpdatesHavePulledAtTheWeights() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings start = CouplingStart.of(COUPLINGS, config, 30);
+    InitialCouplings start = CouplingStart.of(COUPLINGS, config, 30, List.of());
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
@@ -47,10 +48,11 @@ class CouplingStartTest {
 
   @Test
   void shouldCallThoseExcitatoryThatExciteMost() {
-    BitSet excitatory = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30).excitatory();
+    BitSet excitatory = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, List.of()).excitatory();
     assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
     BitSet two =
-        CouplingStart.of(COUPLINGS, config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30).excitatory();
+        CouplingStart.of(COUPLINGS, config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of())
+            .excitatory();
     assertThat(two.stream().toArray()).containsExactly(1, 3);
   }
 
@@ -61,5 +63,17 @@ class CouplingStartTest {
     assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("wpie = 0", "wpie = 1")))).isEmpty();
     assertThat(CouplingStart.tauMs(config(ALL_INPUTS + "PCompute = small"))).isEmpty();
     assertThat(CouplingStart.tauMs(config("seed = 1"))).isEmpty();
+  }
+
+  /** All neurons fire at 10 Hz, so the mean current from a group is proportional to the sum of its weights. */
+  @Test
+  void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
+    ExperimentConfig config = config(ALL_INPUTS);
+    InitialCouplings free = CouplingStart.of(COUPLINGS, config, 30, List.of());
+    InitialCouplings held = CouplingStart.of(COUPLINGS, config, 30, List.of(BitSet.valueOf(new long[] {0b0110})));
+    double[] estimated = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)))[0];
+    assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
+    assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
+    assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.EstimatedRates;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The first step of a fit: initialises the data directory from the recording, or checks that a trained network agrees with the request. */
@@ -127,8 +129,9 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         reporter.during("estimating the recorded rates", () -> estimate(heldOutFold, choices.events())).predicting(choices.predict());
     RecordedCouplings couplings =
         new RecordedCouplings(recording, heldOutFold, choices.couplings(), choices.excitatory(), choices.predict(), reporter);
-    if (NewParameterFile
-        .writeIfMissing(directory, () -> LongSteps.addTo(couplings.parameters(rates, choices.inputs()), rates, settings, directory))) {
+    Supplier<String> parameters =
+        () -> LongSteps.addTo(couplings.parameters(rates, choices.inputs(), settings, directory), rates, settings, directory);
+    if (NewParameterFile.writeIfMissing(directory, parameters)) {
       reportParameters(rates);
     }
     ExperimentConfig config = ConfigLoader.inspect(directory, settings).experiment();
@@ -139,13 +142,20 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     int loopsPerTask = request.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(request.loops(), session.undisturbedTasks());
     JobContext context = reporter.context();
     InitOptions options = SourceResolver.resolve(sources).with(context.threadsFor(config)).with(settings)
-        .with(new PilotRunRefinement(rates.afterMs(), loopsPerTask, context.parallelism()));
+        .with(new PilotRunRefinement(rates.afterMs(), loopsPerTask, context.parallelism(), this::warnOfWeakCouplings));
     Provenance provenance = new Provenance(
         null, null, sources, Provenance.Recording.of(recording), heldOutFold, choices,
         new Provenance.Refinement(rates.afterMs(), loopsPerTask),
         null, null);
     reporter.report(InitJob.initialise(directory, couplings.addTo(options, config, loopsPerTask), provenance, reporter));
     return OptionalInt.of(heldOutFold);
+  }
+
+  private void warnOfWeakCouplings(double strength) {
+    reporter.warn(
+        Warning.Kind.COUPLINGS,
+        ("the couplings are weakened to %s %% of the estimated ones, because the network cannot follow the recorded responses with "
+            + "stronger ones; effects of perturbations will tend to be too small").formatted(ValueText.plain(100 * strength)));
   }
 
   /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */

@@ -131,7 +131,7 @@ public final class InitJob {
     Inputs inputs = request.inputs();
     if (recording.isPresent()) {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", () -> EstimatedRates.of(recording.get(), heldOutFold));
-      return couplings.map(recorded -> recorded.parameters(estimated, inputs))
+      return couplings.map(recorded -> recorded.parameters(estimated, inputs, request.settings(), request.directory()))
           .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
     }
     Double bin = request.bin();

@@ -11,7 +11,7 @@ public final class OptionNames {
       "align", "axes", "bin", "by", "dataset", "events", "excitatory", "feedforward_rates", "first_number", "fold", "folds", "from", "gpu",
       "hold_out_neurons", "inputs", "keep_external_input", "keep_trials", "keep_units", "mean_rate", "neuron_map", "no_couplings",
       "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
-      "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values", "window");
+      "recording", "set", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values", "window");
 
   private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");
   private static final Pattern OF_READERS = Pattern.compile("(?<![\\w-])--(" + String.join("|", ALL).replace('_', '-') + ")(?![\\w-])");

@@ -1,7 +1,11 @@
 package io.entrain.job;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.CouplingStart;
 import io.entrain.conversion.RatesToLearn;
 import io.entrain.conversion.RecordedNetwork;
@@ -10,16 +14,21 @@ import io.entrain.coupling.CouplingEstimator;
 import io.entrain.coupling.Couplings;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
+import io.entrain.metrics.TestResults;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The couplings between the neurons of a recording with which a network begins, if the recording determines them. */
@@ -29,6 +38,7 @@ final class RecordedCouplings {
   private final int heldOutFold;
   private final boolean estimated;
   private final @Nullable String excitatory;
+  private final AttributeTable neurons;
   private final int[] signs;
   /** The stimulations that are included in training. */
   private final List<Stimulation> stimulations;
@@ -58,15 +68,19 @@ final class RecordedCouplings {
     this.predicted =
         session.stimulations().stream().filter(each -> predicted.contains(each.name())).map(Stimulation::task).collect(Collectors.toSet());
     tasks = session.undisturbedTasks();
-    signs = new int[session.neurons().rows()];
+    neurons = session.neurons();
+    signs = new int[neurons.rows()];
     if (excitatory != null) {
-      boolean[] matches = session.neurons().matching("`excitatory`", excitatory);
+      boolean[] matches = neurons.matching("`excitatory`", excitatory);
       Arrays.setAll(signs, neuron -> matches[neuron] ? 1 : -1);
     }
   }
 
-  /** Estimates couplings, and chooses the parameters of a network that can begin with them. */
-  String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs) {
+  /**
+   * Estimates couplings, and chooses the parameters of a network that can begin with them. If the settings rule that out, the parameters
+   * are those of a network without couplings, whose penalty is much smaller.
+   */
+  String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
     estimate(OptionalDouble.empty());
     if (determined().isEmpty() && excitatory == null) {
       reporter.warn(
@@ -75,7 +89,22 @@ final class RecordedCouplings {
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
-    return RecordedNetwork.parameters(rates, inputs, determined(), count);
+    String parameters = RecordedNetwork.parameters(rates, inputs, determined(), count);
+    if (determined().isEmpty() || allowsCouplings(parameters, settings, directory)) {
+      return parameters;
+    }
+    reporter.warn(
+        Warning.Kind.COUPLINGS, "a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
+    return RecordedNetwork.parameters(rates, inputs, Optional.empty(), count);
+  }
+
+  private static boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
+    try {
+      String text = "seed = 1\n" + parameters + String.join("\n", settings.lines());
+      return CouplingStart.tauMs(ConfigLoader.parse(text, directory).experiment()).isPresent();
+    } catch (ConfigException _) {
+      return true; // the error is reported, with its place, when the file and the settings are read
+    }
   }
 
   /**
@@ -94,7 +123,22 @@ final class RecordedCouplings {
     if (tauMs.isEmpty() || couplings.isEmpty()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }
-    return options.with(WiringOptions.of(CouplingStart.of(couplings.get(), config, loops * tasks)));
+    return options.with(WiringOptions.of(CouplingStart.of(couplings.get(), config, loops * tasks, heldGroups(config))));
+  }
+
+  /**
+   * The neurons of each area, and those of each stimulation. What they send in sum is what silencing them takes away, and mean responses
+   * say nothing about it. Only tiled inputs can make up for a mean current that is held.
+   */
+  private List<BitSet> heldGroups(ExperimentConfig config) {
+    if (!RecordedNetwork.isToldTheTask(config)) {
+      return List.of();
+    }
+    Map<String, BitSet> areas = new TreeMap<>();
+    for (int neuron = 0; neuron < neurons.rows(); neuron++) {
+      areas.computeIfAbsent(neurons.textOr(TestResults.AREA, neuron, ""), _ -> new BitSet()).set(neuron);
+    }
+    return Stream.concat(areas.values().stream(), stimulations.stream().map(Stimulation::neurons)).distinct().toList();
   }
 
   private Optional<Couplings> determined() {

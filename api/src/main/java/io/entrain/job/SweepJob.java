@@ -113,7 +113,7 @@ public final class SweepJob implements SweepListener {
     }
     Provenance.Refinement pilotRun = provenance.pilotRun();
     if (pilotRun != null) {
-      return options.with(new PilotRunRefinement(pilotRun.afterMs(), pilotRun.loopsPerTask(), 1));
+      return options.with(new PilotRunRefinement(pilotRun.afterMs(), pilotRun.loopsPerTask(), 1, null));
     }
     if (LearnedRecording.estimatedRates(provenance).isPresent()) {
       reporter.warn(

@@ -9,6 +9,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.input.TargetCurrents;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.RealArray;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,6 +198,16 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
   /** The same experiment without the tasks in which neurons were stimulated. Its digest is another one. */
   public Experiment undisturbed() {
     return new Experiment(config, model, tasks.stream().filter(task -> task.stimulation().isEmpty()).toList());
+  }
+
+  /** The same experiment with the initial plastic weights between the neurons of the network multiplied by a factor. */
+  public Experiment withCouplingStrength(double factor) {
+    SynapseTable plastic = model.plasticSynapses();
+    double[] weights = IntStream.range(0, plastic.synapses())
+        .mapToDouble(synapse -> plastic.weights().get(synapse) * (plastic.partners()[synapse] < model.neurons() ? factor : 1)).toArray();
+    SynapseTable scaled = new SynapseTable(
+        plastic.rows(), plastic.offsets(), plastic.partners(), RealArray.copyOf(plastic.weights().precision(), weights, weights.length));
+    return of(config, model.constants(), model.staticSynapses(), scaled, model.changePenalty(), tasks);
   }
 
   /** Whether a neuron has plastic synapses. It must be in the range that was read. */

@@ -98,7 +98,6 @@ public final class ExperimentInitializer {
     SynapseTable plasticSynapses = wiring.plasticSynapses(plan, activity, notes);
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
     shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
-    files.writePlastic(plasticSynapses, shared);
     options.wiring().couplings().map(InitialCouplings::penalty).ifPresent(files::writeChangePenalty);
     List<Stimulation> stimulations = plan.stimulations();
     List<TaskStimulus> stimulus = generator.stimulus(plan.tasks(), options.largestStimulus());
@@ -120,8 +119,11 @@ public final class ExperimentInitializer {
               config, constants, staticSynapses, plasticSynapses,
               options.wiring().couplings().map(InitialCouplings::penalty).orElse(null),
               Experiment.taskTables(stimulus, targets, feedForwardRates, stimulations));
-      targets = options.refinement().refine(draft, options.threads(), progress);
+      TargetRefinement.Refined refined = options.refinement().refineWithCouplings(draft, options.threads(), progress);
+      targets = refined.targets();
+      plasticSynapses = draft.withCouplingStrength(refined.couplingStrength()).model().plasticSynapses();
     }
+    files.writePlastic(plasticSynapses, shared);
     files.writeRows(ExperimentFiles.TARGETS, "utarg", targets, "");
     if (plan.fromRates()) {
       ShownRates shown = ShownRates.of(config, plan.recording().orElseThrow());

@@ -18,4 +18,12 @@ public interface TargetRefinement {
    * @param threads number of threads; does not change the result
    */
   List<NeuronTable> refine(Experiment draft, int threads, ProgressListener progress);
+
+  /** The targets to be learned, and the factor of the initial plastic weights between the neurons with which they are learned. */
+  record Refined(List<NeuronTable> targets, double couplingStrength) {}
+
+  /** As {@link #refine}, for a caller that also lets the initial weights be changed. By default, they are not. */
+  default Refined refineWithCouplings(Experiment draft, int threads, ProgressListener progress) {
+    return new Refined(refine(draft, threads, progress), 1);
+  }
 }
