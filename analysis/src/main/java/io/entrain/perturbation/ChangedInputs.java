@@ -159,6 +159,28 @@ final class ChangedInputs {
     };
   }
 
+  /**
+   * The best that the learned rates alone predict. This is {@link #of}, except that neurons keep their last rates while they wait for a
+   * later event, which predicts better than slower time.
+   */
+  List<NeuronTable> baseline(List<NeuronTable> learned, double rowMs) {
+    List<NeuronTable> changed = of(learned, rowMs);
+    if (!(change instanceof InputChange.Shift(String event, double laterMs)) || laterMs <= 0) {
+      return changed;
+    }
+    return IntStream.range(0, tasks).mapToObj(task -> {
+      RealArray[] before = learned.get(Math.min(task, learned.size() - 1)).rows();
+      RealArray[] rows = changed.get(task).rows().clone();
+      double eventMs = eventMs(event, task);
+      int first = Math.clamp(rows(eventMs, rowMs), 1, rows.length);
+      int quiet = Math.max(rows(previousMs(eventMs, task), rowMs), first - rows(KNOWN_MS, rowMs));
+      System.arraycopy(before, 0, rows, 0, first);
+      Arrays.fill(
+          rows, first, Math.clamp(rows(eventMs + laterMs, rowMs), first, rows.length), mean(before, Math.min(quiet, first - 1), first));
+      return new NeuronTable(changed.get(task).neurons(), rows);
+    }).toList();
+  }
+
   private NeuronTable shifted(InputChange.Shift shift, int task, NeuronTable rates, double rowMs) {
     double eventMs = eventMs(shift.event(), task);
     double previousMs = previousMs(eventMs, task);

@@ -28,15 +28,18 @@ class ChangedInputsTest {
               List.of("side = left, light = 1", "side = right, light = 1"), "cue", -200, SmoothingKernel.parse("none"),
               Map.of("cue", new double[] {200, 200}, "go", new double[] {600, 600}), new double[0]));
 
+  private static List<NeuronTable> tables(double[]... tasks) {
+    return Arrays.stream(tasks)
+        .map(
+            rows -> new NeuronTable(
+                new NeuronRange(0, 1),
+                Arrays.stream(rows).mapToObj(row -> RealArray.copyOf(Precision.FLOAT64, new double[] {row}, 1))
+                    .toArray(RealArray[]::new)))
+        .toList();
+  }
+
   private static double[] rates(String kind, String change, double[]... tasks) {
-    List<NeuronTable> learned =
-        Arrays.stream(tasks)
-            .map(
-                rows -> new NeuronTable(
-                    new NeuronRange(0, 1),
-                    Arrays.stream(rows).mapToObj(row -> RealArray.copyOf(Precision.FLOAT64, new double[] {row}, 1))
-                        .toArray(RealArray[]::new)))
-            .toList();
+    List<NeuronTable> learned = tables(tasks);
     ChangedInputs inputs = new ChangedInputs((InputChange) Change.parse(kind, change), tasks.length, 1000, TRIALS);
     return IntStream.range(0, 10).mapToDouble(row -> inputs.of(learned, 100).getFirst().get(row, 0)).toArray();
   }
@@ -92,5 +95,12 @@ class ChangedInputsTest {
   void shouldReadWhatItHasWritten(String kind, String change, Double fromMs, Double toMs) {
     PerturbationChoice choice = new PerturbationChoice("", Change.parse(kind, change), fromMs, toMs);
     assertThat(PerturbationChoice.parse("", choice.toString())).isEqualTo(choice);
+  }
+
+  @Test
+  void shouldHoldTheLastRatesUntilALaterEventInTheBaseline() {
+    NeuronTable baseline = new ChangedInputs(new InputChange.Shift("go", 200), 1, 1000, TRIALS)
+        .baseline(tables(new double[] {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}), 100).getFirst();
+    assertThat(IntStream.range(0, 10).mapToDouble(row -> baseline.get(row, 0)).toArray()).containsExactly(0, 1, 2, 3, 4, 5, 4.5, 4.5, 6, 7);
   }
 }
