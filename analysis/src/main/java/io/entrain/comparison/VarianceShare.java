@@ -27,6 +27,8 @@ public record VarianceShare(
 
   private static final int FEWEST_FOLDS = 3;
 
+  private static final double MIN_OF_BASELINE = 0.7;
+
   /**
    * A share of variance, over all neurons and tasks, and its standard error, which is estimated from the differences between neurons. NaN
    * if it is not defined: noise hides all variance, the network has only one trial, or no task was recorded more than once.
@@ -56,6 +58,16 @@ public record VarianceShare(
   /** The same share under another name of its trials. */
   public VarianceShare withTrials(String name) {
     return new VarianceShare(name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean);
+  }
+
+  /** Whether the network clearly explains much less of held-out trials than the mean of the fitted ones does. */
+  public boolean isPoor() {
+    return isPoor(explained.error());
+  }
+
+  /** The same if the explained share is known to be this uncertain. */
+  public boolean isPoor(double error) {
+    return hasSignal() && explained.value() + error < MIN_OF_BASELINE * explainedByMean.value();
   }
 
   /** Whether the responses stand out from the noise, by two standard errors. */

@@ -169,14 +169,14 @@ public final class FitJob {
     Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
         compared -> FitVerdict.of(
             compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0, Optional.of(trials),
-            RecordedNetwork.inputs(directory.loaded().experiment()), alignment));
+            RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     return new Evaluation(
         test.results().checkpointLoop(), comparison, verdict, trials, Identifiability.read(directory.path()).areDetermined(),
         alignment.isPresent(), files);
   }
 
-  /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, none is the best and the newest counts. */
+  /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
   private Provenance selectCheckpoint(ExperimentDirectory directory, OptionalInt heldOutFold) {
     CheckpointStore store = Checkpoints.store(directory);
     Checkpoint newest = store.list().getFirst();

@@ -33,6 +33,8 @@ public record FitVerdict(Limit limit, String text) {
     RECORDING,
     /** The trials are not aligned to the event that the neurons follow. */
     ALIGNMENT,
+    /** The network keeps the couplings of single trials, which can cost some of the mean responses. */
+    COUPLINGS,
     /** Much of what is missing is in a few neurons. */
     NEURONS,
     /** The network does not know enough of what happens in a trial. */
@@ -44,6 +46,9 @@ public record FitVerdict(Limit limit, String text) {
 
   /** What the network may miss against the mean of the fitted trials and still be as good. */
   private static final double MAX_SHORTFALL = 0.05;
+
+  /** A network that explains this fraction would gain little from more trials. */
+  private static final double COMPLETE = 0.9;
 
   /** Single neurons limit a fit if at most this fraction of the neurons has this fraction of the residual variance. */
   private static final double MAX_NEURON_FRACTION = 0.05;
@@ -59,10 +64,11 @@ public record FitVerdict(Limit limit, String text) {
    * @param heldOut whether trials were held out
    * @param trials what is known of the recorded trials
    * @param inputs the feed-forward neurons, which tell the network the time
+   * @param coupled whether the network has begun with couplings
    * @param alignment says that the neurons follow another event than the trials; empty if they do not
    */
   static FitVerdict of(
-      VarianceShare score, Comparison comparison, boolean heldOut, Optional<RecordedTrials> trials, Inputs inputs,
+      VarianceShare score, Comparison comparison, boolean heldOut, Optional<RecordedTrials> trials, Inputs inputs, boolean coupled,
       Optional<String> alignment) {
     if (alignment.isPresent()) {
       return new FitVerdict(
@@ -80,7 +86,8 @@ public record FitVerdict(Limit limit, String text) {
           "Whether it explains other trials as well is not known: fit it in a new directory, with a recording converted with `folds` 5.");
     }
     double error = uncertainty(score, comparison);
-    if (!score.explained().isKnown() || !score.explainedByMean().isKnown() || error > MAX_ERROR) {
+    // The error of a fit that has failed is large, too, but more trials would not help it.
+    if (!score.explainedByMean().isKnown() || !score.isPoor(error) && (!score.explained().isKnown() || error > MAX_ERROR)) {
       String why = score.explained().isKnown() && error > MAX_ERROR && error < 1
           ? String.format(
               Locale.ROOT, "with others held out, it could as well explain %.0f or %.0f %%", 100 * (score.explained().value() - error),
@@ -91,13 +98,27 @@ public record FitVerdict(Limit limit, String text) {
           "What limits the result is the number of trials: " + why
               + ". Record more trials, or hold out others, too (`fold` 2 in a new directory).");
     }
+    return againstBaseline(score, comparison, trials, inputs, coupled);
+  }
+
+  /** The limit of a fit whose held-out score is known well enough. */
+  private static FitVerdict againstBaseline(
+      VarianceShare score, Comparison comparison, Optional<RecordedTrials> trials, Inputs inputs, boolean coupled) {
     String mean = String.format(Locale.ROOT, "the mean of the fitted trials explains %.0f %%", 100 * score.explainedByMean().value());
     Share missing = comparison.variances().missing();
-    if (inputs == Inputs.CUES && missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error())) {
+    boolean fallsShort = missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error());
+    if (inputs == Inputs.CUES && fallsShort) {
       return new FitVerdict(
           Limit.INPUTS,
           "What limits the result is what the network has to remember: " + mean + ". With `inputs` cues, it keeps the time and the "
               + "condition itself. If that is not your question, fit it with `inputs` tiled in a new directory.");
+    }
+    if (inputs == Inputs.TILED && coupled && fallsShort) {
+      return new FitVerdict(
+          Limit.COUPLINGS,
+          "What limits the result may be the couplings, which the network keeps while it learns: " + mean
+              + ". A fit with `no_couplings` in a new directory shows this, but cannot predict perturbations. If it is no better, an "
+              + "event of the trials may be missing.");
     }
     List<Integer> worst = missing.value() > MAX_SHORTFALL ? worst(comparison.variances()) : List.of();
     if (!worst.isEmpty() && worst.size() <= MAX_NEURON_FRACTION * score.neuronCount() && score.neuronCount() >= MIN_NEURONS) {
@@ -106,7 +127,10 @@ public record FitVerdict(Limit limit, String text) {
           "What limits the result are single neurons: " + mean + ", and half of the difference is in " + names(worst)
               + ". Look at their recorded responses, or leave them out (convert `keep_units`).");
     }
-    if (!(missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error()))) {
+    if (!fallsShort && score.explained().value() >= COMPLETE) {
+      return new FitVerdict(Limit.RECORDING, "Little is left to explain: " + mean + ", and the network is about as good.");
+    }
+    if (!fallsShort) {
       return new FitVerdict(
           Limit.RECORDING,
           "What limits the result is mainly the recording: " + mean + ", and the network is about as good. More trials would help most.");

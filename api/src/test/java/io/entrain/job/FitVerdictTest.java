@@ -47,14 +47,14 @@ class FitVerdictTest {
   private static FitVerdict verdict(double explained, double byMean, double spread) {
     return FitVerdict.of(
         judged(new Share(0.5, 0.02), new Share(explained, 0.02), byMean), comparison(all(explained), byMean, spread), true, TRIALS,
-        Inputs.TILED,
+        Inputs.TILED, false,
         Optional.empty());
   }
 
   @Test
   void shouldBlameNoiseIfItHidesTheResponses() {
     VarianceShare noise = judged(new Share(0.02, 0.02), new Share(12, 97), 0.5);
-    FitVerdict verdict = FitVerdict.of(noise, comparison(all(0), 0, 0), true, TRIALS, Inputs.TILED, Optional.empty());
+    FitVerdict verdict = FitVerdict.of(noise, comparison(all(0), 0, 0), true, TRIALS, Inputs.TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NOISE);
     assertThat(verdict.text()).contains("noise", "`align`");
   }
@@ -62,7 +62,7 @@ class FitVerdictTest {
   @Test
   void shouldAskForFoldsIfNothingWasHeldOut() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.9, 0.02), Double.NaN);
-    assertThat(FitVerdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, TRIALS, Inputs.TILED, Optional.empty()).limit())
+    assertThat(FitVerdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, TRIALS, Inputs.TILED, false, Optional.empty()).limit())
         .isEqualTo(Limit.NOTHING_HELD_OUT);
   }
 
@@ -76,7 +76,7 @@ class FitVerdictTest {
   @Test
   void shouldNotPrintAValueThatSaysNothing() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(11.987, 97.384), 0.5);
-    FitVerdict verdict = FitVerdict.of(judged, comparison(all(0.5), 0.5, 0), true, TRIALS, Inputs.TILED, Optional.empty());
+    FitVerdict verdict = FitVerdict.of(judged, comparison(all(0.5), 0.5, 0), true, TRIALS, Inputs.TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
     assertThat(verdict.text()).doesNotContain("%,");
   }
@@ -99,16 +99,16 @@ class FitVerdictTest {
   @Test
   void shouldSuggestInputsToANetworkWithout() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.1, 0.02), 0.9);
-    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.NONE, Optional.empty()).text())
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.NONE, false, Optional.empty()).text())
         .contains("`inputs` tiled");
-    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.CUES, Optional.empty()).text())
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.CUES, false, Optional.empty()).text())
         .contains("what the network has to remember", "`inputs` tiled");
   }
 
   @Test
   void shouldSayThatTrialsAreAlignedToAnotherEvent() {
     FitVerdict verdict = FitVerdict.of(
-        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, TRIALS, Inputs.TILED,
+        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, TRIALS, Inputs.TILED, false,
         Optional.of("the neurons follow go, not cue."));
     assertThat(verdict.limit()).isEqualTo(Limit.ALIGNMENT);
     assertThat(verdict.text()).endsWith("the neurons follow go, not cue.");
@@ -123,7 +123,7 @@ class FitVerdictTest {
         judged(new Share(0.5, 0.02), new Share(0.75, 0.05), 0.95),
         new Comparison(
             statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0.96)), 0.03),
-        true, TRIALS, Inputs.TILED, Optional.empty());
+        true, TRIALS, Inputs.TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NEURONS);
     assertThat(verdict.text()).contains("neuron 7");
   }
@@ -134,5 +134,22 @@ class FitVerdictTest {
         statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1)), 0);
     assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54");
     assertThat(CompareJob.variability(comparison(all(1), 1, 0))).isEmpty();
+  }
+
+  @Test
+  void shouldNotAskForMoreTrialsIfLittleIsLeftToExplain() {
+    assertThat(verdict(0.98, 0.98, 0.01).text()).startsWith("Little is left").doesNotContain("More trials");
+    assertThat(verdict(0.6, 0.62, 0.01).text()).contains("More trials");
+  }
+
+  @Test
+  void shouldBlameTheCouplingsAndNotTheEventsOrTrialsIfAFitHasFailed() {
+    VarianceShare half = judged(new Share(0.5, 0.02), new Share(0.52, 0.03), 0.91);
+    assertThat(half.isPoor()).isTrue();
+    assertThat(FitVerdict.of(half, comparison(all(0.52), 0.91, 0), true, TRIALS, Inputs.TILED, true, Optional.empty()).limit())
+        .isEqualTo(Limit.COUPLINGS);
+    VarianceShare failed = judged(new Share(0.5, 0.02), new Share(-3, 0.6), 0.91);
+    assertThat(FitVerdict.of(failed, comparison(all(-3), 0.91, 0.3), true, TRIALS, Inputs.CUES, true, Optional.empty()).text())
+        .contains("`inputs` tiled").doesNotContain("more trials");
   }
 }
