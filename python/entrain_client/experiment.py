@@ -152,7 +152,7 @@ class Experiment:
         given["strength"] = None if strength is None else f"{strength[0]}: {100 * strength[1]}%"
         given["mix"] = None if mix is None else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items())
         shown = command.run("test", self.directory, *command.options({**given, **options}))
-        return PerturbationResults(shown[0].file, shown[0].warnings)
+        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects)
 
     def sweep(
         self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object

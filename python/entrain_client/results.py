@@ -107,11 +107,15 @@ class PerturbationResults:
     ``other_task`` (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that
     end nearer to another task.
 
+    ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval ``low_hz``
+    to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an ``explanation``.
+
     ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
     """
 
-    def __init__(self, file: str, warnings: Sequence[Record] = ()) -> None:
+    def __init__(self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = ()) -> None:
         self.warnings = list(warnings)
+        self.verdicts = list(verdicts)
         with h5py.File(file, "r") as source:
             perturbation = source.attrs["perturbation"]
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation

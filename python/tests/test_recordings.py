@@ -70,6 +70,8 @@ class RecordingsTest(unittest.TestCase):
         self.assertLess(network.comparison.explained, 200)
         effect = entrain.perturb(network.directory, 2, silence=[0])
         self.assertEqual(effect.neurons.tolist(), [0])
+        # These neurons fire independently.
+        self.assertEqual({(each.verdict, each.reason) for each in effect.verdicts}, {("doubted", "undetermined_weights")})
 
     def test_scores_the_trained_neurons_if_others_are_held_out(self) -> None:
         recording = self.convert(session(), folds=5)

@@ -23,7 +23,7 @@ public final class FitRecording {
     FitResult fit = Entrain.fit(directory, recording, FitOptions.defaults().seed(1).loops(loops));
     System.out.println(fit.comparison().orElseThrow().score());
     PerturbationEffect effect = fit.network().perturb(Perturbation.silence("25%"));
-    effect.warnings().forEach(System.out::println);
+    effect.verdicts().forEach(System.out::println);
     System.out.println(effect);
     System.out.println("wrote " + fit.network().report());
   }

@@ -252,7 +252,8 @@ public final class Entrain {
    */
   public PerturbationEffect perturb(Perturbation perturbation) {
     PerturbJob.Result result = PerturbJob.run(perturbation.request(directory()), context());
-    return new PerturbationEffect(result.effects().getFirst().results(), 0, result.warnings());
+    PerturbJob.Effect effect = result.effects().getFirst();
+    return new PerturbationEffect(effect.results(), effect.verdicts(), 0, result.warnings());
   }
 
   /**

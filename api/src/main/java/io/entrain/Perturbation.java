@@ -6,6 +6,7 @@ import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
+import io.entrain.perturbation.TimeOrigin;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class Perturbation {
   private int controls;
   private boolean saveSpikes;
   private @Nullable RestorePoint restorePoint;
+  private @Nullable Path recording;
 
   private Perturbation(Change change) {
     this.change = change;
@@ -99,9 +101,16 @@ public final class Perturbation {
     return this;
   }
 
+  /** The converted recording that the network has learned, if it is no longer where the fit has found it. The verdicts need it. */
+  public Perturbation recording(Path file) {
+    recording = file;
+    return this;
+  }
+
   PerturbJob.Request request(Path directory) {
     return new PerturbJob.Request(
-        directory, change, time(fromMs), time(toMs), null, trials, controls, restorePoint, saveSpikes ? SpikeFormat.SONATA : null);
+        directory, change, time(fromMs), time(toMs), TimeOrigin.STIMULUS_END, null, trials, controls, restorePoint,
+        saveSpikes ? SpikeFormat.SONATA : null, recording);
   }
 
   private static @Nullable String time(@Nullable Double ms) {

@@ -116,6 +116,16 @@ final class ExpectedCounts {
     return components.stream().anyMatch(component -> component.ofTrial[trial] != 0);
   }
 
+  /** The fluctuations of a weighted sum of the neurons in the fitted trials, {@code [trial][bin]}. */
+  double[][] fluctuations(double[] weights) {
+    List<double[]> responses = components.stream().map(component -> component.counts.weightedSum(weights, trials.bins())).toList();
+    return Arrays.stream(fittedTrials()).mapToObj(trial -> {
+      double[] sum = trials.counts().get(trial).weightedSum(weights, trials.bins());
+      IntStream.range(0, responses.size()).forEach(i -> RowSums.add(sum, responses.get(i), -components.get(i).ofTrial[trial]));
+      return sum;
+    }).toArray(double[][]::new);
+  }
+
   /** Spikes of a trial less those that are expected, {@code [neuron][bin]}. */
   double[][] fluctuation(int trial) {
     double[][] counts = new double[trials.neurons()][trials.bins()];

@@ -12,8 +12,16 @@ public record SingleTrialScore(double network, double chance, double couplings) 
   /** Part of the best score that a network must reach. */
   private static final double NEEDED = 0.5;
 
-  /** Whether the recording has determined the weights, so that they say what a perturbation does. */
+  /** How many times its shuffle control the score must be. Neurons that only share a gain predict each other just as well if shuffled. */
+  private static final double MIN_RATIO_TO_CHANCE = 1.5;
+
+  /** Whether the score is clearly above that of the shuffle control. */
+  public boolean exceedsChance() {
+    return network >= MIN_RATIO_TO_CHANCE * chance;
+  }
+
+  /** Whether the recording has determined the weights, without which they do not say what a perturbation does. */
   public boolean isDetermined() {
-    return network >= NEEDED * couplings;
+    return network >= NEEDED * couplings && exceedsChance();
   }
 }

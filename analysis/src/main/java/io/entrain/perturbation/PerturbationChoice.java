@@ -152,10 +152,14 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     Double fromMs = from == null ? null : (Double) timeMs(prefix + "from", from, trials);
     Double toMs = to == null ? null : (Double) timeMs(prefix + "to", to, trials);
     String times = (from == null ? "" : " from " + from) + (to == null ? "" : " to " + to);
-    List<String> events = trials.map(RecordedTrials::names).orElse(List.of());
-    boolean afterEvent = Stream.of(from, to).filter(Objects::nonNull).flatMap(BETWEEN_WORDS::splitAsStream).anyMatch(events::contains);
+    boolean afterEvent =
+        trials.isPresent() && Stream.of(from, to).filter(Objects::nonNull).anyMatch(time -> namesEvent(time, trials.get()));
     String signs = times.replace("+", " plus ").replace("-", " minus ").replace("*", " times ").replace("/", " over ");
     return new PerturbationChoice(name.isEmpty() && afterEvent ? fileName(change.text() + signs) : name, change, fromMs, toMs);
+  }
+
+  static boolean namesEvent(String time, RecordedTrials trials) {
+    return BETWEEN_WORDS.splitAsStream(time).anyMatch(trials.names()::contains);
   }
 
   /** As the other method, for times that are options of a command. */

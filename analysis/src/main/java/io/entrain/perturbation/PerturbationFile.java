@@ -23,12 +23,12 @@ public final class PerturbationFile {
    * @param trials the trials that the network has learned, whose events times may name; empty if nothing is known of them
    * @throws ConfigException if a row is not a perturbation; the message begins with its number
    */
-  public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials) {
+  public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials, TimeOrigin origin) {
     AttributeTable table = AttributeCsv.read(file);
     List<PerturbationChoice> choices = new ArrayList<>();
     for (int row = 0; row < table.rows(); row++) {
       try {
-        choices.add(choice(table, row, trials));
+        choices.add(choice(table, row, trials, origin));
       } catch (ConfigException e) {
         throw new ConfigException(file + ", perturbation " + (row + 1) + ": " + e.getMessage(), e);
       }
@@ -42,7 +42,7 @@ public final class PerturbationFile {
     return choices;
   }
 
-  private static PerturbationChoice choice(AttributeTable table, int row, Optional<RecordedTrials> trials) {
+  private static PerturbationChoice choice(AttributeTable table, int row, Optional<RecordedTrials> trials, TimeOrigin origin) {
     List<String> given = Change.KINDS.stream().filter(column -> !table.textOr(column, row, "").isEmpty()).toList();
     if (given.size() != 1) {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
@@ -50,6 +50,8 @@ public final class PerturbationFile {
     Change change = Change.parse(given.getFirst(), table.text(given.getFirst(), row));
     String from = table.textOr("from", row, "");
     String to = table.textOr("to", row, "");
-    return PerturbationChoice.of(table.textOr("name", row, ""), change, from.isEmpty() ? null : from, to.isEmpty() ? null : to, "", trials);
+    return PerturbationChoice.of(
+        table.textOr("name", row, ""), change, origin.translate("from", from.isEmpty() ? null : from, trials),
+        origin.translate("to", to.isEmpty() ? null : to, trials), "", trials);
   }
 }

@@ -2,6 +2,8 @@ package io.entrain.perturbation;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /**
  * What a perturbation did to a network.
@@ -11,6 +13,7 @@ import java.util.List;
  * @param trials number of pairs of trials of each task
  * @param checkpointLoop loop of the checkpoint that was tested; 0 for the untrained network
  * @param bins the bins of all results over time
+ * @param groups the effects that get a verdict
  */
 public record PerturbationResults(
     PerturbationChoice choice,
@@ -21,7 +24,26 @@ public record PerturbationResults(
     int checkpointLoop,
     String parametersDigest,
     TimeBins bins,
-    List<TaskEffects> tasks) {
+    List<TaskEffects> tasks,
+    List<GroupEffect> groups) {
+  /** The rate of each neuron without the perturbation while it would last, on average over the tasks. */
+  public double[] ratesHz() {
+    return during((task, bin) -> task.ratesHz()[bin]);
+  }
+
+  /** How the perturbation changes these rates. */
+  public double[] changesHz() {
+    return during((task, bin) -> task.neurons().get(bin).meanHz());
+  }
+
+  private double[] during(BiFunction<TaskEffects, Integer, double[]> ofBin) {
+    int from = bins.begin(TimeBins.Period.DURING);
+    int to = bins.end(TimeBins.Period.DURING);
+    List<double[]> rows = tasks.stream().flatMap(task -> IntStream.range(from, to).mapToObj(bin -> ofBin.apply(task, bin))).toList();
+    return IntStream.range(0, tasks.getFirst().ratesHz()[0].length)
+        .mapToDouble(neuron -> rows.stream().mapToDouble(row -> row[neuron]).average().orElse(Double.NaN)).toArray();
+  }
+
   /**
    * Some neurons.
    *

@@ -179,7 +179,7 @@ public final class PerturbationRunner {
     }).toList();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), perturbation.cut().map(SynapseCut::synapses).orElse(0),
-        controls, options.trials(), loop, config.digest(), bins, tasks);
+        controls, options.trials(), loop, config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, neurons));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
+import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TaskTables;
 import io.entrain.metrics.RecordedTrials;
@@ -71,8 +72,13 @@ record PlannedPerturbation(
     int first = choice.fromMs() == null ? 1 : time.stimOffStep() + time.steps(choice.fromMs()) + 1;
     int last = choice.toMs() == null ? time.steps() : time.stimOffStep() + time.steps(choice.toMs());
     if (first < 1 || last > time.steps() || first > last) {
+      String window = trials.map(
+          known -> "; the recorded trials last from %s to %s ms after %s"
+              .formatted(ValueText.plain(known.startMs()), ValueText.plain(known.startMs() + time.trainDurationMs()), known.event()))
+          .orElse("");
       throw new ConfigException(
-          "%s: must be between %s and %s ms after the end of the stimulus".formatted(choice, -time.stimOffMs(), time.trainDurationMs()));
+          "%s: must be between %s and %s ms after the end of the stimulus%s"
+              .formatted(choice, -time.stimOffMs(), time.trainDurationMs(), window));
     }
     return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last);
   }

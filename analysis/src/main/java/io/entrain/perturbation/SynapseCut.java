@@ -10,6 +10,7 @@ import io.entrain.simulation.Backend;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.training.TestedNetwork;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Synapses of a network that have no effect: their weights are 0. */
@@ -63,6 +64,11 @@ final class SynapseCut {
       }
     }
     return cut;
+  }
+
+  /** The fraction of the targets to which a neuron may have no synapse. */
+  double fraction(int source, int[] targets) {
+    return Arrays.stream(targets).filter(target -> condition.holds(source, target)).count() / (double) targets.length;
   }
 
   int synapses() {

@@ -12,12 +12,15 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Recipe;
+import io.entrain.table.VerdictTable;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.ShardTimesFile;
@@ -43,6 +46,7 @@ public final class ReportData {
   private static final String STIMULATIONS = "comparison-stimulations.csv";
   private static final String CHANGES = "comparison-changes.csv";
   private static final int MOST_CHANGES = 3000;
+  private static final int MAX_PERTURBATIONS = 200;
   private static final String EVENTS = "events.jsonl";
   private static final int MOST_EVENTS = 500;
 
@@ -109,6 +113,9 @@ public final class ReportData {
       json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));
       json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
     }
+    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
+    Directories.names(folder).stream().filter(name -> name.endsWith(VerdictTable.SUFFIX)).sorted().limit(MAX_PERTURBATIONS)
+        .forEach(name -> json.withArrayProperty("perturbations").add(table(AttributeCsv.read(folder.resolve(name)))));
     if (Files.exists(directory.resolve(EVENTS))) {
       json.set("events", events(directory.resolve(EVENTS)));
     }

@@ -19,6 +19,7 @@ const Page = () => {
     data.curve && ["learning", "Learning", html`<${Learning} />`],
     test?.neurons && ["neurons", "Neurons", html`<${Neurons} chosen=${chosen} choose=${choose} />`],
     test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
+    data.perturbations && ["perturbations", "Perturbations", html`<${Perturbations} />`],
     data.stimulations && ["stimulations", "Stimulations", html`<${Stimulations} />`],
     test?.population && ["population", "Population", html`<${Population} />`],
     test?.weights && ["weights", "Weights", html`<${Weights} />`],

@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PerturbationChoiceTest {
@@ -109,7 +110,7 @@ class PerturbationChoiceTest {
     Path file = Files.writeString(
         folder.resolve("several.csv"),
         "name,silence,drive,cut,from,to\nhalf,50%,,,100 ms,0.2 s\n,,neuron < 9: 0.5,,,\n,,,from.neuron == 1,,\n");
-    assertThat(PerturbationFile.read(file, TRIALS)).containsExactly(
+    assertThat(PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END)).containsExactly(
         new PerturbationChoice("half", new Change.Silence("50%"), 100.0, 200.0),
         new PerturbationChoice("", new Change.Drive("neuron < 9", 0.5), null, null),
         new PerturbationChoice("", new Change.Cut("from.neuron == 1"), null, null));
@@ -118,9 +119,24 @@ class PerturbationChoiceTest {
   @Test
   void shouldNameTheRowThatIsWrong() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence,cut\n50%,\n10%,from.neuron == 1\n");
-    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS)).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END)).isInstanceOf(ConfigException.class)
         .hasMessageEndingWith(
             "several.csv, perturbation 2: must have a value in exactly one of the columns "
                 + "silence, drive, cut, shift, strength, mix");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.2s, 700", "-100 ms, 400", "+0.1s, 600", "0, 500", "go_cue-100ms, 1400"})
+  void shouldCountFromTheAlignmentEvent(String time, double afterStimulusMs) {
+    String translated = TimeOrigin.ALIGNMENT_EVENT.translate("--from", time, TRIALS);
+    assertThat(PerturbationChoice.of("", new Change.Silence("10%"), translated, null, TRIALS).fromMs()).isEqualTo(afterStimulusMs);
+  }
+
+  @Test
+  void shouldAskForTheUnitOfATimeFromTheAlignmentEvent() {
+    assertThatThrownBy(() -> TimeOrigin.ALIGNMENT_EVENT.translate("--from", "0.2", Optional.empty())).isInstanceOf(ConfigException.class)
+        .hasMessage("--from 0.2: needs a unit, such as 0.2ms or 0.2s");
+    assertThatThrownBy(() -> TimeOrigin.ALIGNMENT_EVENT.translate("--from", "tone+0.2", TRIALS)).isInstanceOf(ConfigException.class)
+        .hasMessageContaining("needs a unit");
   }
 }

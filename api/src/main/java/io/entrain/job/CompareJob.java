@@ -123,7 +123,8 @@ public final class CompareJob {
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     int loop = testedLoop(spikes);
     int heldOutFold = heldOut ? fold : 0;
-    Optional<SingleTrialScore> singleTrials = new SingleTrialCheck(directory, recording, heldOutFold).run(loop, reporter);
+    Optional<SingleTrialScore> singleTrials =
+        new SingleTrialCheck(directory, recording, heldOutFold, results.score().isPoor()).run(loop, reporter);
     List<Path> files = ComparisonTables.write(results, directory);
     return new Result(results, loop, heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
   }

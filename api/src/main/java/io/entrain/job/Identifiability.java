@@ -21,19 +21,20 @@ import java.util.Optional;
  *
  * @param scores of the checkpoints that were judged; empty if there are none
  * @param reason why there is no score: a clause; empty if there is one, or if the network was not compared
+ * @param poorFit whether the network explained much less of the held-out responses than their PSTH
  */
-record Identifiability(List<CheckpointScore> scores, String reason) {
+record Identifiability(List<CheckpointScore> scores, String reason, boolean poorFit) {
   static final String FILE = "single-trials.json";
 
   /** The score of the network after a loop. */
   record CheckpointScore(int loop, SingleTrialScore score) {}
 
   static Identifiability unknown(String reason) {
-    return new Identifiability(List.of(), reason);
+    return new Identifiability(List.of(), reason, false);
   }
 
   void write(Path directory) {
-    ObjectNode json = ChecksummedJson.object().put("experiment", identity(directory)).put("reason", reason);
+    ObjectNode json = ChecksummedJson.object().put("experiment", identity(directory)).put("reason", reason).put("poor_fit", poorFit);
     ArrayNode list = json.putArray("scores");
     for (CheckpointScore each : scores) {
       list.addObject().put("loop", each.loop).put("network", each.score.network()).put("chance", each.score.chance())
@@ -46,7 +47,10 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
   static Identifiability read(Path directory) {
     try {
       return ChecksummedJson.read(directory.resolve(FILE)).filter(json -> json.text("experiment").equals(identity(directory)))
-          .map(json -> new Identifiability(json.objects("scores").stream().map(Identifiability::score).toList(), json.text("reason")))
+          .map(
+              json -> new Identifiability(
+                  json.objects("scores").stream().map(Identifiability::score).toList(), json.text("reason"),
+                  json.node().path("poor_fit").asBoolean()))
           .orElse(unknown(""));
     } catch (DataFileException e) {
       return unknown(e.getMessage());
@@ -99,7 +103,8 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
         known -> String.format(
             Locale.ROOT,
             "The recording does not determine the weights of this network, nor the effects of perturbations: the weights predict single "
-                + "trials with a correlation of %.2f, and couplings estimated from the recording with %.2f.",
-            known.network(), known.couplings()));
+                + "trials with a correlation of %.3f, shuffled ones with %.3f, and couplings estimated from the recording with %.3f. "
+                + "Do not rely on such effects.",
+            known.network(), known.chance(), known.couplings()));
   }
 }

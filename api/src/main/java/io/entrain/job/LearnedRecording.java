@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.ConversionAdvice;
 import io.entrain.conversion.EstimatedRates;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.provenance.InitSources;
@@ -74,6 +75,22 @@ final class LearnedRecording {
       throw new ConfigException(
           "%s: is not the recording that the network in %s has learned%s; use a new directory".formatted(recording, directory, checksums));
     }
+  }
+
+  /**
+   * The recording that a network has learned; empty if it is not known, is gone, or has changed.
+   *
+   * @param given where it is now; null: where the provenance says
+   * @throws ConfigException if the given file is another recording
+   */
+  static Optional<Path> find(Path directory, @Nullable Path given) {
+    Provenance provenance = ProvenanceFile.read(directory);
+    if (given != null) {
+      requireSame(directory, provenance, given, ConversionAdvice.session(given));
+      return Optional.of(given);
+    }
+    return Optional.ofNullable(provenance.recording()).map(Provenance.Recording::file).filter(Files::isRegularFile)
+        .filter(file -> RecordingValidator.session(file).filter(session -> isSame(directory, provenance, file, session)).isPresent());
   }
 
   /** Whether a recording is known to have the trials that a network has learned, in the same folds. */

@@ -17,8 +17,11 @@ import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
+import io.entrain.perturbation.TimeOrigin;
 import io.entrain.simulation.Backend;
+import io.entrain.table.VerdictTable;
 import io.entrain.training.LocalExperiment;
+import io.entrain.verdict.EffectVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,34 +33,40 @@ public final class PerturbJob {
   /**
    * What to perturb: one change, or those in a file.
    *
-   * @param from when the change begins, such as {@code 500ms} after the stimulus, or {@code cue+200ms}; null: with the trial
+   * @param from when the change begins, such as {@code 500ms} or {@code cue+200ms}; null: with the trial
    * @param to when it ends; null: with the trial
+   * @param origin what these times and those in the file count from
    * @param file a CSV file with a perturbation in each row
    * @param trials number of pairs of trials of each task
    * @param controls number of random sets of neurons that are perturbed in the same way
    * @param checkpoint as in {@link TestJob.Request}
    * @param spikes format of a file with the spikes in the perturbed trials; null: none
+   * @param recording the converted recording that the network has learned; null: where the directory has recorded it
    */
   public record Request(
       Path directory,
       @Nullable Change change,
       @Nullable String from,
       @Nullable String to,
+      TimeOrigin origin,
       @Nullable Path file,
       int trials,
       int controls,
       @Nullable RestorePoint checkpoint,
-      @Nullable SpikeFormat spikes) {}
+      @Nullable SpikeFormat spikes,
+      @Nullable Path recording) {}
 
   /**
    * The effect of one perturbation, which is reported as soon as it is known.
    *
-   * @param files the file with the results, and then the one with the spikes if there is one
+   * @param verdicts for each group of neurons, the change of its rate, and whether the recording supports it
+   * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one
    * @param recorded what is known of the trials that the network has learned
-   * @param doubt the warning that the recording may not determine the effect
+   * @param doubt the warning, if an effect is doubted
    */
   public record Effect(
       PerturbationResults results,
+      List<EffectVerdict> verdicts,
       List<Path> files,
       ExperimentConfig config,
       AttributeTable neurons,
@@ -82,15 +91,18 @@ public final class PerturbJob {
         request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null), context.parallelism(),
         spikes);
     AttributeTable neurons = NeuronAttributes.read(path, config.population().neurons());
+    EffectReview review = new EffectReview(path, config, neurons, request.recording(), reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();
       PerturbationRunner.run(new LocalExperiment(directory, hardware), choices, options, reporter, results -> {
-        Path file = PerturbationResultsFile.file(path, results.choice());
-        List<Path> files =
-            spikes == null
-                ? List.of(file)
-                : List.of(file, PerturbationResultsFile.folder(path, results.choice()).resolve(spikes.fileName()));
-        measured.add(new Effect(results, files, config, neurons, recorded, Identifiability.warning(path, results.checkpointLoop())));
+        List<EffectVerdict> verdicts = review.verdicts(results);
+        List<Path> files = new ArrayList<>();
+        files.add(PerturbationResultsFile.file(path, results.choice()));
+        files.add(VerdictTable.write(results, verdicts, path, recorded));
+        if (spikes != null) {
+          files.add(PerturbationResultsFile.folder(path, results.choice()).resolve(spikes.fileName()));
+        }
+        measured.add(new Effect(results, verdicts, files, config, neurons, recorded, review.warning(results, verdicts)));
         reporter.report(measured.getLast());
       });
       return measured;
@@ -101,7 +113,7 @@ public final class PerturbJob {
           "The inputs of this network tell it the condition throughout the trial, so its return to its own task is built in. To ask "
               + "whether the neurons remember the condition, fit with `inputs` cues.");
     }
-    effects.getLast().doubt().ifPresent(reporter::warn);
+    effects.stream().flatMap(effect -> effect.doubt().stream()).distinct().forEach(reporter::warn);
     return new Result(effects, reporter.warnings());
   }
 
@@ -109,7 +121,8 @@ public final class PerturbJob {
     Change change = request.change();
     Path file = request.file();
     if (change != null && file == null) {
-      return List.of(PerturbationChoice.of("", change, request.from(), request.to(), recorded));
+      String from = request.origin().translate("`from`", request.from(), recorded);
+      return List.of(PerturbationChoice.of("", change, from, request.origin().translate("`to`", request.to(), recorded), recorded));
     }
     if (change != null || file == null) {
       throw new ConfigException("a perturbation needs either one change or a file with several");
@@ -117,6 +130,6 @@ public final class PerturbJob {
     if (request.from() != null || request.to() != null) {
       throw new ConfigException("`from`, `to`: the file of `perturbations` has columns for them");
     }
-    return PerturbationFile.read(file, recorded);
+    return PerturbationFile.read(file, recorded, request.origin());
   }
 }

@@ -26,8 +26,9 @@ import java.util.Optional;
  * Finds out whether the weights of a network predict single trials of the recording that it has learned.
  *
  * @param heldOutFold from 1; 0 if no trials are known to be held out
+ * @param poorFit as in {@link Identifiability}, with which it is kept
  */
-record SingleTrialCheck(Path directory, Path recording, int heldOutFold) {
+record SingleTrialCheck(Path directory, Path recording, int heldOutFold, boolean poorFit) {
   /**
    * Scores the tested checkpoint and the newest one, keeps the scores in the data directory, and warns if they are too low.
    *
@@ -78,7 +79,7 @@ record SingleTrialCheck(Path directory, Path recording, int heldOutFold) {
               network -> new CheckpointScore(
                   network.loop(), heldOut.score(couplings, SynapticWeights.of(experiment.model(), network.synapses(experiment), neurons))))
               .toList(),
-          "");
+          "", poorFit);
     } catch (ConfigException | DataFileException e) {
       return Identifiability.unknown("its weights cannot be read, because " + e.getMessage());
     }

@@ -15,7 +15,7 @@ public record Warning(Kind kind, String message) {
     RECORDING,
     /** The events of the trials, or their times. */
     EVENTS,
-    /** Couplings between neurons were not estimated, or their signs are not known. */
+    /** Couplings between neurons were not estimated, were weakened, or their signs are not known. */
     COUPLINGS,
     /** What an import has assumed or left out. */
     IMPORT,
@@ -29,6 +29,8 @@ public record Warning(Kind kind, String message) {
     LOW_VARIABILITY,
     /** Nothing shows that the recording determines the weights, and with them the effects of perturbations. */
     UNDETERMINED_WEIGHTS,
+    /** The recording does not support a predicted effect; its verdict has the reason. */
+    DOUBTED_EFFECT,
     /** The inputs tell the network its condition all the time, so its recovery from a perturbation says nothing about memory. */
     BUILT_IN_RECOVERY
   }

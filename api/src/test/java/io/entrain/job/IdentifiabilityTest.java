@@ -25,7 +25,7 @@ final class IdentifiabilityTest {
   }
 
   private void judge(double network) {
-    new Identifiability(List.of(new CheckpointScore(50, new SingleTrialScore(network, 0.001, 0.1))), "").write(directory);
+    new Identifiability(List.of(new CheckpointScore(50, new SingleTrialScore(network, 0.001, 0.1))), "", false).write(directory);
   }
 
   @Test
@@ -73,5 +73,12 @@ final class IdentifiabilityTest {
     Files.writeString(directory.resolve(Identifiability.FILE), "{");
     assertThat(Identifiability.warning(directory, 50))
         .hasValueSatisfying(warning -> assertThat(warning.message()).contains("Nothing shows", "damaged"));
+  }
+
+  /** So it is for independent neurons that share one gain. */
+  @Test
+  void shouldWarnIfShuffledWeightsPredictAsWell() {
+    new Identifiability(List.of(new CheckpointScore(50, new SingleTrialScore(0.06, 0.055, 0.06))), "", false).write(directory);
+    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("shuffled ones with 0.055", "Do not rely");
   }
 }

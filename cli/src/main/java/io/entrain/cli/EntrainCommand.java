@@ -37,7 +37,7 @@ final class EntrainCommand implements Runnable {
   /** All commands, in the order in which users need them. */
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Get started", QuickstartCommand.class, ConvertCommand.class, FitCommand.class),
+          new Group("Get started", QuickstartCommand.class, ConvertCommand.class, FitCommand.class, PerturbCommand.class),
           new Group(
               "Work on an experiment", PlanCommand.class, InitCommand.class, TrainCommand.class, TestCommand.class, PlotCommand.class,
               SweepCommand.class, AnalyseCommand.class, ReportCommand.class, PageCommand.class, CompareCommand.class, ExportCommand.class,

@@ -136,12 +136,14 @@ final class FitOutput extends TrainOutput {
 
   /** Suggests a perturbation, if the weights predict single trials. */
   void printNextStep(FitJob.Evaluation evaluation) {
-    if (evaluation.determined() && evaluation.misaligned()) {
+    if (evaluation.comparison().filter(compared -> compared.results().score().isPoor()).isPresent()) {
+      screen.text("This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
+    } else if (evaluation.determined() && evaluation.misaligned()) {
       screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (evaluation.determined()) {
       screen.text(
           "The weights also predict which neurons fluctuate together, as well as this recording allows. Input that they share from "
-              + "neurons that were not recorded looks the same. Next, silence some neurons:");
+              + "neurons that were not recorded looks the same. Next, silence some neurons; each effect gets a verdict:");
       printSilenceCommand("10%", evaluation);
     }
   }
@@ -149,7 +151,7 @@ final class FitOutput extends TrainOutput {
   /** Prints the command that silences some neurons soon after the event that the trials are aligned to. */
   void printSilenceCommand(String neurons, FitJob.Evaluation evaluation) {
     screen.line(
-        "  %1$s test %2$s --silence %3$s --from %4$s+200ms --to %4$s+400ms%5$s".formatted(
+        "  %1$s perturb %2$s --silence %3$s --from %4$s+200ms --to %4$s+400ms%5$s".formatted(
             Screen.program(), SafeText.shellWord(directory), SafeText.shellWord(neurons), evaluation.trials().names().getFirst(),
             format == Format.PDF ? "" : " --format " + format.extension()));
   }

@@ -67,7 +67,7 @@ class JobConsole implements JobListener, AutoCloseable {
     for (Warning warning : pending) {
       String message = Screen.withFlags(warning.message());
       switch (warning.kind()) {
-        case NOT_COMPARED, LOW_VARIABILITY, UNDETERMINED_WEIGHTS, BUILT_IN_RECOVERY -> screen.text(message);
+        case NOT_COMPARED, LOW_VARIABILITY, UNDETERMINED_WEIGHTS, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
         default -> screen.text("note: " + message);
       }
     }

@@ -1,13 +1,12 @@
 package io.entrain.cli;
 
-import io.entrain.config.ConfigException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code test} that change some neurons or synapses. {@link PerturbationOutput} interprets them. */
+/** The options of {@code perturb} and {@code test} that say what is changed. Each of them has its own options for times. */
 final class PerturbationArguments {
   @Option(
       names = "--silence",
@@ -62,16 +61,11 @@ final class PerturbationArguments {
   Path file;
 
   @Option(
-      names = "--from",
-      paramLabel = "T",
-      description = "Begin to silence or drive at this time after the end of the stimulus, such as 500ms, or at a time from an event of "
-          + "the recorded trials, such as cue+200ms (default: with the trial).")
+      names = "--recording",
+      paramLabel = "FILE",
+      description = "The converted recording that the network has learned, if it was moved. The verdicts need it.")
   @Nullable
-  String from;
-
-  @Option(names = "--to", paramLabel = "T", description = "End it at this time (default: with the trial).")
-  @Nullable
-  String to;
+  Path recording;
 
   @Option(
       names = "--controls",
@@ -100,10 +94,6 @@ final class PerturbationArguments {
   }
 
   boolean given() {
-    boolean any = file != null || !changes().isEmpty();
-    if (!any && (from != null || to != null || controls > 0)) {
-      throw new ConfigException("--from, --to, --controls: need --silence, --drive, --cut or --perturbations");
-    }
-    return any;
+    return file != null || !changes().isEmpty();
   }
 }

@@ -25,6 +25,7 @@ import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
+import io.entrain.verdict.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -136,10 +137,9 @@ final class PerturbationOutput extends JobConsole {
     } else {
       screen.line(results.choice() + what + time);
     }
-    Optional<String> warning = effect.doubt().map(Warning::message).map(Screen::withFlags);
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
-      screen.result(json(fields(results, task, file, warning), effect.doubt().stream().toList()));
+      screen.result(json(fields(effect, task), effect.doubt().stream().toList()));
       List<String> conditions = recorded.map(RecordedTrials::conditions).orElse(List.of());
       if (task < conditions.size() && !conditions.get(task).isEmpty()) {
         screen.line("task #" + (task + 1) + ": " + conditions.get(task));
@@ -160,13 +160,16 @@ final class PerturbationOutput extends JobConsole {
                 + hz(effects.perturbation().eventChangeHz()));
       }
     }
+    if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
+      VerdictOutput.table(effect.verdicts()).lines().forEach(screen::line);
+    }
     screen.line("wrote " + file);
     if (figures != null) {
-      printFiles(PerturbationFigure.write(results, directory, figures, warning.isPresent()));
+      printFiles(PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
     }
   }
 
-  private static String changed(PerturbationResults results) {
+  static String changed(PerturbationResults results) {
     if (results.choice().change() instanceof InputChange) {
       return "other inputs";
     }
@@ -236,14 +239,15 @@ final class PerturbationOutput extends JobConsole {
   }
 
   /** The effect in one task as JSON. What the perturbation changes is measured while it lasts. */
-  private static Map<String, @Nullable Object> fields(PerturbationResults results, int task, Path file, Optional<String> warning) {
+  private static Map<String, @Nullable Object> fields(PerturbJob.Effect effect, int task) {
+    PerturbationResults results = effect.results();
     TaskEffects effects = results.tasks().get(task);
     PeriodEffect during = effects.perturbation().in(Period.DURING);
     TaskPosition position = effects.perturbation().position();
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("task", task + 1);
     fields.put("perturbation", results.choice().toString());
-    fields.put("file", file.toString());
+    fields.put("file", effect.files().getFirst().toString());
     fields.put("checkpoint_loop", results.checkpointLoop());
     fields.put("neurons", results.perturbed().neurons().length);
     fields.put("pairs", effects.perturbation().pairs());
@@ -255,7 +259,8 @@ final class PerturbationOutput extends JobConsole {
     fields.put("half_time_ms", Double.isInfinite(effects.halfTimeMs()) ? -1 : effects.halfTimeMs()); // -1: longer than the trial
     fields.put("position", position.in(Period.DURING).mean());
     fields.put("nearer_other", position.nearerChanged());
-    fields.put("warning", warning.orElse(null));
+    fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
+    fields.put("effects", effect.verdicts());
     return fields;
   }
 }

@@ -6,6 +6,7 @@ import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.PerturbationOptions;
+import io.entrain.perturbation.TimeOrigin;
 import io.entrain.plot.Format;
 import io.entrain.training.TestOptions;
 import java.nio.file.Path;
@@ -73,6 +74,16 @@ final class TestCommand extends BaseCommand {
       description = "Format of this file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
   private String spikesFormat;
 
+  @Option(
+      names = "--from",
+      paramLabel = "T",
+      description = "Begin to silence or drive at this time after the end of the stimulus, such as 500ms, or at a time from an event of "
+          + "the recorded trials, such as cue+200ms (default: with the trial).")
+  private @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "T", description = "End it at this time (default: with the trial).")
+  private @Nullable String to;
+
   @Option(names = "--no-plot", description = "Write only HDF5 files, no figures.")
   private boolean noPlot;
 
@@ -88,13 +99,17 @@ final class TestCommand extends BaseCommand {
             "--neurons: cannot be combined with a perturbation, whose results contain all neurons; --spikes must be all");
       }
       PerturbJob.Request request = new PerturbJob.Request(
-          directory, PerturbationOutput.change(perturbation), perturbation.from, perturbation.to, perturbation.file,
-          trials == null ? PerturbationOptions.TRIALS : trials, perturbation.controls, checkpoint, spikes == null ? null : spikeFormat);
+          directory, PerturbationOutput.change(perturbation), from, to, TimeOrigin.STIMULUS_END, perturbation.file,
+          trials == null ? PerturbationOptions.TRIALS : trials, perturbation.controls, checkpoint, spikes == null ? null : spikeFormat,
+          perturbation.recording);
       try (PerturbationOutput console = new PerturbationOutput(screen, directory, noPlot ? null : format)) {
         PerturbJob.run(request, console.context(threads.given(), gpu.count(), 1));
         console.printLegend();
       }
       return ExitCode.OK;
+    }
+    if (from != null || to != null || perturbation.controls > 0 || perturbation.recording != null) {
+      throw new ConfigException("--recording, --from, --to, --controls: need --silence, --drive, --cut or --perturbations");
     }
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,

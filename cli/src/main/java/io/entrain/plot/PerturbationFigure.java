@@ -15,6 +15,7 @@ import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Legend.Entry;
 import io.entrain.plot.PanelGrid.Panel;
 import io.entrain.table.PerturbationTables;
+import io.entrain.verdict.EffectVerdict;
 import java.awt.Color;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -41,6 +43,8 @@ public final class PerturbationFigure {
   private static final double STRIPS = 50;
   private static final int MAX_TICKS = 4;
   private static final int MOST_COLUMNS = 4;
+  private static final int MAX_SUMMARY_COLUMNS = 3;
+  private static final double SUMMARY_ROW_HEIGHT = 120;
   private static final int LONG_MS = 1000;
   private static final Color SHADE = new Color(0xEE, 0xEE, 0xEE);
   private static final Color PALE_ORANGE = new Color(0xF5, 0xD9, 0x9E);
@@ -85,6 +89,57 @@ public final class PerturbationFigure {
     return files;
   }
 
+  /**
+   * Draws the rate of each group with and without the perturbation, on average over the tasks, under its verdict. Also writes the tables.
+   *
+   * @return the files written, the figure first
+   */
+  public static List<Path> writeSummary(PerturbationResults results, List<EffectVerdict> verdicts, Path directory, Format format) {
+    Path base = PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName());
+    Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
+    Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results, verdicts);
+    List<Path> files = new ArrayList<>(figure.write(base.resolveSibling(base.getFileName() + "-effects"), format));
+    files.addAll(PerturbationTables.write(results, base, recorded));
+    return files;
+  }
+
+  private Figure summary(PerturbationResults results, List<EffectVerdict> verdicts) {
+    List<Panel> panels = IntStream.range(0, verdicts.size()).mapToObj(row -> {
+      List<Group> tasks = results.tasks().stream().map(task -> task.groups().get(results.groups().get(row).series())).toList();
+      CurvePlot plot = new CurvePlot();
+      draw(
+          plot,
+          List.of(
+              new Curve("without", centres, average(tasks, Group::aloneHz), Theme.BLACK, Theme.PALE_GREY),
+              new Curve("with", centres, average(tasks, Group::changedHz), Theme.BLUE, Theme.PALE_BLUE)));
+      EffectVerdict verdict = verdicts.get(row);
+      String title = String.format(Locale.ROOT, "%s: %+.1f Hz, %s", verdict.group(), verdict.changeHz(), verdict.verdict().text());
+      return new Panel(title, null, shaded(plot.finishFromZero(x, MAX_TICKS)));
+    }).toList();
+    int rows = Math.ceilDiv(panels.size(), MAX_SUMMARY_COLUMNS);
+    Legend legend = new Legend(
+        List.of(
+            Entry.lineInBand("without", Theme.LINE, Theme.BLACK, Theme.PALE_GREY),
+            Entry.lineInBand("with perturbation \u00b1 s.e.m.", Theme.LINE, Theme.BLUE, Theme.PALE_BLUE), Entry.band("its time", SHADE)));
+    String label = TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
+    CaptionedPage page = new CaptionedPage(
+        List.of(results.choice().change().text()),
+        new PanelGrid(panels, Math.ceilDiv(panels.size(), rows), rows, legend, label, "mean rate (Hz)"));
+    return new Figure(
+        results.choice().toString(), description(results), panels.size() == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
+        page.height() + STRIPS + rows * SUMMARY_ROW_HEIGHT, List.of(page));
+  }
+
+  private List<Estimate> average(List<Group> tasks, Function<Group, List<Estimate>> series) {
+    return IntStream.range(0, bins.count())
+        .mapToObj(bin -> Estimate.average(tasks.stream().map(task -> series.apply(task).get(bin)).toList()))
+        .toList();
+  }
+
+  private static String description(PerturbationResults results) {
+    return results.trials() + " pairs of trials, parameters " + results.parametersDigest();
+  }
+
   private Figure figure(PerturbationResults results, List<String> names, boolean doubtful) {
     int tasks = results.tasks().size();
     List<Function<TaskEffects, Panel>> kinds = new ArrayList<>(List.of(this::rates, this::changes, this::shares, this::correlations));
@@ -108,16 +163,16 @@ public final class PerturbationFigure {
       PanelGrid grid = new PanelGrid(panels, end - first, rows.size(), legend(results), label, null);
       pages.add(new CaptionedPage(caption(results.choice().change(), doubtful), grid));
     }
-    String description = results.trials() + " pairs of trials, parameters " + results.parametersDigest();
     double height = pages.getFirst().height() + STRIPS + rows.size() * ROW_HEIGHT;
-    return new Figure(results.choice().toString(), description, tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
+    return new Figure(
+        results.choice().toString(), description(results), tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
   }
 
   /** The time is left out: the shade shows it, on the clock of the figure. */
   static List<String> caption(Change change, boolean doubtful) {
     boolean others = !(change instanceof Change.Cut || change instanceof InputChange);
     String what = change.text() + (others ? ": effect on the other neurons" : "");
-    return doubtful ? List.of(what, "Do not rely on it: nothing shows that the recording determines it.") : List.of(what);
+    return doubtful ? List.of(what, "Do not rely on it: the recording does not support every effect.") : List.of(what);
   }
 
   /** Gives all panels the same y axis. */

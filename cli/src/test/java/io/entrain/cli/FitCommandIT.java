@@ -2,7 +2,15 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.Entrain;
+import io.entrain.Perturbation;
+import io.entrain.PerturbationEffect;
+import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.ExampleSession;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,32 +51,47 @@ class FitCommandIT {
     assertFindsThatAreaADrivesAreaB(directory.resolve("network"));
     assertRefusesAnotherRecording(directory.resolve("network"));
     assertPerturbsOnTheClockOfTheRecording(directory.resolve("network"));
+    assertNeedsTheRecordingForAVerdict(directory);
   }
 
   /** In the process that made the recording, these perturbations change the rate of B by -5.0 Hz, and that of A not at all. */
   private static void assertFindsThatAreaADrivesAreaB(Path network) throws IOException {
-    assertThat(changeHz(network, "A", "B")).isBetween(-7.5, -2.5);
-    assertThat(changeHz(network, "B", "A")).isBetween(-1.0, 1.0);
+    JsonNode ofA = effect(network, "A", "B");
+    assertThat(ofA.path("change_hz").asDouble()).isBetween(-7.5, -2.5);
+    assertThat(ofA.path("reason").asText()).isEqualTo("directed_influence");
+    JsonNode ofB = effect(network, "B", "A");
+    assertThat(ofB.path("change_hz").asDouble()).isBetween(-1.0, 1.0);
+    assertThat(ofB.path("reason").asText()).isIn("no_influence", "reverse_influence");
+    assertThat(network.resolve("perturbations/silence-area-A-and-type-exc-from-tone-plus-0.2s-to-tone-plus-400ms-effects.pdf"))
+        .isNotEmptyFile();
+    CommandRun.succeed("report", network);
+    assertThat(network.resolve("report.html")).content().contains("\"directed_influence\"");
   }
 
-  /** Mean change of the rate of an area while the excitatory neurons of another one are silenced, from 700 to 900 ms of the window. */
-  private static double changeHz(Path network, String silenced, String area) throws IOException {
+  /** The effect on an area while the excitatory neurons of another one are silenced. */
+  private static JsonNode effect(Path network, String silenced, String area) throws IOException {
     String neurons = "area == \"" + silenced + "\" && type == \"exc\"";
-    CommandRun.succeed("test", network, "--silence", neurons, "--from", "tone+200ms", "--to", "tone+400ms", "-n", 6);
-    String table = "perturbations/silence-area-" + silenced + "-and-type-exc-from-tone-plus-200ms-to-tone-plus-400ms-areas.csv";
-    List<String[]> rows = Files.readAllLines(network.resolve(table)).stream().map(row -> row.split(",")).toList();
-    List<String> columns = List.of(rows.getFirst());
-    return rows.stream()
-        .filter(row -> row[columns.indexOf("area")].equals(area) && row[columns.indexOf("bin_start_ms")].matches("[78][05]0"))
-        .mapToDouble(row -> Double.parseDouble(row[columns.indexOf("change_hz")]))
-        .average()
-        .orElseThrow();
+    String out =
+        CommandRun.succeed("perturb", network, "--silence", neurons, "--from", "0.2s", "--to", "400ms", "-n", 6, "--output", "json");
+    JsonNode result = new ObjectMapper().readTree(out);
+    assertThat(result.path("from_s").asDouble()).isEqualTo(0.2);
+    return result.path("effects").valueStream().filter(effect -> effect.path("group").asText().equals(area)).findFirst().orElseThrow();
+  }
+
+  private void assertNeedsTheRecordingForAVerdict(Path directory) throws IOException {
+    Path moved = Files.move(directory.resolve("session.h5"), temporary.resolve("moved.h5"));
+    Entrain network = Entrain.open(directory.resolve("network"));
+    Perturbation cut = Perturbation.cut("from.area == 'A' && to.area == 'B'").trials(3);
+    PerturbationEffect unchecked = network.perturb(cut);
+    assertThat(unchecked.verdicts()).extracting(EffectVerdict::reason).containsOnly(Reason.MISSING_RECORDING);
+    assertThat(unchecked.warnings().getLast().message()).contains("Do not rely", "`recording`");
+    assertThat(network.perturb(cut.recording(moved)).verdicts().getLast().reason()).isEqualTo(Reason.DIRECTED_INFLUENCE);
   }
 
   /** The window of the session begins 500 ms before the tone. */
   private static void assertPerturbsOnTheClockOfTheRecording(Path network) throws IOException {
     CommandRun run = CommandRun.of("test", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
-    assertThat(run.out()).as(run.err()).contains("task #1: side = left").doesNotContain("excitatory");
+    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "95 % INTERVAL").doesNotContain("excitatory");
     List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
     assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");
     assertThat(rows.get(1)).startsWith("1,0,").endsWith(",-500");
@@ -167,5 +191,23 @@ class FitCommandIT {
     assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(run.err()).contains(file.toString());
     assertThat(temporary.resolve("new")).doesNotExist();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldChooseTheSmallPenaltyIfSettingsRuleCouplingsOut() {
+    Path session = temporary.resolve("session.h5");
+    ExampleSession.write(session, "test");
+    Path coupled = temporary.resolve("coupled");
+    Path uncoupled = temporary.resolve("uncoupled");
+    CommandRun.succeed("init", coupled, "--rates", session);
+    assertThat(CommandRun.succeed("init", uncoupled, "--rates", session, "--set", "wpee=0.01")).contains("cannot begin with couplings");
+    assertThat(penalty(uncoupled)).isLessThan(penalty(coupled) / 100);
+  }
+
+  private static double penalty(Path directory) {
+    return Double.parseDouble(
+        ConfigLoader.inspect(directory).parameters().stream().filter(each -> each.key().equals("penlambda")).findFirst().orElseThrow()
+            .value());
   }
 }

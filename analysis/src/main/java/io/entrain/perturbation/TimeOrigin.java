@@ -1,0 +1,42 @@
+package io.entrain.perturbation;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.expression.ValueText;
+import io.entrain.metrics.RecordedTrials;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What the times of a perturbation count from if they name no event. */
+public enum TimeOrigin {
+  /** The end of the stimulus, where the targets begin. Numbers without a unit are ms. */
+  STIMULUS_END,
+  /** The event that recorded trials are aligned to; without such trials, the end of the stimulus. Times other than 0 need a unit. */
+  ALIGNMENT_EVENT;
+
+  /** A number at the end of a time, alone or added to something. */
+  private static final Pattern WITHOUT_UNIT = Pattern.compile("(?:^|[+-])\\s*(\\d+\\.?\\d*|\\.\\d+)$");
+
+  /**
+   * Returns the same time as {@link PerturbationChoice#of} reads it.
+   *
+   * @param option where the time comes from, for messages
+   * @throws ConfigException if it lacks a unit that it needs
+   */
+  public @Nullable String translate(String option, @Nullable String time, Optional<RecordedTrials> trials) {
+    if (time == null || this == STIMULUS_END) {
+      return time;
+    }
+    String text = time.strip();
+    Matcher number = WITHOUT_UNIT.matcher(text);
+    if (number.find() && Double.parseDouble(number.group(1)) != 0) {
+      throw new ConfigException("%1$s %2$s: needs a unit, such as %2$sms or %2$ss".formatted(option, text));
+    }
+    if (trials.isEmpty() || PerturbationChoice.namesEvent(text, trials.get())) {
+      return text;
+    }
+    String event = trials.get().names().getFirst();
+    return ValueText.isNumber(text) ? event : event + (text.startsWith("-") || text.startsWith("+") ? "" : "+") + text;
+  }
+}

@@ -1,0 +1,143 @@
+package io.entrain.verdict;
+
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.coupling.LinearModel;
+import io.entrain.coupling.StimulationResponse;
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.GroupEffect;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.TimeBins;
+import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.recording.Stimulation;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Checks the effects that a network predicts against the recording that it has learned. */
+public final class EffectChecks {
+  /** Recorded neurons count as silenced if they lose this fraction of their rate. */
+  private static final double MIN_SILENCING = 0.8;
+
+  private final LinearModel model;
+  private final List<StimulationResponse> stimulations;
+  private final List<String> areas;
+
+  /**
+   * @param recording all trials, with the same neurons as the network
+   * @param tauMs time constant of the couplings
+   * @param areas the area of each neuron
+   */
+  public EffectChecks(SpikeTrains recording, List<Stimulation> stimulations, double tauMs, List<String> areas) {
+    model = new LinearModel(recording.select(trial -> Stimulation.in(stimulations, trial.task()).isEmpty()), tauMs);
+    this.stimulations = StimulationResponse.of(recording, stimulations);
+    this.areas = areas;
+  }
+
+  /** The verdicts if the same reason applies to all groups. */
+  public static List<EffectVerdict> forAll(PerturbationResults results, Reason reason) {
+    return results.groups().stream().map(group -> EffectVerdict.of(group, reason, 0)).toList();
+  }
+
+  /** Why no recording can support this kind of perturbation; empty if one can. */
+  public static Optional<Reason> uncheckable(PerturbationResults results) {
+    Change change = results.choice().change();
+    int neurons = results.ratesHz().length;
+    boolean inputs = Arrays.stream(results.perturbed().neurons()).anyMatch(neuron -> neuron >= neurons);
+    boolean unmeasured = results.groups().stream().anyMatch(group -> Double.isNaN(group.changeHz().mean()));
+    boolean cutsInputs = change instanceof Change.Cut
+        && results.groups().stream().flatMapToDouble(group -> IntStream.range(0, neurons).mapToDouble(group.cutFraction()))
+            .noneMatch(fraction -> fraction > 0);
+    if (inputs || cutsInputs || unmeasured || change instanceof InputChange.Strength) {
+      return Optional.of(Reason.OUTSIDE_RECORDING);
+    }
+    return change instanceof InputChange ? Optional.of(Reason.CHANGED_INPUTS) : Optional.empty();
+  }
+
+  /**
+   * Judges each group. Recorded trials with the same perturbation decide if they can.
+   *
+   * @param results of a perturbation that is not {@link #uncheckable}
+   * @param doubt what is wrong with the network as a whole
+   */
+  public List<EffectVerdict> judge(PerturbationResults results, Optional<Reason> doubt) {
+    List<GroupEffect> groups = results.groups();
+    List<Evidence> evidence = groups.stream().map(group -> evidence(results, group)).toList();
+    boolean drives = groups.getFirst().driven();
+    List<Reason> reasons = drives ? ofDriving(groups, evidence) : evidence.stream().map(Evidence::ofSilencing).toList();
+    Optional<StimulationResponse> recorded = stimulations.stream().filter(response -> isSame(results, response)).findFirst();
+    return IntStream.range(0, groups.size()).mapToObj(i -> {
+      Evidence own = evidence.get(i);
+      Reason reason = recorded.map(response -> response.changeHz(groups.get(i).neurons()))
+          .flatMap(drives ? own::ofRecordedDriving : own::ofRecordedSilencing).or(() -> doubt).orElse(reasons.get(i));
+      return EffectVerdict.of(groups.get(i), reason, own.forward().error());
+    }).toList();
+  }
+
+  private Evidence evidence(PerturbationResults results, GroupEffect group) {
+    double[] ratesHz = results.ratesHz();
+    double[] changesHz = results.changesHz();
+    Arrays.stream(group.neurons()).forEach(neuron -> changesHz[neuron] = 0);
+    double[] cut = IntStream.range(0, ratesHz.length).mapToDouble(group.cutFraction()).toArray();
+    Arrays.setAll(changesHz, neuron -> (1 - cut[neuron]) * changesHz[neuron] - cut[neuron] * ratesHz[neuron]);
+    TimeBins bins = results.bins();
+    double durationMs = bins.edgeMs(bins.end(Period.DURING)) - bins.edgeMs(bins.begin(Period.DURING));
+    LinearModel.Influence influence = model.influence(changesHz, group.neurons(), durationMs);
+    int[] perturbed = IntStream.concat(Arrays.stream(results.perturbed().neurons()), IntStream.range(0, cut.length).filter(i -> cut[i] > 0))
+        .toArray();
+    BitSet sources = inAreasOf(perturbed.length == 0 || group.driven() ? IntStream.range(0, cut.length).toArray() : perturbed);
+    if (perturbed.length == 0 || group.driven()) {
+      Arrays.stream(group.neurons()).forEach(sources::clear);
+    }
+    Estimate explained = model.explainedResponse(sources, group.neurons());
+    return new Evidence(group.rateHz(), group.changeHz().mean(), influence.forward(), influence.backward(), explained);
+  }
+
+  /** All neurons in the areas of these ones. */
+  private BitSet inAreasOf(int[] neurons) {
+    Set<String> chosen = Arrays.stream(neurons).mapToObj(areas::get).collect(Collectors.toSet());
+    BitSet members = new BitSet();
+    IntStream.range(0, areas.size()).filter(neuron -> chosen.contains(areas.get(neuron))).forEach(members::set);
+    return members;
+  }
+
+  /**
+   * The first group is the driven one. In a circuit that is stabilised by inhibition, their neighbours reverse their response (paradoxical
+   * effect), so nothing is supported unless the recording shows both halves of this loop.
+   */
+  private List<Reason> ofDriving(List<GroupEffect> groups, List<Evidence> evidence) {
+    BitSet circuit = inAreasOf(groups.getFirst().neurons());
+    IntPredicate local = i -> circuit.get(groups.get(i).neurons()[0]);
+    List<Evidence> neighbours = IntStream.range(1, groups.size()).filter(local).mapToObj(evidence::get).toList();
+    if (!neighbours.isEmpty() && !(evidence.getFirst().isExplained() && neighbours.stream().allMatch(Evidence::showsLocalEffect))) {
+      return Collections.nCopies(groups.size(), Reason.UNKNOWN_FEEDBACK);
+    }
+    return IntStream.range(0, groups.size()).mapToObj(i -> local.test(i) ? Reason.SIGN_ONLY : evidence.get(i).ofDrivingRemotely()).toList();
+  }
+
+  /** Whether the same neurons were silenced, or made to fire more, for at least half of the same time. */
+  private static boolean isSame(PerturbationResults results, StimulationResponse response) {
+    Stimulation stimulation = response.stimulation();
+    int[] neurons = results.perturbed().neurons();
+    double fromMs = results.bins().edgeMs(results.bins().begin(Period.DURING));
+    double toMs = results.bins().edgeMs(results.bins().end(Period.DURING));
+    double shared = Math.min(toMs, stimulation.toMs()) - Math.max(fromMs, stimulation.fromMs());
+    if (!Arrays.equals(neurons, stimulation.neurons().stream().toArray())
+        || shared < Math.max(toMs - fromMs, stimulation.toMs() - stimulation.fromMs()) / 2) {
+      return false;
+    }
+    double changeHz = response.changeHz(neurons).mean();
+    double[] ratesHz = results.ratesHz();
+    double rateHz = Arrays.stream(neurons).mapToDouble(neuron -> ratesHz[neuron]).average().orElse(0);
+    return results.choice().change() instanceof Change.Drive(var _, double current)
+        ? changeHz * current > 0
+        : changeHz <= -MIN_SILENCING * rateHz;
+  }
+}

@@ -1,0 +1,30 @@
+package io.entrain.verdict;
+
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.GroupEffect;
+
+/**
+ * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks, and whether it can be believed.
+ *
+ * @param group an area without its perturbed neurons, {@code driven}, or {@code others} or {@code all} if there is one area
+ * @param neurons number of neurons in the group
+ * @param rateHz without the perturbation
+ * @param lowHz lower end of the 95 % confidence interval. It covers the noise of the simulated trials and, if the recording was analysed,
+ *     that of the recorded ones. It does not cover the errors that the verdict is about
+ * @param highHz upper end of this interval
+ * @param explanation the reason in a few words
+ */
+public record EffectVerdict(
+    String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, Verdict verdict, Reason reason,
+    String explanation) {
+  private static final double STANDARD_ERRORS = 1.96;
+
+  /** {@code fitErrorHz}: the standard error that the finite number of recorded trials adds. */
+  static EffectVerdict of(GroupEffect effect, Reason reason, double fitErrorHz) {
+    Estimate change = effect.changeHz();
+    double margin = STANDARD_ERRORS * Math.sqrt(change.error() * change.error() + fitErrorHz * fitErrorHz);
+    return new EffectVerdict(
+        effect.name(), effect.neurons().length, effect.rateHz(), change.mean(), change.mean() - margin, change.mean() + margin,
+        reason.verdict(), reason, reason.text());
+  }
+}

@@ -1,0 +1,104 @@
+package io.entrain.job;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.conversion.CouplingStart;
+import io.entrain.files.SafeText;
+import io.entrain.metrics.TestResults;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.verdict.EffectChecks;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.Reason;
+import io.entrain.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the effects of perturbations their verdicts, from what a data directory knows and from the recording that it has learned. */
+final class EffectReview {
+  /** Time constant of the linear model for networks that do not begin with couplings. */
+  private static final double DEFAULT_TAU_MS = 40;
+
+  private final Path directory;
+  private final ExperimentConfig config;
+  private final AttributeTable neurons;
+  private final Reporter reporter;
+  private final Optional<Path> recording;
+  private @Nullable EffectChecks checks;
+
+  /** {@code given}: the recording, if it is not where the directory has recorded it. */
+  EffectReview(Path directory, ExperimentConfig config, AttributeTable neurons, @Nullable Path given, Reporter reporter) {
+    this.directory = directory;
+    this.config = config;
+    this.neurons = neurons;
+    this.reporter = reporter;
+    recording = Identifiability.learnedRecording(directory) || given != null ? LearnedRecording.find(directory, given) : Optional.empty();
+  }
+
+  List<EffectVerdict> verdicts(PerturbationResults results) {
+    int loop = results.checkpointLoop();
+    if (loop == 0 || !Identifiability.learnedRecording(directory)) {
+      return EffectChecks.forAll(results, Reason.NO_RECORDING);
+    }
+    Identifiability known = Identifiability.read(directory);
+    Optional<Reason> doubt = Identifiability.warning(directory, loop).map(_ -> Reason.UNDETERMINED_WEIGHTS)
+        .or(() -> known.poorFit() ? Optional.of(Reason.POOR_FIT) : Optional.empty());
+    Optional<Session> session = recording.flatMap(ConvertedRecording::session);
+    // Without a score of single trials, the recording may lack what the checks need: several trials, and spike times.
+    boolean checkable = !known.scores().isEmpty() && session.filter(found -> found.neurons().rows() == neurons.rows()).isPresent();
+    Optional<Reason> forAll = EffectChecks.uncheckable(results)
+        .or(() -> checkable ? Optional.empty() : Optional.of(session.isEmpty() ? Reason.MISSING_RECORDING : Reason.OUTSIDE_RECORDING));
+    if (forAll.isPresent()) {
+      return EffectChecks.forAll(results, doubt.orElse(forAll.get()));
+    }
+    return reporter.during("checking the effects against the recording", () -> checks(session.orElseThrow()).judge(results, doubt));
+  }
+
+  private EffectChecks checks(Session session) {
+    if (checks == null) {
+      List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "")).toList();
+      checks = new EffectChecks(
+          SpikeTrains.read(recording.orElseThrow()), session.stimulations(), CouplingStart.tauMs(config).orElse(DEFAULT_TAU_MS), areas);
+    }
+    return checks;
+  }
+
+  /** Names the doubted effects, and says what would settle them; empty if there are none. */
+  Optional<Warning> warning(PerturbationResults results, List<EffectVerdict> verdicts) {
+    List<EffectVerdict> doubted = verdicts.stream().filter(each -> each.verdict() == Verdict.DOUBTED).toList();
+    if (doubted.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Warning> undetermined = Identifiability.warning(directory, results.checkpointLoop());
+    if (undetermined.isPresent()) {
+      return undetermined;
+    }
+    String groups = doubted.stream().map(each -> SafeText.printableWords(each.group())).collect(Collectors.joining(", "));
+    String message = "Do not rely on the change of %s (%s). %s"
+        .formatted(groups, results.choice().change().text(), advice(doubted.getFirst().reason(), results.choice().change()));
+    return Optional.of(new Warning(Warning.Kind.DOUBTED_EFFECT, message));
+  }
+
+  private static String advice(Reason reason, Change change) {
+    String experiment = "%s in about 40 trials of the recorded session, and convert it with `stimulations`.".formatted(
+        switch (change) {
+          case Change.Drive _ -> "drive these neurons";
+          case Change.Cut _ -> "silence the presynaptic neurons";
+          default -> "silence these neurons";
+        });
+    return switch (reason) {
+      case MISSING_RECORDING -> "The checks need the converted file that the network has learned: name it with `recording`.";
+      case POOR_FIT -> "The network explains too little of the held-out responses; the fit has said what limits it.";
+      case CONTRADICTED -> "Believe the recorded trials with this perturbation.";
+      case OUTSIDE_RECORDING -> "Only recorded trials with this perturbation can settle it.";
+      default -> "To settle it, " + experiment;
+    };
+  }
+}

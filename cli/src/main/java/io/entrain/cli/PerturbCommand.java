@@ -1,0 +1,85 @@
+package io.entrain.cli;
+
+import io.entrain.config.ConfigException;
+import io.entrain.job.PerturbJob;
+import io.entrain.perturbation.PerturbationOptions;
+import io.entrain.perturbation.TimeOrigin;
+import io.entrain.plot.Format;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Predicts the effect of a perturbation, and says whether it can be believed. */
+@Command(
+    name = "perturb",
+    description = "Predict the effect of silencing or driving neurons, with a verdict on it.",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  entrain perturb my-network --silence 'area == \"ALM\"' --from 0.2s --to 0.6s",
+      "  entrain perturb my-network --drive 'type == \"inh\": 0.2' --from go-100ms --to go"
+    })
+final class PerturbCommand extends BaseCommand {
+  @Mixin
+  private SharedOptions.Threads threads;
+
+  @Mixin
+  private GpuOption gpu;
+
+  @Mixin
+  private SharedOptions.Figures figures;
+
+  @Mixin
+  private SharedOptions.Output outputFormat;
+
+  @Mixin
+  private PerturbationArguments perturbation;
+
+  @Parameters(paramLabel = "DIR", description = "Data directory.")
+  private Path directory;
+
+  @Option(
+      names = "--from",
+      paramLabel = "T",
+      description = "Begin to silence or drive at this time, with a unit: 0.2s after the event that the recorded trials are aligned to, or "
+          + "go-100ms. Without recorded trials, 0 is the end of the stimulus (default: with the trial).")
+  private @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "T", description = "End it at this time (default: with the trial).")
+  private @Nullable String to;
+
+  @Option(
+      names = {"-n", "--ntrials"},
+      paramLabel = "N",
+      converter = OptionConverters.Positive.class,
+      defaultValue = "" + PerturbationOptions.TRIALS,
+      description = "Number of pairs of trials of each task (default: ${DEFAULT-VALUE}).")
+  private int trials;
+
+  @Option(
+      names = {"-r", "--restore"},
+      paramLabel = "R",
+      converter = OptionConverters.Checkpoint.class,
+      description = "Checkpoint to perturb: loop R, 'best' or 'latest' (default: " + SharedOptions.DEFAULT_CHECKPOINT + ").")
+  private @Nullable String restore;
+
+  @Option(names = "--no-plot", description = "Draw no figure, and write no tables of single neurons.")
+  private boolean noPlot;
+
+  @Override
+  public Integer call() {
+    Format format = Format.parse(figures.name());
+    if (!perturbation.given()) {
+      throw new ConfigException("a perturbation is missing: give --silence, --drive, --cut, --shift, --strength, --mix or --perturbations");
+    }
+    PerturbJob.Request request = new PerturbJob.Request(
+        directory, PerturbationOutput.change(perturbation), from, to, TimeOrigin.ALIGNMENT_EVENT, perturbation.file, trials,
+        perturbation.controls, OptionConverters.Checkpoint.point(restore), null, perturbation.recording);
+    try (VerdictOutput console = new VerdictOutput(screen(outputFormat.json()), directory, noPlot ? null : format)) {
+      PerturbJob.run(request, console.context(threads.given(), gpu.count(), 1));
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,101 @@
+package io.entrain.cli;
+
+import io.entrain.config.expression.ValueText;
+import io.entrain.files.SafeText;
+import io.entrain.job.JobEvent;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.perturbation.Effect;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.TaskEffects;
+import io.entrain.perturbation.TimeBins;
+import io.entrain.plot.Format;
+import io.entrain.plot.PerturbationFigure;
+import io.entrain.verdict.EffectVerdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Prints a row with a verdict for each group of neurons that a perturbation may affect, and draws their rates. */
+final class VerdictOutput extends JobConsole {
+  /** One perturbation as JSON. Times count from the event that the recorded trials are aligned to. */
+  private record Fields(
+      String perturbation,
+      double fromS,
+      double toS,
+      int checkpointLoop,
+      int neurons,
+      int pairs,
+      List<EffectVerdict> effects,
+      List<Path> files,
+      List<Warning> warnings) {}
+
+  private final Path directory;
+  private final @Nullable Format figures;
+
+  /** {@code figures}: their format; null: none are drawn. */
+  VerdictOutput(Screen screen, Path directory, @Nullable Format figures) {
+    super(screen);
+    this.directory = directory;
+    this.figures = figures;
+  }
+
+  @Override
+  public void report(JobEvent event) {
+    PerturbJob.Effect effect = (PerturbJob.Effect) event;
+    PerturbationResults results = effect.results();
+    TimeBins bins = results.bins();
+    double originMs = effect.recorded().map(RecordedTrials::startMs).orElse(0.0);
+    double fromS = Math.rint(originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING))) / 1000;
+    double toS = Math.rint(originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING))) / 1000;
+    endStep();
+    screen.text(
+        "%s, %s to %s s after %s: %s, %d pairs of trials of each task".formatted(
+            results.choice().change().text(), ValueText.plain(fromS), ValueText.plain(toS),
+            effect.recorded().map(RecordedTrials::event).orElse("the stimulus"), PerturbationOutput.changed(results), results.trials()));
+    table(effect.verdicts()).lines().forEach(screen::line);
+    if (!results.controls().isEmpty()) {
+      screen.text(controls(results));
+    }
+    List<Path> files = new ArrayList<>(effect.files());
+    if (figures != null) {
+      List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, effect.verdicts(), directory, figures));
+      files.addAll(drawn);
+      screen.line("figure: " + drawn.getFirst());
+    }
+    screen.result(
+        new Fields(
+            results.choice().change().text(), fromS, toS, results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
+            effect.verdicts(), files, effect.doubt().stream().toList()));
+  }
+
+  static TextTable table(List<EffectVerdict> verdicts) {
+    TextTable table = new TextTable("GROUP", "RATE (Hz)", "CHANGE", "95 % INTERVAL", "VERDICT");
+    for (EffectVerdict each : verdicts) {
+      table.add(
+          SafeText.printableWords(each.group()) + " (" + each.neurons() + ")", String.format(Locale.ROOT, "%.2f", each.rateHz()),
+          hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()), each.verdict().text() + ": " + each.explanation());
+    }
+    return table;
+  }
+
+  private static String controls(PerturbationResults results) {
+    ToDoubleFunction<Function<TaskEffects, Effect>> meanHz = set -> results.tasks().stream().map(set)
+        .mapToDouble(effect -> effect.in(TimeBins.Period.DURING).changeHz().mean()).average().orElseThrow();
+    DoubleSummaryStatistics controls = IntStream.range(0, results.controls().size())
+        .mapToDouble(control -> meanHz.applyAsDouble(task -> task.controls().get(control))).summaryStatistics();
+    return "All other neurons change by %s Hz; with %d random sets of the same size and rate, by %s to %s Hz."
+        .formatted(hz(meanHz.applyAsDouble(TaskEffects::perturbation)), controls.getCount(), hz(controls.getMin()), hz(controls.getMax()));
+  }
+
+  private static String hz(double change) {
+    return String.format(Locale.ROOT, "%+.2f", change);
+  }
+}
