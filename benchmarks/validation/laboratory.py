@@ -1,0 +1,71 @@
+"""Records a teacher as a laboratory would, and measures the true effects of perturbations."""
+
+from dataclasses import dataclass
+from pathlib import Path
+
+import h5py
+import numpy as np
+
+from network import PERTURBED_MS, WINDOW_MS, Array, Network, Perturbation
+from teachers import A, B
+
+TRIALS = 300
+TRUTH_TRIALS = 60
+TRIAL_PERIOD_S = 3.0
+BIN_MS = 10.0
+
+
+@dataclass(frozen=True)
+class Recording:
+    """counts: [trial, bin, unit] of the trials without a perturbation; sides: 1 or -1 for each of them."""
+
+    counts: Array
+    sides: Array
+
+
+def perturbations(network: Network) -> dict[str, Perturbation]:
+    """They act on whole areas, as light does, not only on the recorded neurons."""
+    return {
+        "silence-A": Perturbation(np.flatnonzero(network.area == A)), "silence-B": Perturbation(np.flatnonzero(network.area == B)),
+        "drive": Perturbation(network.inhibitory(A), network.drive),
+    }
+
+
+def count(network: Network, spikes: tuple[Array, Array], edges_ms: Array) -> Array:
+    """The spikes of a trial, [bin, unit]."""
+    return np.histogram2d(*spikes, bins=[edges_ms, np.arange(len(network.recorded) + 1)])[0].astype(np.float32)
+
+
+def record(network: Network, file: Path, silenced_trials: int) -> Recording:
+    """Writes a session that 'entrain convert' reads. In its last trials, area A is silenced."""
+    random = np.random.default_rng(network.seed)
+    sides = np.concatenate([random.permutation(np.resize([1, -1], trials)) for trials in (TRIALS, silenced_trials)]).astype(int)
+    light = perturbations(network)["silence-A"]
+    trials = [network.trial(number, side, WINDOW_MS[1], light if number >= TRIALS else None) for number, side in enumerate(sides)]
+    cues = TRIAL_PERIOD_S * (1 + np.arange(len(trials)))
+    texts = {
+        "units/area": np.array(["A", "B"])[network.area[network.recorded]],
+        "units/type": np.where(network.is_excitatory[network.recorded], "exc", "inh"),
+        "trials/side": np.where(sides > 0, "left", "right"), "trials/light": np.where(np.arange(len(sides)) >= TRIALS, "on", "off"),
+    }
+    with h5py.File(file, "w") as session:
+        session["spike_times"] = np.concatenate([cue + times / 1000 for cue, (times, _) in zip(cues, trials)])
+        session["spike_clusters"] = np.concatenate([units for _, units in trials])
+        session["units/id"] = np.arange(len(network.recorded))
+        session["trials/cue"] = cues
+        session["trials/start_time"], session["trials/stop_time"] = (cues + edge / 1000 for edge in WINDOW_MS)
+        for name, values in texts.items():
+            session.create_dataset(name, data=values.tolist(), dtype=h5py.string_dtype())
+    edges = np.arange(WINDOW_MS[0], WINDOW_MS[1] + BIN_MS / 2, BIN_MS)
+    return Recording(np.array([count(network, trial, edges) for trial in trials[:TRIALS]]), sides[:TRIALS])
+
+
+def true_effects(network: Network) -> tuple[Array, dict[str, Array]]:
+    """The rate of each recorded neuron at the time of the perturbations, and how each of them changes it, Hz. The trials are new ones."""
+    def rates(perturbation: "Perturbation | None") -> Array:
+        trials = (network.trial(10 * TRIALS + trial, (-1) ** trial, PERTURBED_MS[1], perturbation) for trial in range(TRUTH_TRIALS))
+        counts = [count(network, spikes, np.array(PERTURBED_MS))[0] for spikes in trials]
+        return np.asarray(np.mean(counts, axis=0) * 1000 / (PERTURBED_MS[1] - PERTURBED_MS[0]))
+
+    undisturbed = rates(None)
+    return undisturbed, {name: rates(perturbation) - undisturbed for name, perturbation in perturbations(network).items()}

@@ -1,0 +1,173 @@
+"""The teachers of docs/validation.md. In all, a cue tells one of two sides."""
+
+from typing import Callable
+
+import numpy as np
+
+from network import ROW_MS, Array, Network
+
+UNITS_PER_AREA = 75
+A, B = 0, 1
+
+
+def ornstein_uhlenbeck(random: np.random.Generator, rows: int, tau_ms: float) -> Array:
+    """Noise with the variance 1."""
+    decay = np.exp(-ROW_MS / tau_ms)
+    values = random.normal(size=rows)
+    for row in range(1, rows):
+        values[row] = decay * values[row - 1] + np.sqrt(1 - decay**2) * values[row]
+    return values
+
+
+def add_cue(network: Network, receivers: Array, mean: float, spread: float, selectivity: float) -> None:
+    """An onset response that decays to a plateau, and a ramp whose sign is the side."""
+    receivers = receivers & network.is_excitatory
+    network.add_input(receivers * (mean + spread * network.normal()), lambda _, side, ms: (ms > 0) * (0.7 + np.exp(-abs(ms) / 150)))
+    network.add_input(receivers * selectivity * network.normal(), lambda _, side, ms: side * np.clip(ms / 300, 0, 1))
+
+
+def with_arousal(network: Network, size: float) -> Network:
+    """Adds slow arousal, and a movement whose time and vigour vary between trials. Both areas receive them, and no electrode sees them."""
+    def movement(random: np.random.Generator, side: int, ms: Array) -> Array:
+        return np.asarray(random.gamma(6, 1 / 6) * np.exp(-0.5 * ((ms - random.normal(700, 120)) / 120) ** 2))
+
+    gain = size * network.is_excitatory
+    network.add_input(gain * (1 + 0.7 * network.normal()), lambda random, side, ms: ornstein_uhlenbeck(random, len(ms), 1000))
+    network.add_input(gain * (1 + 2 * network.normal()), movement)
+    return network
+
+
+def attractor(seed: int) -> Network:
+    """After Wang (2002), Neuron 36:955, but smaller, sparser, and with stronger pools. Two pools of A remember the cue; B reads them."""
+    size, pool = 480, 72
+    network = Network(seed, size)
+    network.conductances = True
+    network.local_delay = 0.5
+    external = network.by_type(2.1 / 25, 1.62 / 20) * 2
+    network.cell.update(
+        rest=network.by_type(-70.8, -70) + 0.4 * network.normal(), threshold=-50.0, reset=-55.0, refractory=network.by_type(2, 1),
+        background=2.4 * external, background_noise=np.sqrt(4.8) * external, nmda=network.by_type(1.65, 1.625))
+    onto_excitatory, onto_inhibitory = 6.4, 6.4
+    pools = [np.split(network.excitatory(area), [pool, 2 * pool]) for area in (A, B)]
+    for area, within in ((A, 2.3), (B, 1.4)):
+        between = 1 - (within - 1) * pool / (size - pool)
+        inhibitory = network.inhibitory(area)
+        for sources in pools[area]:
+            share = len(sources) / size
+            for index, targets in enumerate(pools[area]):
+                factor = 1 if index == 2 else within if targets is sources else between
+                network.connect(sources, targets, len(sources) // 2, onto_excitatory * share * factor, 0.3)
+            network.connect(sources, inhibitory, len(sources) // 2, onto_inhibitory * share, 0.3)
+        network.connect(inhibitory, network.excitatory(area), len(inhibitory) // 2, 104, 0.3)
+        network.connect(inhibitory, inhibitory, len(inhibitory) // 2, 100, 0.3)
+    for index, preferred in ((0, 1), (1, -1)):
+        network.connect(pools[A][index], pools[B][index], pool // 2, 0.576 * network.random.uniform(0.6, 1.4, pool), 0.3)
+        network.cell["rest"][pools[B][index]] -= 0.8
+        network.add_input(
+            np.isin(np.arange(network.size), pools[A][index]) * network.random.uniform(1.7, 3.1, network.size), cue_pulse(preferred))
+    return network.record(UNITS_PER_AREA)
+
+
+def cue_pulse(preferred: int) -> Callable[[np.random.Generator, int, Array], Array]:
+    return lambda _, side, ms: (side == preferred) * ((ms > 0) & (ms < 400))
+
+
+def balanced(seed: int, size: int = 800, connected: bool = True) -> Network:
+    """After Brunel (2000), J. Comput. Neurosci. 8:183. Excitation alone would run away, and inhibition holds it. A drives B."""
+    network = Network(seed, size)
+    network.cell.update(rest=network.by_type(17, 13.5) + network.normal(), noise=4.0)
+    network.synaptic_tau = (3.0, 3.0)
+    network.local_delay = network.random.uniform(1, 3, network.size)
+    network.drive = 1.5
+    for area in (A, B):
+        excitatory, inhibitory = network.excitatory(area), network.inhibitory(area)
+        network.connect(excitatory, excitatory, 80, 720, 0.5)
+        network.connect(excitatory, inhibitory, 80, 560, 0.5)
+        network.connect(inhibitory, excitatory, 40, 1120, 0.5)
+        network.connect(inhibitory, inhibitory, 40, 560, 0.5)
+    if connected:
+        network.connect(network.excitatory(A), network.excitatory(B), 40, 280 * network.random.uniform(0.2, 1.8, size), 0.5)
+        network.connect(network.excitatory(A), network.inhibitory(B), 40, 120, 0.5)
+        network.cell["rest"] -= (network.area == B) * network.by_type(2, 0.8)
+    add_cue(network, (network.area == A) | (not connected), 1.2, 1, 1.5)
+    return network.record(UNITS_PER_AREA)
+
+
+def relay(seed: int, size: int = 120, forward: float = 1, backward: float = 0) -> Network:
+    """Slow axons between the areas. Excitatory neurons adapt, and half of them burst. A tenth of the spikes is sorted wrongly."""
+    network = Network(seed, size)
+    random = network.random
+    bursting = network.is_excitatory & (random.random(network.size) < 0.5)
+    network.cell.update(
+        rest=network.by_type(14, 11) + network.normal(), noise=5.0, adaptation=network.is_excitatory * random.uniform(1, 3, network.size),
+        burst=bursting * random.uniform(50, 75, network.size))
+    network.synaptic_tau = (5.0, 10.0)
+    network.remote_delay = random.uniform(8, 20, network.size)
+    network.missorted = 0.1
+    network.drive = 3
+    for area, other, strength in ((A, B, forward), (B, A, backward)):
+        excitatory, inhibitory = network.excitatory(area), network.inhibitory(area)
+        network.connect(excitatory, excitatory, 12, 96, 0.7)
+        network.connect(excitatory, inhibitory, 24, 240, 0.7)
+        network.connect(inhibitory, excitatory, 12, 288, 0.7)
+        network.connect(inhibitory, inhibitory, 12, 120, 0.7)
+        if strength:
+            network.connect(excitatory, network.excitatory(other), 20, strength * 400 * random.uniform(0.3, 1.7, size), 0.7)
+            network.connect(excitatory, network.inhibitory(other), 20, strength * 100, 0.7)
+            network.cell["rest"][network.excitatory(other)] -= 3 * strength
+    add_cue(network, (network.area == A) | (forward == backward), 2, 2, 2.5)
+    return network.record(UNITS_PER_AREA)
+
+
+def hidden_driver(seed: int) -> Network:
+    """The areas are not connected. A fast signal that nobody records reaches A, and B 20 ms later."""
+    def signals(random: np.random.Generator, side: int, ms: Array) -> Array:
+        signal = ornstein_uhlenbeck(random, len(ms) + 2, 30)
+        return np.vstack([signal[2:], signal[:-2]])
+
+    network = relay(seed, forward=0)
+    currents = 1.2 * network.is_excitatory * (1 + 0.5 * network.normal())
+    network.add_input(np.vstack([currents * (network.area == area) for area in (A, B)]), signals)
+    return network
+
+
+def own_equations(seed: int) -> Network:
+    """The neurons of Entrain, with slow excitation, all recorded. A remembers the cue, and B reads it and sends a little back."""
+    network = Network(seed, 80)
+    network.cell.update(
+        tau=network.by_type(12, 8), rest=network.by_type(0.08, -0.12) + 0.12 * network.normal(), threshold=1.0, reset=0.0, noise=0.65)
+    network.synaptic_tau = (100.0, 15.0)
+    network.local_delay = network.remote_delay = 0.5
+    network.drive = 0.15
+    side = np.resize([-1, 1], network.size) * network.random.uniform(0.3, 1.6, network.size)
+    ramp = network.normal()
+    same_side, same_ramp = np.outer(side, side), np.outer(ramp, ramp)
+    a, b = network.excitatory(A), network.excitatory(B)
+    network.connect(a, a, 24, 15, 0.5, 1 + 2.5 * same_side + np.outer(side, ramp) + 0.9 * same_ramp)
+    network.connect(b, b, 24, 9, 0.5, 1 + 0.6 * same_side + 0.4 * same_ramp)
+    network.connect(a, b, 24, 14, 0.5, 1 + 1.2 * same_side + 0.5 * same_ramp)
+    network.connect(b, a, 24, 1.35, 0.5)
+    network.connect(a, network.inhibitory(B), 24, 5, 0.5)
+    for area in (A, B):
+        network.connect(network.excitatory(area), network.inhibitory(area), 40, 28, 0.5)
+        network.connect(network.inhibitory(area), network.excitatory(area), 10, 30, 0.5)
+        network.connect(network.inhibitory(area), network.inhibitory(area), 10, 12, 0.5)
+    in_a = network.area == A
+    network.add_input(in_a * network.is_excitatory * (0.3 * side + 0.1 * network.normal()), lambda _, cue, ms: cue * (abs(ms - 150) < 150))
+    network.add_input(in_a * 0.12 * abs(network.normal()), lambda _, cue, ms: abs(ms - 150) < 150)
+    return network
+
+
+TEACHERS: dict[str, Callable[[int], Network]] = {
+    "own-equations": own_equations,
+    "relay-full": lambda seed: relay(seed, size=60),
+    "relay": relay,
+    "relay-sparse": lambda seed: relay(seed, size=800),
+    "relay-aroused": lambda seed: with_arousal(relay(seed), 0.5),
+    "mutual": lambda seed: relay(seed, forward=0.5, backward=0.5),
+    "attractor": attractor,
+    "balanced": balanced,
+    "apart": lambda seed: with_arousal(balanced(seed, size=400, connected=False), 0.3),
+    "apart-strong": lambda seed: with_arousal(relay(seed, forward=0), 0.6),
+    "hidden-driver": hidden_driver,
+}
