@@ -175,7 +175,7 @@ final class ArchitectureTest {
         Path.class, Entrain.class, ExperimentDirectory.class, Experiment.class, LocalExperiment.class, SpikeTrains.class, Hdf5File.class);
     return DescribedPredicate.describe(
         "code below the jobs is given a file, a network or a recording",
-        access -> resideInAnyPackage(BELOW_JOBS).test(access.getTargetOwner()) 
+        access -> resideInAnyPackage(BELOW_JOBS).test(access.getTargetOwner())
             && !belongToAnyOf(PageServer.class, InitSources.class).test(access.getTargetOwner())
             && access.getTarget() instanceof CodeUnitAccessTarget target
             && (input.test(target.getOwner()) || target.getRawParameterTypes().stream().anyMatch(input)));
