@@ -65,12 +65,12 @@ class NodeLossIT {
     assertNamed(cluster, run, lost);
   }
 
-  /** Checks that the events say which node was lost. */
+  /** Checks that the events say which node was lost. Their wording depends on whether a link breaks first or the cluster notices it. */
   private static void assertNamed(ProcessCluster cluster, String run, NodeProcess lost) {
     JsonNode events = cluster.api().get("/api/v1/runs/" + run + "/events?after=0").body().path("events");
     assertThat(events).filteredOn(event -> event.path("cause").asText().equals("node_lost"))
         .extracting(event -> event.path("text").asText())
-        .anySatisfy(text -> assertThat(text).contains(lost.name() + " is lost"));
+        .anySatisfy(text -> assertThat(text).containsPattern(lost.name() + " (is|was) lost"));
   }
 
   /** Checks that a loop was repeated, and that its weights were compared with those before the loss. */
