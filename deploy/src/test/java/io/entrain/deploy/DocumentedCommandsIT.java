@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -198,6 +199,7 @@ class DocumentedCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunTheCommandsForRecordingsAndPerturbations() throws IOException, InterruptedException {
     record();
     MarkdownCode table = blocks("docs/perturbations.md").filter(block -> block.language().equals("csv")).findFirst().orElseThrow();

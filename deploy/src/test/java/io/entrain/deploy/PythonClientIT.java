@@ -69,6 +69,7 @@ class PythonClientIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldGoFromARecordingToANetwork() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
   }

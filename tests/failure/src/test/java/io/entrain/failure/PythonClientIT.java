@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -44,6 +45,7 @@ class PythonClientIT {
       """;
 
   @Test
+  @Tag("slow")
   void shouldTrainFromPython(ProcessCluster cluster) throws IOException, InterruptedException {
     Path data = cluster.init("data");
     String directory = cluster.root().relativize(data).toString();
