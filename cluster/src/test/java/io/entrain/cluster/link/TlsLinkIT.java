@@ -114,8 +114,9 @@ final class TlsLinkIT {
   @Test
   void shouldNotConnectWithoutTls() {
     LinkSecurity plain = LinkSecurity.onLoopback(TestNodes.TOKEN);
-    assertThat(failureToConnect(plain, valid)).hasMessageContaining("node 1");
-    assertThat(failureToConnect(valid, plain)).hasMessageContaining("node 1");
+    LinkSettings impatient = TestNodes.SETTINGS.withOpening(Duration.ofSeconds(2)); // the failure may be a timeout
+    assertThat(failureToConnect(plain, valid, impatient)).hasMessageContaining("node 1");
+    assertThat(failureToConnect(valid, plain, impatient)).hasMessageContaining("node 1");
   }
 
   @Test
@@ -150,9 +151,13 @@ final class TlsLinkIT {
   }
 
   private LinkException failureToConnect(LinkSecurity connecting, LinkSecurity accepting) {
+    return failureToConnect(connecting, accepting, TestNodes.SETTINGS);
+  }
+
+  private LinkException failureToConnect(LinkSecurity connecting, LinkSecurity accepting, LinkSettings settings) {
     LinkAcceptor one = keep(TestNodes.listen(accepting, TestNodes.SETTINGS));
     one.expect(TestNodes.epoch(1, 1, 2));
-    LinkAcceptor zero = keep(TestNodes.listen(connecting, TestNodes.SETTINGS.withOpening(Duration.ofSeconds(2))));
+    LinkAcceptor zero = keep(TestNodes.listen(connecting, settings));
     Map<Integer, InetSocketAddress> addresses = Map.of(1, one.address());
     return catchThrowableOfType(LinkException.class, () -> TestNodes.link(zero, TestNodes.epoch(0, 1, 2), addresses));
   }
