@@ -1,6 +1,6 @@
 package io.entrain.failure;
 
-import io.entrain.cli.Main;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -17,7 +17,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
-/** An archive with the commands of Entrain as another release has them. */
+/** An archive with the package that knows the version of Entrain, as another release has it. */
 final class OtherBuild {
   private OtherBuild() {}
 
@@ -26,7 +26,7 @@ final class OtherBuild {
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, release);
     try (OutputStream out = Files.newOutputStream(archive); JarOutputStream jar = new JarOutputStream(out, manifest)) {
-      Path origin = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      Path origin = Path.of(Release.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       if (Files.isDirectory(origin)) {
         copy(origin, jar);
       } else {
@@ -42,7 +42,7 @@ final class OtherBuild {
 
   private static void copy(Path root, JarOutputStream jar) throws IOException {
     List<Path> files;
-    try (Stream<Path> all = Files.walk(root.resolve("io/entrain/cli"))) {
+    try (Stream<Path> all = Files.walk(root.resolve("io/entrain/provenance"))) {
       files = all.filter(Files::isRegularFile).toList();
     }
     for (Path file : files) {
