@@ -69,7 +69,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     }
 
     /** Inverse of {@link #text}. */
-    @JsonCreator
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static Change of(String text) {
       int space = text.indexOf(' ');
       return parse(text.substring(0, Math.max(0, space)), text.substring(space + 1));

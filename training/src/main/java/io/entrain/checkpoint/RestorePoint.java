@@ -31,7 +31,7 @@ public sealed interface RestorePoint {
    *
    * @throws ConfigException for any other text
    */
-  @JsonCreator
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static RestorePoint of(String text) {
     return parse(text).orElseThrow(() -> new ConfigException("checkpoint " + text + ": must be latest, best, or the number of a loop"));
   }

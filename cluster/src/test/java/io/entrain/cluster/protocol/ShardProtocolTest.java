@@ -31,13 +31,18 @@ class ShardProtocolTest {
                 new PartSummary(
                     new NeuronRange(0, 16), 3, null, 5, 0, new Validation.Sums(some, some, explained), new TrialTime(9, 4, 2, 1))),
             Map.of(0, 0.25));
+    assertThat(received(sent)).usingRecursiveComparison().isEqualTo(sent);
+  }
+
+  /** A message after it was serialised and deserialised with the settings of a node. */
+  static <T> T received(T sent) {
     Config node = ConfigFactory.parseResources("entrain-node.conf");
     ActorTestKit kit =
         ActorTestKit.create(
             node.withOnlyPath("akka.actor.serialization-bindings").withFallback(node.withOnlyPath("akka.serialization"))
                 .withFallback(ConfigFactory.load()));
     try {
-      assertThat(kit.serializationTestKit().verifySerialization(sent, false)).usingRecursiveComparison().isEqualTo(sent);
+      return kit.serializationTestKit().verifySerialization(sent, false);
     } finally {
       kit.shutdownTestKit();
     }
