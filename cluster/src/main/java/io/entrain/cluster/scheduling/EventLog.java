@@ -9,6 +9,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.run.Cause;
 import io.entrain.files.TextFile;
+import io.entrain.training.LoopView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -60,19 +62,26 @@ final class EventLog {
    * @param directories data directories of the runs
    */
   static long begin(InstantSource clock, Collection<Path> directories) {
-    long stored = directories.stream().mapToLong(directory -> lastNumber(directory.resolve(FILE))).max().orElse(0);
+    long stored = directories.stream().flatMap(EventLog::lastEvents).mapToLong(RunEvent::number).max().orElse(0);
     return Math.max(clock.millis() << CLOCK_SHIFT, stored);
   }
 
-  /** Number of the last event in a file; 0 if there is none. The last line may be incomplete. */
-  private static long lastNumber(Path file) {
+  /** The result of the last loop of a run, if it is among the last events in the data directory. */
+  static Optional<LoopView> lastLoop(Path directory, String run) {
+    return lastEvents(directory).filter(event -> run.equals(event.run()))
+        .flatMap(event -> Stream.ofNullable(event.loop()))
+        .reduce((before, now) -> now.after(before));
+  }
+
+  /** The events at the end of the file. The last line may be incomplete. */
+  private static Stream<RunEvent> lastEvents(Path directory) {
     try {
-      return TextFile.lastLines(file, END_BYTES).stream().flatMap(EventLog::parse).mapToLong(RunEvent::number).max().orElse(0);
+      return TextFile.lastLines(directory.resolve(FILE), END_BYTES).stream().flatMap(EventLog::parse);
     } catch (NoSuchFileException _) {
-      return 0;
+      return Stream.empty();
     } catch (IOException e) {
-      LOG.warn("events may get numbers that were used before, because {} cannot be read: {}", file, e.toString());
-      return 0;
+      LOG.warn("events may get numbers that were used before, because {} cannot be read: {}", directory.resolve(FILE), e.toString());
+      return Stream.empty();
     }
   }
 

@@ -203,8 +203,13 @@ final class RunQueue {
     warnings.put(entry.id().value(), warning);
   }
 
+  /** The view of one run. Unlike a list, it also has the result of a last loop that an earlier leading node has seen. */
   RunView view(RunEntry entry) {
-    return view(status(entry));
+    RunRegistry.RunStatus run = status(entry);
+    if (run.record().progress().hasBegun()) {
+      lastLoops.computeIfAbsent(entry.id().value(), id -> EventLog.lastLoop(registry.directoryOf(entry.request()), id).orElse(null));
+    }
+    return view(run);
   }
 
   private RunRegistry.RunStatus status(RunEntry entry) {

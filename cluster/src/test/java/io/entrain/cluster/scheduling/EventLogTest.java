@@ -56,6 +56,19 @@ class EventLogTest {
     assertThat(later.after(0, "a", directory, 10)).containsExactly(submitted, loop);
   }
 
+  @Test
+  void shouldFindTheLastLoopOfARunThatAnEarlierSchedulerHasSeen() {
+    EventLog earlier = new EventLog(0);
+    add(earlier, "a", directory, Kind.QUEUED, "submitted", null);
+    add(earlier, "a", "loop 1");
+    LoopView last = new LoopView(2, 1, 0.5, 6, null, List.of(), "0abc", null);
+    add(earlier, "a", directory, Kind.LOOP, "loop 2", last);
+    add(earlier, "b", "loop 1");
+
+    assertThat(EventLog.lastLoop(directory, "a")).contains(last);
+    assertThat(EventLog.lastLoop(directory, "c")).isEmpty();
+  }
+
   /** Clients continue after the last number that they know. */
   @Test
   void shouldContinueAfterTheLastStoredNumberIfTheClockOfTheNewLeaderIsBehind() throws IOException {
