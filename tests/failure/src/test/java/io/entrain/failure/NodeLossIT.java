@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -164,11 +165,11 @@ class NodeLossIT {
   @Tag("slow")
   void shouldRecoverFromLossesWhileACheckpointIsWritten(String file, ProcessCluster cluster) throws IOException {
     Path data = cluster.init("data");
-    String run = cluster.submit("data", LOOPS, 4);
-    cluster.awaitLoop(run, 5);
     int leader = cluster.leader();
     cluster.enableRestarts();
-    awaitFile(data, file + "-ckpt8");
+    String run = cluster.submit("data", LOOPS, 4);
+    // Any checkpoint but the first will do, because a file may come and go while this thread waits for a processor.
+    awaitFile(data, file + "-ckpt(8|\\d\\d)");
     cluster.node(leader).kill();
     cluster.assertCompletedLikeReference(run, "data", LOOPS);
   }
@@ -194,12 +195,16 @@ class NodeLossIT {
     cluster.addParameters("train_duration = 4 s\n");
     Path data = cluster.writeParameters("data");
     cluster.enableRestarts();
+    NodeProcess leader = cluster.node(cluster.leader());
+    NodeProcess worker = cluster.node(cluster.worker());
     String run = cluster.submit("data", 2, 1, 1);
-    cluster.awaitState(run, "running");
+    // The file of events tells of the start sooner than the API of a busy node.
+    Path events = data.resolve("events.jsonl");
+    promptly("the start").until(() -> Files.exists(events) && Files.readString(events).contains("\"kind\":\"started\""));
+    worker.kill();
     assertThat(data.resolve("init.h5")).as("written after the pass").doesNotExist();
-    cluster.node(cluster.worker()).kill();
     awaitFile(data, "init-r");
-    cluster.node(cluster.leader()).kill();
+    leader.kill();
     cluster.assertCompletedLikeReference(run, "data", 2);
     assertThat(data.resolve("w0Index.h5")).as("not written by the nodes").doesNotExist();
   }
@@ -223,14 +228,16 @@ class NodeLossIT {
     }
   }
 
+  /** Waits for a file whose name begins with a regular expression. */
   private static void awaitFile(Path data, String begin) {
-    Patience.await(begin)
-        .pollInterval(Duration.ofMillis(1))
-        .pollDelay(Duration.ZERO)
-        .until(() -> {
-          try (Stream<Path> files = Files.list(data)) {
-            return files.anyMatch(file -> file.getFileName().toString().startsWith(begin));
-          }
-        });
+    promptly(begin).until(() -> {
+      try (Stream<Path> files = Files.list(data)) {
+        return files.anyMatch(file -> file.getFileName().toString().matches(begin + ".*"));
+      }
+    });
+  }
+
+  private static ConditionFactory promptly(String what) {
+    return Patience.await(what).pollInterval(Duration.ofMillis(1)).pollDelay(Duration.ZERO);
   }
 }
