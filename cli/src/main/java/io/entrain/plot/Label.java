@@ -8,7 +8,14 @@ import java.util.stream.IntStream;
 
 /** A line of text that is positioned by its vertical centre. */
 record Label(String text, Font font) {
+  private static final int BOX = 0x25A1;
   private static final String ELLIPSIS = "\u2026";
+
+  /** Users' labels may have line breaks and tabs, which become spaces, and other characters for which the font has no glyph. */
+  Label {
+    text = text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ").codePoints().map(character -> font.canDisplay(character) ? character : BOX)
+        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+  }
 
   double width(Graphics2D canvas) {
     return font.getStringBounds(text, canvas.getFontRenderContext()).getWidth();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,5 +24,10 @@ final class LabelTest {
     List<Label> broken = label.lines(label.width(canvas) * width / text.length(), canvas);
     canvas.dispose();
     assertThat(broken).extracting(Label::text).containsExactly(lines.split("/"));
+  }
+
+  @Test
+  void shouldReplaceCharactersForWhichTheFontHasNoGlyph() {
+    assertThat(new Label("a\tb\nc \u00DC \u8133", Typeface.size(8)).text()).isEqualTo("a b c \u00DC \u25A1");
   }
 }
