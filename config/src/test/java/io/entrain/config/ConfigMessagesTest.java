@@ -83,6 +83,8 @@ class ConfigMessagesTest {
         "prie = 0.3 | prie = 0.3: must be pree = 0.1, because the default static wiring has a single connection probability "
             + "(entrain.conf:1)",
         "pree = 1.5 | pree = 1.5: must be between 0 and 1 (entrain.conf:1)",
+        "Ncells = 40000, L = 17000 | L = 17000: too large: a neuron would have Lexc + Linh + LX = 34000 plastic inputs, and can have at "
+            + "most 16383 (entrain.conf:1)",
         "Lexc = 3000 | Lexc = 3000: must be at most 2048, the number of excitatory candidates (entrain.conf:1)",
         "plastic_wiring.args.Lexc = 3000 | "
             + "plastic_wiring.args.Lexc = 3000: must be at most 2048, the number of excitatory candidates (entrain.conf:1)",

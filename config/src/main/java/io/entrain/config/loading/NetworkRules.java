@@ -1,15 +1,21 @@
 package io.entrain.config.loading;
 
+import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.catalog.ArgumentCatalog;
+import io.entrain.config.catalog.ParameterCatalog;
 import io.entrain.config.expression.ValueText;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Rules for population sizes, numbers of inputs and weights, and for the arguments of built-in generators. */
 final class NetworkRules {
+  /** The covariances of 16 neurons share an array, whose length is an {@code int}. */
+  private static final int MAX_PLASTIC_INPUTS = 16_383;
+
   private final Requirements requirements;
 
   NetworkRules(Requirements requirements) {
@@ -25,6 +31,9 @@ final class NetworkRules {
     }
     if (List.of(ArgumentCatalog.PLASTIC_WIRING, ArgumentCatalog.SHARED_WIRING).contains(experiment.generators().plasticWiring().plugin())) {
       plasticWiring(experiment.population(), experiment.generators().plasticWiring());
+      if (experiment.numerics().covariance() instanceof CovarianceConfig.Stored) {
+        plasticInputs(experiment.generators().plasticWiring());
+      }
     }
     if (experiment.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS)) {
       noisePath(arguments("stimulus", experiment.generators().stimulus()));
@@ -83,6 +92,14 @@ final class NetworkRules {
     wiring.require("group", size -> size >= 1 && size == Math.rint(size), "must be a whole number above 0");
     initialWeights("Lexc", plugin, wiring, "wpee", "wpie");
     initialWeights("Linh", plugin, wiring, "wpei", "wpii");
+  }
+
+  private void plasticInputs(PluginConfig wiring) {
+    double inputs = number(wiring, "Lexc") + number(wiring, "Linh") + value("LX");
+    String key = Stream.of("L", "Lexc", "Linh", "LX").filter(name -> ParameterCatalog.get(name) != null && !requirements.isDefault(name))
+        .max(Comparator.comparingDouble(this::value)).orElse("L");
+    String rule = "too large: a neuron would have Lexc + Linh + LX = %s plastic inputs, and can have at most %d";
+    requirements.require(!(inputs > MAX_PLASTIC_INPUTS), key, rule.formatted(plain(inputs), MAX_PLASTIC_INPUTS));
   }
 
   private void initialWeights(String inputs, PluginConfig plugin, ArgumentRequirements wiring, String... weights) {
