@@ -342,4 +342,13 @@ class LauncherTest {
   void shouldNotConfuseADirectoryCalledNodeWithTheCommand() throws IOException, InterruptedException {
     assertThat(start(Map.of(), "train", "node", "-n", "2")).contains("node").doesNotContain(EXIT_WITHOUT_MEMORY);
   }
+
+  @Test
+  void shouldFitTheJvmIntoALimitOfVirtualMemoryOrSayWhatToDo() throws IOException, InterruptedException {
+    Files.move(folder.resolve("bin/entrain"), folder.resolve("bin/launcher"));
+    script("bin/entrain", "#!/bin/sh\nulimit -v \"$LIMIT\"\n\"${0%/*}/launcher\" \"$@\" || echo \"exit code $?\"\n");
+
+    assertThat(start(Map.of("LIMIT", "2000000"), "inspect")).contains("-XX:MaxRAM=852m", "-XX:CompressedClassSpaceSize=96m");
+    assertThat(String.join("\n", start(Map.of("LIMIT", "1000000"), "inspect"))).contains("limited to 976 MiB (ulimit -v)", "exit code 1");
+  }
 }
