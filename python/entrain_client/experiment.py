@@ -3,6 +3,7 @@
 import csv
 import json
 import os
+import re
 import tempfile
 from pathlib import Path
 from typing import Any, Generator, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
@@ -299,8 +300,13 @@ def _save(file: Path, table: np.ndarray) -> Path:
 def read_table(path: Path) -> Record:
     """Reads a CSV file: a record with an array for each column, of numbers if all its cells are numbers or empty."""
     with path.open(encoding="utf-8", newline="") as file:
-        header, *rows = csv.reader(file)
+        header, *rows = ([_unescaped(cell) for cell in row] for row in csv.reader(file))
     return Record((name, read_cells([row[i] for row in rows])) for i, name in enumerate(header))
+
+
+def _unescaped(cell: str) -> str:
+    """A text without the apostrophe that keeps spreadsheets from running it as a formula."""
+    return cell[1:] if re.match(r"'+\s*[=+\-@].", cell, re.DOTALL) else cell
 
 
 def read_cells(cells: "Iterable[str]") -> np.ndarray:

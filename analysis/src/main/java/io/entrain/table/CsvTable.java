@@ -1,6 +1,7 @@
 package io.entrain.table;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
+import io.entrain.attributes.SpreadsheetText;
 import io.entrain.files.AtomicFile;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class CsvTable {
   }
 
   private void write(Stream<String> fields) {
-    writer.writeRecord(fields.toArray(String[]::new));
+    SpreadsheetText.writeRow(writer, fields.toList());
   }
 
   /** Writes the table to a file, and returns this file. */

@@ -77,10 +77,10 @@ public final class AttributeCsv {
   public static String text(AttributeTable table) {
     StringWriter text = new StringWriter();
     try (CsvWriter writer = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {
-      writer.writeRecord(table.columns());
+      SpreadsheetText.writeRow(writer, table.columns());
       for (int row = 0; row < table.rows(); row++) {
         int current = row;
-        writer.writeRecord(table.columns().stream().map(column -> table.text(column, current)).toList());
+        SpreadsheetText.writeRow(writer, table.columns().stream().map(column -> table.text(column, current)).toList());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

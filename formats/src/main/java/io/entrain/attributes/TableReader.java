@@ -6,7 +6,6 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
-import io.entrain.files.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +49,7 @@ public final class TableReader implements AutoCloseable {
    */
   public record Row(long line, List<String> cells) {}
 
-  private TableReader(Path file, TableForm form, BufferedReader text) {
+  private TableReader(Path file, TableForm form, BufferedReader text, boolean named) {
     this.file = file;
     this.form = form;
     reader = TableForm.reader(form.separator()).ofCsvRecord(text);
@@ -61,7 +60,7 @@ public final class TableReader implements AutoCloseable {
     }
     header = row.map(TableReader::header).orElseThrow(
         () -> new DataFileException(file, "is empty", "must have a header with the names of the columns"));
-    if (TableForm.isNumeric(header)) {
+    if (named && TableForm.isNumeric(header)) {
       throw new DataFileException(
           file, "has no header: line " + row.get().getStartingLineNumber() + " has only numbers",
           "add a line with the names of the columns");
@@ -79,8 +78,17 @@ public final class TableReader implements AutoCloseable {
    * @param notes receives what the user should know about the file
    */
   public static TableReader open(Path file, Consumer<String> notes) {
+    return open(file, notes, true);
+  }
+
+  /** Opens a table whose first row may have only numbers. It is the {@link #header} all the same. */
+  public static TableReader openWithAnyHeader(Path file, Consumer<String> notes) {
+    return open(file, notes, false);
+  }
+
+  private static TableReader open(Path file, Consumer<String> notes, boolean named) {
     try {
-      BufferedReader text = TextFile.open(file, notes);
+      BufferedReader text = TableFiles.open(file, notes);
       char[] start = new char[SAMPLE];
       text.mark(SAMPLE + 1);
       int length = 0;
@@ -90,7 +98,7 @@ public final class TableReader implements AutoCloseable {
       text.reset();
       TableForm form = TableForm.of(new String(start, 0, length));
       form.note().ifPresent(notes);
-      return new TableReader(file, form, text);
+      return new TableReader(file, form, text, named);
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
@@ -139,7 +147,7 @@ public final class TableReader implements AutoCloseable {
     }
     List<String> cells = new ArrayList<>(header.size());
     for (int column = 0; column < header.size(); column++) {
-      cells.add(normal(form.cell(fields.get(column))));
+      cells.add(SpreadsheetText.unescape(normal(form.cell(fields.get(column)))));
     }
     return new Row(line, cells);
   }

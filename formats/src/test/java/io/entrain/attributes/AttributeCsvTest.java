@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,20 @@ class AttributeCsvTest {
       })
   void shouldReadNumbersWithSeparatedThousands(String text) throws IOException {
     assertThat(read(text)).isEqualTo("t,depth\n0.5,1250.5\n");
+  }
+
+  @Test
+  void shouldKeepTextsFromBecomingFormulasAndReadThemBack(@TempDir Path folder) {
+    String[] texts = {"=2+2", "@SUM(1,2)", "-3+4", "+x", "'=quoted", "-1.5", "-", "it's"};
+    Path file = folder.resolve("neurons.csv");
+    AttributeTable table = AttributeTable.ofRows(texts.length).with("area", texts).with("id", new double[texts.length]);
+
+    AttributeCsv.write(file, table);
+
+    assertThat(AttributeCsv.text(table).lines())
+        .containsExactly("area,id", "'=2+2,0", "\"'@SUM(1,2)\",0", "'-3+4,0", "'+x,0", "''=quoted,0", "-1.5,0", "-,0", "it's,0");
+    AttributeTable read = AttributeCsv.read(file);
+    assertThat(IntStream.range(0, texts.length).mapToObj(row -> read.text("area", row))).containsExactly(texts);
   }
 
   @Test
