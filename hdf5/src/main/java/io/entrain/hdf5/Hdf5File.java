@@ -7,6 +7,7 @@ import io.entrain.files.TextBytes;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Attribute;
 import io.jhdf.api.Node;
+import io.jhdf.exceptions.HdfException;
 import io.jhdf.object.datatype.CompoundDataType;
 import io.jhdf.object.datatype.VariableLength;
 import io.jhdf.storage.HdfBackingStorage;
@@ -338,7 +339,10 @@ public final class Hdf5File implements AutoCloseable {
   private String described(long address, String attribute) throws IOException {
     Attribute found = file.getNodeByAddress(address).getAttribute(attribute);
     if (found != null) {
-      return found.getData() instanceof String[] texts && texts.length > 0 ? texts[0] : found.getData() instanceof String text ? text : "";
+      String[] texts = TextElements.are(found.getDataType()) && !found.isEmpty()
+          ? elements(attribute).read(found.getDataType(), found.getBuffer().duplicate().rewind().order(ByteOrder.LITTLE_ENDIAN))
+          : new String[0];
+      return texts.length > 0 ? texts[0] : "";
     }
     OptionalLong dataset = objects.in(address, attribute);
     List<String> texts = dataset.isEmpty() ? List.of() : texts(attribute, DatasetHeader.read(storage(), dataset.getAsLong()));
@@ -359,7 +363,7 @@ public final class Hdf5File implements AutoCloseable {
   Map<String, String> attributes() {
     return LibraryCall.read(path, "attributes of /", () -> {
       Map<String, String> texts = new TreeMap<>();
-      node("/").getAttributes().forEach((name, attribute) -> {
+      attributes("/").forEach((name, attribute) -> {
         if (attribute.getData() instanceof String || attribute.getData() instanceof Number) {
           texts.put(name, String.valueOf(attribute.getData()));
         }
@@ -370,7 +374,20 @@ public final class Hdf5File implements AutoCloseable {
 
   /** Whether a dataset, a group or the root {@code "/"} has an attribute. */
   public boolean hasAttribute(String node, String name) {
-    return LibraryCall.read(path, node, () -> node(node).getAttribute(name) != null);
+    return LibraryCall.read(path, node, () -> attributes(node).containsKey(name));
+  }
+
+  /** jHDF reads no attribute of an object if one of them is a region reference. The object then counts as having none. */
+  private Map<String, Attribute> attributes(String node) throws IOException {
+    try {
+      return node(node).getAttributes();
+    } catch (HdfException e) {
+      if (!IoFailures.rootCause(e).contains("Region references")) {
+        throw e;
+      }
+      notes.add("the attributes of " + node + " are left out, because one of them is a region reference");
+      return Map.of();
+    }
   }
 
   public String textAttribute(String node, String name) {

@@ -8,6 +8,7 @@ import io.jhdf.WritableGroupImpl;
 import io.jhdf.WritableHdfFile;
 import io.jhdf.api.WritableGroup;
 import io.jhdf.api.WritableNode;
+import io.jhdf.object.datatype.FixedPoint;
 import io.jhdf.object.datatype.StringData;
 import io.jhdf.storage.HdfFileChannel;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.lang.reflect.Array;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class Hdf5Writer {
 
   private final Map<String, StreamedDataset> datasets = new LinkedHashMap<>();
   private final Map<String, WritableGroup> groups = new LinkedHashMap<>();
+  private final List<StreamedDataset> referring = new ArrayList<>();
   private final WritableGroupImpl root = new WritableGroupImpl(null, "");
 
   public Hdf5Writer(FileHeader header) {
@@ -59,6 +62,11 @@ public final class Hdf5Writer {
   /** As {@link #floats}. */
   public Hdf5Writer longs(String name, long[] values, long... shape) {
     return numbers(name, NumberBlocks.flat(values, shape));
+  }
+
+  /** Adds a one-dimensional dataset of unsigned numbers. None of the values may be negative. */
+  public Hdf5Writer unsignedLongs(String name, long[] values) {
+    return put(name, new StreamedDataset(last(name), new FixedPoint(Long.BYTES, false), new long[] {values.length}, 1, _ -> values));
   }
 
   /**
@@ -119,10 +127,15 @@ public final class Hdf5Writer {
     return put(name, new StreamedDataset(last(name), type, new long[] {texts.size()}, texts.size(), padded));
   }
 
+  /** As {@link #texts}, with strings of variable length, as NWB has them. */
+  public Hdf5Writer variableLengthTexts(String name, List<String> texts) {
+    return put(name, StreamedDataset.ofTexts(last(name), new long[] {texts.size()}, texts));
+  }
+
   /**
    * Adds an attribute to the root {@code "/"}, or to a dataset or group that was added before.
    *
-   * @param value a string, a number or an array of numbers
+   * @param value a string, a number, or an array of either
    * @throws IllegalArgumentException if the value is empty or too large for an attribute
    */
   public Hdf5Writer attribute(String node, String name, Object value) {
@@ -143,7 +156,22 @@ public final class Hdf5Writer {
    */
   public Hdf5Writer enumAttribute(String node, String name, List<String> names, String value) {
     WritableNode owner = owner(node, name);
-    owner.getAttributes().put(name, new EnumAttribute(owner, name, names, names.indexOf(value)));
+    owner.getAttributes().put(name, new ScalarAttribute(owner, name, new EnumerationType(names), () -> value));
+    return this;
+  }
+
+  /** Adds an attribute to a dataset that refers to another dataset. Both must have been added. */
+  public Hdf5Writer referenceAttribute(String dataset, String name, String target) {
+    StreamedDataset owner = (StreamedDataset) owner(dataset, name);
+    StreamedDataset referenced = (StreamedDataset) owner(target, name);
+    owner.getAttributes().put(name, new ScalarAttribute(owner, name, new ReferenceType(), referenced::headerAddress));
+    referring.add(owner);
+    return this;
+  }
+
+  /** Adds a group, which may stay empty. */
+  public Hdf5Writer emptyGroup(String name) {
+    group(normalise(name));
     return this;
   }
 
@@ -185,6 +213,7 @@ public final class Hdf5Writer {
     SuperblockV2V3 superblock = new SuperblockV2V3();
     HdfFileChannel file = new HdfFileChannel(channel, superblock);
     root.write(file, WritableHdfFile.ROOT_GROUP_ADDRESS);
+    referring.forEach(dataset -> dataset.writeHeader(file));
     file.write(superblock.toBuffer(channel.size()), 0);
   }
 
@@ -248,6 +277,7 @@ public final class Hdf5Writer {
   private static int attributeBytes(Object value) {
     return switch (value) {
       case String text -> text.getBytes(StandardCharsets.UTF_8).length + 1;
+      case String[] texts -> texts.length * Arrays.stream(texts).mapToInt(Hdf5Writer::attributeBytes).max().orElse(0);
       case Number _ -> Long.BYTES;
       case double[] values -> values.length * Double.BYTES;
       case float[] values -> values.length * Float.BYTES;

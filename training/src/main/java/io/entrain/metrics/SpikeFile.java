@@ -1,5 +1,6 @@
 package io.entrain.metrics;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.files.AtomicFile;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
@@ -8,6 +9,7 @@ import io.entrain.metrics.SpikeLog.Chunk;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -34,6 +36,13 @@ public final class SpikeFile {
    */
   public record Origin(String parametersDigest, int checkpointLoop, int trials, double stimOffMs, List<InputBalance> balances) {}
 
+  /**
+   * What is known of the neurons and tasks, which an NWB file names.
+   *
+   * @param conditions name of each task; none if they are not known
+   */
+  public record Labels(AttributeTable neurons, List<String> conditions) {}
+
   private SpikeFile(SpikeLog log, Origin origin) {
     this.log = log;
     this.origin = origin;
@@ -47,14 +56,15 @@ public final class SpikeFile {
    * Writes the file. Replaces an existing one.
    *
    * @param log spikes of all trials
+   * @param labels called only for formats that have them
    * @throws io.entrain.files.DataFileException if it cannot be written; an existing file is then unchanged
    */
-  public static void write(Path file, SpikeFormat format, SpikeLog log, Origin origin) {
+  public static void write(Path file, SpikeFormat format, SpikeLog log, Origin origin, Supplier<Labels> labels) {
     SpikeFile content = new SpikeFile(log, origin);
     switch (format) {
       case SONATA -> content.sonata().write(file);
       case NPZ -> content.writeNpz(file);
-      case NWB -> new NwbUnits(log).addTo(content.header()).ints("intervals/trials/task", content.tasks).write(file);
+      case NWB -> new NwbUnits(log).addTo(content.header(), content.tasks, labels.get()).write(file);
     }
   }
 

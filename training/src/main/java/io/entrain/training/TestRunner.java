@@ -93,7 +93,7 @@ public final class TestRunner {
       SpikeFile.Origin origin =
           new SpikeFile.Origin(
               config.digest(), results.checkpointLoop(), options.trials(), results.timing().stimOffMs(), results.balances());
-      SpikeFile.write(file, output.format(), log, origin);
+      SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, config.population().neurons()));
       return results;
     }
   }
