@@ -24,7 +24,10 @@ def session_file(session: Session, folder: Path) -> Path:
     if hasattr(session, "session_start_time"):
         return _nwb_file(session, folder / "session.nwb")
     units = dict(session.items()) if hasattr(session, "items") else dict(enumerate(session))
-    return _save_units(units, folder / "session.h5")
+    file = _save_units(units, folder / "session.h5")
+    if hasattr(session, "time_support"):
+        _add_pynapple_attributes(session, file)
+    return file
 
 
 def trials_file(trials: Trials, folder: Path) -> str:
@@ -65,6 +68,15 @@ def _save_units(units: Mapping[Any, Any], file: Path) -> Path:
         if named:
             target["units/name"] = _column(units)
     return file
+
+
+def _add_pynapple_attributes(group: Any, file: Path) -> None:
+    """Adds when the units of a TsGroup were observed, and their metadata."""
+    with h5py.File(file, "a") as target:
+        target["obs_intervals"] = np.column_stack([group.time_support.start, group.time_support.end])
+        for name in getattr(group, "metadata_columns", ()):
+            if name not in ("id", "rate"):  # the command computes the rate in the windows of the trials
+                target[f"units/{name}"] = _column(group.get_info(name))
 
 
 def _column(values: Iterable[Any]) -> Any:

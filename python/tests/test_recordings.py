@@ -11,6 +11,7 @@ from unittest import mock
 import numpy as np
 
 import entrain_client as entrain
+from entrain_client.experiment import read_table
 from entrain_client.progress import Progress
 from entrain_client.sessions import session_file, trials_file
 
@@ -51,6 +52,22 @@ class RecordingsTest(unittest.TestCase):
         names = self.convert({f"unit {number}": types.SimpleNamespace(t=times) for number, times in enumerate(spikes)})
         np.testing.assert_array_equal(names.rates_hz, expected)
         self.assertEqual(names.neurons.name[3], "unit 3")
+
+    def test_takes_the_time_support_and_the_metadata_of_a_group(self) -> None:
+        spikes = session()
+        group = types.SimpleNamespace(
+            items=spikes.items,
+            time_support=types.SimpleNamespace(start=[0, 15], end=[5, 20]),
+            metadata_columns=["rate", "area"],
+            get_info=lambda name: ["=M1"] * len(spikes),
+        )
+        recording = self.convert(group)
+        self.assertEqual(np.flatnonzero(np.isnan(recording.trials.task)).tolist(), list(range(5, 15)))
+        self.assertEqual(recording.neurons.area[0], "=M1")
+
+    def test_reads_texts_that_were_kept_from_becoming_formulas(self) -> None:
+        (self.folder / "table.csv").write_text("area\n'=2+2\n'M1\n")
+        self.assertEqual(read_table(self.folder / "table.csv").area.tolist(), ["=2+2", "'M1"])
 
     def test_takes_tables_that_become_data_frames(self) -> None:
         intervals = types.SimpleNamespace(as_dataframe=lambda: {"start": TABLE["start_time"], "end": TABLE["stop_time"]})

@@ -31,6 +31,9 @@ public final class ConvertOptions {
   private @Nullable String dataset;
   private @Nullable String axes;
   private @Nullable Integer firstNumber;
+  private @Nullable String eventTimeUnit;
+  private @Nullable Double clockOffset;
+  private boolean keepSilence;
   private Progress progress = Progress.NONE;
 
   private ConvertOptions() {}
@@ -112,6 +115,24 @@ public final class ConvertOptions {
     return this;
   }
 
+  /** The unit of the times of trials, if it is another one: {@code s}, {@code ms}, or the rate of samples, such as {@code 30000Hz}. */
+  public ConvertOptions eventTimeUnit(String unit) {
+    eventTimeUnit = unit;
+    return this;
+  }
+
+  /** A time that is added to spike times to put them on the clock of the trials. */
+  public ConvertOptions clockOffset(double seconds) {
+    clockOffset = seconds;
+    return this;
+  }
+
+  /** Long silences are real. Without this, they count as time in which units were not observed. */
+  public ConvertOptions keepSilence() {
+    keepSilence = true;
+    return this;
+  }
+
   /** Spike times are numbers of samples at this rate. */
   public ConvertOptions samplingRate(double hz) {
     samplingRate = hz;
@@ -161,7 +182,8 @@ public final class ConvertOptions {
   }
 
   ReadingHints hints() {
-    return new ReadingHints(timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber);
+    return new ReadingHints(
+        timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence);
   }
 
   ConvertJob.Request request(Path source, Path target) {

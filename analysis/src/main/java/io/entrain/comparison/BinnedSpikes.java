@@ -10,10 +10,15 @@ import java.util.Arrays;
  *
  * <p>The noise in the mean over trials is estimated from these changes, not from the differences between all trials. So neurons that slowly
  * change during a session, or are lost, do not count as noisy.
+ *
+ * <p>Each bin counts only the trials in which the neuron was observed then. A series has as many trials as its poorest bin, and the sums
+ * and changes of the other bins are scaled to this number.
  */
 final class BinnedSpikes {
   private final int neurons;
   private final int[] trials;
+  /** Number of trials in which each bin of a series was observed. */
+  private final int[][] observed;
   private final double[][] sums;
   private final double[][] last;
   /** For each series, sum of the mean square of the changes between successive trials, and of their variance. */
@@ -23,15 +28,32 @@ final class BinnedSpikes {
   /** Counts the spikes of the first {@code neurons} neurons in {@code bins} bins of {@code binMs}. */
   BinnedSpikes(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs) {
     this.neurons = neurons;
-    trials = new int[tasks];
+    observed = new int[tasks * neurons][bins];
+    spikes.trials().stream().filter(trial -> trial.task() < tasks).forEach(trial -> countObserved(trial, bins, binMs));
+    trials = Arrays.stream(observed).mapToInt(ofBins -> Arrays.stream(ofBins).min().orElse(0)).toArray();
     sums = new double[tasks * neurons][bins];
     last = new double[tasks * neurons][bins];
+    Arrays.stream(last).forEach(ofBins -> Arrays.fill(ofBins, Double.NaN));
     squaresOfChanges = new double[tasks * neurons];
     variancesOfChanges = new double[tasks * neurons];
     double[][] counts = new double[neurons][bins];
     for (Trial trial : spikes.trials()) {
       if (trial.task() < tasks) {
         add(trial, counts, binMs, spikes.binMs());
+      }
+    }
+    for (int series = 0; series < sums.length; series++) {
+      for (int bin = 0; bin < bins; bin++) {
+        sums[series][bin] *= (double) trials[series] / Math.max(1, observed[series][bin]);
+      }
+    }
+  }
+
+  private void countObserved(Trial trial, int bins, double binMs) {
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      int end = trial.endBin(neuron, binMs, bins);
+      for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
+        observed[trial.task() * neurons + neuron][bin]++;
       }
     }
   }
@@ -45,20 +67,26 @@ final class BinnedSpikes {
         add(trial.timesMs()[spike], trial.count(spike), recordedBinMs, counts[trial.neurons()[spike]], binMs);
       }
     }
-    boolean isFirst = trials[trial.task()]++ == 0;
+    double[] changes = new double[counts.length == 0 ? 0 : counts[0].length];
     for (int neuron = 0; neuron < neurons; neuron++) {
       int series = trial.task() * neurons + neuron;
-      double[] changes = last[series];
-      for (int bin = 0; bin < changes.length; bin++) {
-        sums[series][bin] += counts[neuron][bin];
-        changes[bin] = counts[neuron][bin] - changes[bin];
+      int end = trial.endBin(neuron, binMs, changes.length);
+      Arrays.fill(changes, 0);
+      for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
+        double count = counts[neuron][bin];
+        sums[series][bin] += count;
+        changes[bin] = Double.isNaN(last[series][bin]) ? 0 : (count - last[series][bin]) * scaleOfChanges(series, bin);
+        last[series][bin] = count;
       }
-      if (!isFirst) {
-        squaresOfChanges[series] += meanProduct(changes, changes);
-        variancesOfChanges[series] += variance(changes);
-      }
-      System.arraycopy(counts[neuron], 0, last[series], 0, changes.length);
+      squaresOfChanges[series] += meanProduct(changes, changes);
+      variancesOfChanges[series] += variance(changes);
     }
+  }
+
+  /** With this factor, the changes in a bin that has more trials than its series give the smaller noise of its mean. */
+  private double scaleOfChanges(int series, int bin) {
+    double own = observed[series][bin];
+    return own == trials[series] ? 1 : Math.sqrt(trials[series] * (trials[series] - 1.0) / (own * (own - 1)));
   }
 
   /**
@@ -110,7 +138,7 @@ final class BinnedSpikes {
   }
 
   int trials(int series) {
-    return trials[series / neurons];
+    return trials[series];
   }
 
   /** Whether there are several trials, so that the response can be told from noise. */

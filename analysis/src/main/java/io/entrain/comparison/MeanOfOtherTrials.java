@@ -61,7 +61,7 @@ public final class MeanOfOtherTrials implements Baseline {
 
   @Override
   public double[] expected(int series) {
-    return smoothing.apply(spikes.sum(series), spikes.trials(series));
+    return smoothing.apply(spikes.sum(series), Math.max(1, spikes.trials(series)));
   }
 
   private static double bestWidthMs(SpikeTrains fitted, int neurons, int tasks, int bins, double binMs) {

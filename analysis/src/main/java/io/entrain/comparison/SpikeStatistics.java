@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * Statistics of single neurons and of pairs. One value for each neuron, except for the pairs; NaN if it is not defined, as that of single
- * spikes if the activity was recorded in bins.
+ * spikes if the activity was recorded in bins. Counts are those of the trials in which a neuron was observed throughout.
  *
  * @param intervalCv coefficient of variation of the intervals between spikes within trials; for neurons with at least 10 intervals
  * @param fano Fano factor: variance of the number of spikes over the trials of a task, divided by its mean; averaged over tasks. Needs
@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  */
 public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fano, double[] countCorrelations) {
   private static final int MIN_INTERVALS = 10;
+  private static final int MIN_COMMON_TRIALS = 10;
   private static final int MAX_IN_PAIRS = 300;
   private static final double MS_PER_SECOND = 1000;
 
@@ -31,11 +32,17 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
         counts[own.neurons()[spike]][trial] += own.count(spike);
       }
     }
-    Arrays.setAll(rates, neuron -> MS_PER_SECOND * mean(counts[neuron]) / spikes.periodMs());
+    for (int neuron = 0; neuron < rates.length; neuron++) {
+      int own = neuron;
+      double observed = spikes.trials().stream().mapToDouble(trial -> trial.observedDurationMs(own, spikes.periodMs()) / spikes.periodMs())
+          .average().orElse(1);
+      rates[neuron] = MS_PER_SECOND * mean(counts[neuron]) / (observed * spikes.periodMs());
+      Arrays.setAll(counts[own], trial -> spikes.trials().get(trial).observes(own, 0, spikes.periodMs()) ? counts[own][trial] : Double.NaN);
+    }
     int[] tasks = spikes.trials().stream().mapToInt(Trial::task).toArray();
     double[] unknown = new double[rates.length];
     Arrays.fill(unknown, Double.NaN);
-    boolean counted = Arrays.stream(counts).flatMapToDouble(Arrays::stream).allMatch(n -> Math.abs(n - Math.rint(n)) < ROUNDING);
+    boolean counted = Arrays.stream(counts).flatMapToDouble(Arrays::stream).noneMatch(n -> Math.abs(n - Math.rint(n)) >= ROUNDING);
     double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, tasks)).toArray() : unknown;
     return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, tasks));
   }
@@ -74,7 +81,8 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   private static double fano(double[] counts, int[] tasks) {
     return IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(0))
         .mapToDouble(task -> {
-          double[] own = IntStream.range(0, counts.length).filter(trial -> tasks[trial] == task).mapToDouble(i -> counts[i]).toArray();
+          double[] own = IntStream.range(0, counts.length).filter(trial -> tasks[trial] == task && !Double.isNaN(counts[trial]))
+              .mapToDouble(i -> counts[i]).toArray();
           double mean = mean(own);
           double squares = Arrays.stream(own).map(count -> (count - mean) * (count - mean)).sum();
           return own.length < 2 || mean == 0 ? Double.NaN : squares / (own.length - 1) / mean;
@@ -94,13 +102,27 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
       double[] one = normalised[(int) ((long) i * normalised.length / neurons)];
       for (int j = 0; j < i; j++) {
         double[] other = normalised[(int) ((long) j * normalised.length / neurons)];
-        for (int trial = 0; trial < one.length; trial++) {
-          correlations[pair] += one[trial] * other[trial];
-        }
-        pair++;
+        correlations[pair++] = correlation(one, other);
       }
     }
-    return correlations;
+    return Arrays.stream(correlations).filter(value -> !Double.isNaN(value)).toArray();
+  }
+
+  /** The correlation of normalised counts in the trials in which both neurons were observed; NaN if these are too few. */
+  private static double correlation(double[] one, double[] other) {
+    double product = 0;
+    double ofOne = 0;
+    double ofOther = 0;
+    int common = 0;
+    for (int trial = 0; trial < one.length; trial++) {
+      if (!Double.isNaN(one[trial] + other[trial])) {
+        product += one[trial] * other[trial];
+        ofOne += one[trial] * one[trial];
+        ofOther += other[trial] * other[trial];
+        common++;
+      }
+    }
+    return common == one.length ? product : common < MIN_COMMON_TRIALS ? Double.NaN : product / Math.sqrt(ofOne * ofOther);
   }
 
   /** The counts without the mean of each task, with square sum 1; empty if they do not vary. */
@@ -108,12 +130,14 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     double[] sums = new double[counts.length];
     int[] trials = new int[counts.length];
     for (int trial = 0; trial < counts.length; trial++) {
-      sums[tasks[trial]] += counts[trial];
-      trials[tasks[trial]]++;
+      if (!Double.isNaN(counts[trial])) {
+        sums[tasks[trial]] += counts[trial];
+        trials[tasks[trial]]++;
+      }
     }
     double[] deviations = new double[counts.length];
     Arrays.setAll(deviations, trial -> counts[trial] - sums[tasks[trial]] / trials[tasks[trial]]);
-    double norm = Math.sqrt(Arrays.stream(deviations).map(value -> value * value).sum());
+    double norm = Math.sqrt(Arrays.stream(deviations).filter(value -> !Double.isNaN(value)).map(value -> value * value).sum());
     return norm < 1e-9 ? new double[0] : Arrays.stream(deviations).map(value -> value / norm).toArray();
   }
 }

@@ -4,11 +4,13 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.SpikeDatasets;
+import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.TrialActivity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
@@ -40,8 +42,17 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
    * @param timesMs time of each spike, ms from the beginning of the period; spikes outside of the period are left out
    * @param neurons neuron of each spike, from 0
    * @param counts of binned activity: number of spikes in the bin around each time, which may be a fraction; otherwise empty
+   * @param observedMs from when and until when each neuron was observed, {@code [2 * neuron + end]}; empty if all were observed throughout
    */
-  public record Trial(int task, int fold, double[] timesMs, int[] neurons, double[] counts) {
+  public record Trial(int task, int fold, double[] timesMs, int[] neurons, double[] counts, double[] observedMs) {
+    /** Times that differ by less are equal, ms. */
+    private static final double ROUNDING_MS = 1e-3;
+
+    /** A trial in which all neurons were observed throughout. */
+    public Trial(int task, int fold, double[] timesMs, int[] neurons, double[] counts) {
+      this(task, fold, timesMs, neurons, counts, new double[0]);
+    }
+
     /** A trial with single spikes. */
     public Trial(int task, int fold, double[] timesMs, int[] neurons) {
       this(task, fold, timesMs, neurons, new double[0]);
@@ -49,16 +60,26 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
 
     private Trial everyNth(int step) {
       Trial kept = only(spike -> neurons[spike] % step == 0);
-      return new Trial(task, fold, kept.timesMs, Arrays.stream(kept.neurons).map(neuron -> neuron / step).toArray(), kept.counts);
+      double[] observed = IntStream.range(0, observedMs.length).filter(i -> i / 2 % step == 0).mapToDouble(i -> observedMs[i]).toArray();
+      return new Trial(task, fold, kept.timesMs, Arrays.stream(kept.neurons).map(neuron -> neuron / step).toArray(), kept.counts, observed);
     }
 
-    private Trial ofTask(int number) {
-      return new Trial(number, fold, timesMs, neurons, counts);
+    /** The same trial as one of another task. */
+    public Trial ofTask(int number) {
+      return new Trial(number, fold, timesMs, neurons, counts, observedMs);
+    }
+
+    /** The same trial without the spikes outside of these observed times. */
+    public Trial observedOnly(double[] boundsMs) {
+      Trial all = new Trial(task, fold, timesMs, neurons, counts, boundsMs);
+      return all.isComplete() ? all : all.only(i -> timesMs[i] >= boundsMs[2 * neurons[i]] && timesMs[i] < boundsMs[2 * neurons[i] + 1]);
     }
 
     private Trial from(double beginMs) {
       Trial kept = only(spike -> timesMs[spike] >= beginMs);
-      return new Trial(task, fold, Arrays.stream(kept.timesMs).map(time -> time - beginMs).toArray(), kept.neurons, kept.counts);
+      return new Trial(
+          task, fold, Arrays.stream(kept.timesMs).map(time -> time - beginMs).toArray(), kept.neurons, kept.counts,
+          Arrays.stream(observedMs).map(time -> Math.max(0, time - beginMs)).toArray());
     }
 
     private Trial only(IntPredicate chosen) {
@@ -66,7 +87,32 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       return new Trial(
           task, fold, Arrays.stream(kept).mapToDouble(spike -> timesMs[spike]).toArray(),
           Arrays.stream(kept).map(spike -> neurons[spike]).toArray(),
-          counts.length == 0 ? counts : Arrays.stream(kept).mapToDouble(spike -> counts[spike]).toArray());
+          counts.length == 0 ? counts : Arrays.stream(kept).mapToDouble(spike -> counts[spike]).toArray(), observedMs);
+    }
+
+    /** Whether all neurons are known to have been observed throughout. */
+    public boolean isComplete() {
+      return observedMs.length == 0;
+    }
+
+    /** Whether a neuron was observed during the whole time, ms. */
+    public boolean observes(int neuron, double fromMs, double toMs) {
+      return isComplete() || observedMs[2 * neuron] <= fromMs + ROUNDING_MS && observedMs[2 * neuron + 1] >= toMs - ROUNDING_MS;
+    }
+
+    /** For how long a neuron was observed in a period of this length, ms. */
+    public double observedDurationMs(int neuron, double periodMs) {
+      return isComplete() ? periodMs : observedMs[2 * neuron + 1] - observedMs[2 * neuron];
+    }
+
+    /** The first bin in which a neuron was observed throughout. */
+    public int firstBin(int neuron, double binMs) {
+      return isComplete() ? 0 : (int) Math.ceil((observedMs[2 * neuron] - ROUNDING_MS) / binMs);
+    }
+
+    /** The bin after the last such one, among so many. */
+    public int endBin(int neuron, double binMs, int bins) {
+      return isComplete() ? bins : Math.min(bins, (int) ((observedMs[2 * neuron + 1] + ROUNDING_MS) / binMs));
     }
 
     /** Number of spikes at the time with this index. */
@@ -96,6 +142,11 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     return step == 1
         ? this
         : new SpikeTrains(Math.ceilDiv(neurons, step), periodMs, binMs, trials.stream().map(trial -> trial.everyNth(step)).toList());
+  }
+
+  /** Whether all neurons were observed throughout all trials. */
+  public boolean isComplete() {
+    return trials.stream().allMatch(Trial::isComplete);
   }
 
   /** Whether the activity was recorded in bins, so that single spikes are not known. */
@@ -151,9 +202,10 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       if (!(period > 0)) {
         throw new DataFileException(path, "its trials", "must end later than they and the stimulus begin");
       }
+      IntFunction<double[]> observed = PartlyObserved.read(file, folds.length, spikes.neurons());
       List<Trial> trials = new ArrayList<>();
       for (int trial = 0; trial < table.tasks().length; trial++) {
-        trials.add(trial(spikes, trial, folds[trial], table.startMs()[trial] + skip + edge, period));
+        trials.add(trial(spikes, trial, folds[trial], table.startMs()[trial] + skip + edge, period).observedOnly(observed.apply(trial)));
       }
       return new SpikeTrains(spikes.neurons(), period, trials);
     }
@@ -162,6 +214,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
   private static SpikeTrains binned(Hdf5File file) {
     TrialActivity activity = TrialActivity.read(file);
     double binMs = 1000 * activity.binS();
+    IntFunction<double[]> observed = PartlyObserved.read(file, activity.tasks().length, activity.neurons());
     List<Trial> trials = new ArrayList<>();
     int rows = 0;
     for (int trial = 0; trial < activity.tasks().length; trial++) {
@@ -173,7 +226,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
               activity.tasks()[trial], activity.folds()[trial],
               Arrays.stream(active).mapToDouble(i -> (i / activity.neurons() + 0.5) * binMs).toArray(),
               Arrays.stream(active).map(i -> i % activity.neurons()).toArray(),
-              Arrays.stream(active).mapToDouble(i -> ratesHz[i] * activity.binS()).toArray()));
+              Arrays.stream(active).mapToDouble(i -> ratesHz[i] * activity.binS()).toArray()).observedOnly(observed.apply(trial)));
     }
     return new SpikeTrains(activity.neurons(), rows * binMs, binMs, trials);
   }

@@ -91,7 +91,7 @@ public record StimulationEffect(
       throw new ConfigException("the network has no trials with stimulation " + condition.name() + "; test it again with --spikes all");
     }
     return IntStream.range(0, Math.min(with.meanHz.length, stimulated.meanHz.length))
-        .filter(neuron -> !condition.stimulates(neuron))
+        .filter(neuron -> !condition.stimulates(neuron) && !Double.isNaN(stimulated.meanHz[neuron] + undisturbed.meanHz[neuron]))
         .mapToObj(
             neuron -> new Change(
                 condition.task(), neuron, with.meanHz[neuron] - without.meanHz[neuron],
@@ -130,7 +130,8 @@ public record StimulationEffect(
   private static final class Rates {
     private final int trials;
     private final double[] meanHz;
-    private final double[] sumsOfSquares;
+    /** The rate of each neuron in the trials in which it was observed. */
+    private final double[][] observedHz;
 
     Rates(SpikeTrains spikes, int task, Stimulation stimulation, Predicate<Trial> chosen) {
       double seconds = (stimulation.toMs() - stimulation.fromMs()) / 1000;
@@ -142,19 +143,22 @@ public record StimulationEffect(
             boolean during = trial.timesMs()[spike] >= stimulation.fromMs() && trial.timesMs()[spike] < stimulation.toMs();
             own[trial.neurons()[spike]] += during ? trial.count(spike) / seconds : 0;
           }
+          Arrays.setAll(own, neuron -> trial.observes(neuron, stimulation.fromMs(), stimulation.toMs()) ? own[neuron] : Double.NaN);
           rates.add(own);
         }
       }
       trials = rates.size();
-      meanHz = new double[spikes.neurons()];
-      Arrays.setAll(meanHz, neuron -> rates.stream().mapToDouble(own -> own[neuron]).average().orElse(0));
-      sumsOfSquares = new double[spikes.neurons()];
-      Arrays.setAll(sumsOfSquares, neuron -> rates.stream().mapToDouble(own -> own[neuron] - meanHz[neuron]).map(d -> d * d).sum());
+      observedHz = IntStream.range(0, spikes.neurons())
+          .mapToObj(neuron -> rates.stream().mapToDouble(own -> own[neuron]).filter(hz -> !Double.isNaN(hz)).toArray())
+          .toArray(double[][]::new);
+      meanHz = Arrays.stream(observedHz).mapToDouble(own -> Arrays.stream(own).average().orElse(Double.NaN)).toArray();
     }
 
     /** Of the mean; NaN if there is only one trial. */
     double squaredError(int neuron) {
-      return trials > 1 ? sumsOfSquares[neuron] / trials / (trials - 1) : Double.NaN;
+      int count = observedHz[neuron].length;
+      double squares = Arrays.stream(observedHz[neuron]).map(hz -> hz - meanHz[neuron]).map(d -> d * d).sum();
+      return count > 1 ? squares / count / (count - 1) : Double.NaN;
     }
   }
 }

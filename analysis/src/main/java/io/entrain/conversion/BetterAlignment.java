@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Finds out whether the neurons follow an event more closely than the one that trials are aligned to. Then the mean over trials shows more
@@ -51,7 +52,11 @@ final class BetterAlignment {
    * @return empty if it does not show clearly more
    */
   static Optional<Double> gain(SpikeTrains spikes, double[] timesMs) {
-    boolean known = spikes.neurons() > 1 && Arrays.stream(timesMs).allMatch(Double::isFinite);
+    // The end of a trial that was observed in part would look like a response to the event before it.
+    boolean whole = spikes.trials().stream().allMatch(
+        trial -> IntStream.range(0, spikes.neurons())
+            .allMatch(neuron -> trial.observes(neuron, 0, spikes.periodMs()) || trial.observedDurationMs(neuron, spikes.periodMs()) == 0));
+    boolean known = whole && spikes.neurons() > 1 && Arrays.stream(timesMs).allMatch(Double::isFinite);
     return known ? new BetterAlignment(spikes, timesMs).gain() : Optional.empty();
   }
 

@@ -19,8 +19,8 @@ public record Conversion(
     notes = List.copyOf(notes);
   }
 
-  /** The same with another note. */
-  Conversion withNote(String note) {
-    return new Conversion(result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(Stream.of(note), notes.stream()).toList());
+  /** The same with other notes before its own. */
+  Conversion withNotes(List<String> others) {
+    return new Conversion(result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList());
   }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param conditions columns of the trials; trials with the same values are averaged to one task. Empty: all trials are one task
  * @param folds number of parts for cross-validation; 1: none
  * @param stimulations trials in which some neurons were stimulated; they become tasks of their own
+ * @param keepSilence whether long silences are real; otherwise they count as time in which units were not observed
  */
 public record ConversionSettings(
     String alignment,
@@ -25,7 +26,8 @@ public record ConversionSettings(
     Optional<String> trials,
     List<String> conditions,
     int folds,
-    List<StimulatedTrials> stimulations) {
+    List<StimulatedTrials> stimulations,
+    boolean keepSilence) {
   public ConversionSettings {
     conditions = List.copyOf(conditions);
     stimulations = List.copyOf(stimulations);
@@ -41,7 +43,7 @@ public record ConversionSettings(
       Optional<String> trials,
       List<String> conditions,
       int folds) {
-    this(alignment, window, binWidthS, smoothing, units, trials, conditions, folds, List.of());
+    this(alignment, window, binWidthS, smoothing, units, trials, conditions, folds, List.of(), false);
   }
 
   /** A time window, s from the event. */

@@ -6,6 +6,7 @@ import io.entrain.experiment.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
 import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.RecordedActivity;
 import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialActivity;
@@ -14,13 +15,17 @@ import io.entrain.recording.TrialSpikes;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
+import io.entrain.session.TrialSupport;
 import io.entrain.session.Trials;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -31,6 +36,7 @@ final class Converter {
 
   private final Recording recording;
   private final ConversionSettings settings;
+  private final Observation observation;
   private final TrialPlan plan;
   private final Timing timing;
   private final int reach;
@@ -38,7 +44,9 @@ final class Converter {
   private Converter(Recording recording, ConversionSettings settings) {
     this.recording = recording;
     this.settings = settings;
-    this.plan = TrialPlan.of(recording, settings);
+    TrialPlan all = TrialPlan.of(recording, settings);
+    this.observation = new Observation(recording, all, settings);
+    this.plan = observation.emptyTrials().isEmpty() ? all : TrialPlan.of(recording, settings, observation.emptyTrials());
     this.timing = new Timing(plan.window().fromS(), settings.binWidthS(), plan.rows());
     this.reach = settings.smoothing().reach(settings.binWidthS());
   }
@@ -58,13 +66,9 @@ final class Converter {
     if (recording.trials().count() > 0) {
       return recording;
     }
-    double start = recording instanceof BinnedRecording binned ? binned.startS()[0] : 0;
-    double stop = switch (recording) {
-      case BinnedRecording binned -> start + binned.bins() * binned.binWidthS();
-      case SpikeRecording spikes -> spikes.lastS();
-    };
+    double start = recording instanceof BinnedRecording ? recording.firstS() : 0;
     AttributeTable trial =
-        AttributeTable.ofRows(1).with(Trials.START, new double[] {start}).with(Trials.STOP, new double[] {stop});
+        AttributeTable.ofRows(1).with(Trials.START, new double[] {start}).with(Trials.STOP, new double[] {recording.lastS()});
     return recording.with(new Trials(trial));
   }
 
@@ -79,7 +83,9 @@ final class Converter {
     table = (table.has(RATE) ? table.with("recorded_rate", table.numbers(RATE)).without(RATE) : table)
         .with(RATE, Arrays.stream(rates).mapToDouble(unit -> Math.rint(unit.meanHz * 1000) / 1000).toArray());
     if (Arrays.stream(rates).anyMatch(unit -> unit.observed < 1)) {
-      table = table.with(TrialRates.OBSERVED, Arrays.stream(rates).mapToDouble(unit -> Math.rint(unit.observed * 1000) / 1000).toArray());
+      table = table.with(
+          TrialRates.OBSERVED, Arrays.stream(rates)
+              .mapToDouble(unit -> Math.min(Math.rint(unit.observed * 1000), unit.observed < 1 ? 999 : 1000) / 1000).toArray());
     }
     Choice choice = new Choice(units);
     for (int unit = 0; unit < units; unit++) {
@@ -94,7 +100,7 @@ final class Converter {
     }
     int[] kept = choice.kept();
     if (kept.length == 0) {
-      throw new ConfigException("no unit is left: " + choice.dropped().keySet());
+      throw new ConfigException("no unit is left: " + choice.dropped().keySet() + observedWindow(rates));
     }
     List<Fold> folds = new ArrayList<>();
     for (int fold = 0; settings.folds() > 1 && fold < settings.folds(); fold++) {
@@ -110,14 +116,47 @@ final class Converter {
             stimulations(table.select(kept)), provenance);
     int[] trials = IntStream.range(0, plan.tasks().size()).map(plan::trials).toArray();
     List<String> notes = new ArrayList<>(plan.notes());
+    notes.addAll(observation.notes());
     windows.flatMap(this::silence).ifPresent(notes::add);
-    if (recording instanceof SpikeRecording spikes) {
+    if (recording instanceof SpikeRecording spikes && !settings.keepSilence()) {
       shortTrials(spikes, kept, used).ifPresent(notes::add);
+    }
+    long partly = Arrays.stream(kept).filter(unit -> rates[unit].observed < 1).count();
+    if (partly > 0) {
+      notes.add(
+          partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
+              + (partly < kept.length ? ". --keep-units 'observed == 1' leaves them out" : ""));
     }
     return new Conversion(result, table, choice, plan.choice(), trials, notes);
   }
 
-  /** Says that trials end inside the window, if nothing seems to have been recorded after their ends. */
+  /** Names the longest window in which some unit was observed; an empty text if that is all of the present one, or none of it. */
+  private String observedWindow(UnitRates[] rates) {
+    int[] rows = Arrays.stream(rates).map(unit -> longestRun(unit::hasData)).max(Comparator.comparingInt(run -> run[1] - run[0]))
+        .orElse(new int[2]);
+    IntFunction<String> time = row -> AttributeTable.cell(Math.rint(1e6 * (timing.startS() + row * timing.binWidthS())) / 1e6) + "s";
+    return rows[0] == rows[1] || rows[1] - rows[0] == plan.rows()
+        ? ""
+        : "; nothing was recorded in the rest of it, so choose --window " + time.apply(rows[0]) + ":" + time.apply(rows[1])
+            + ", or --keep-silence if the silence there is real";
+  }
+
+  /** The first row of the longest run of rows that pass a test, and the row after its last one. */
+  private int[] longestRun(IntPredicate test) {
+    int[] longest = new int[2];
+    int from = 0;
+    for (int row = 0; row < plan.rows(); row++) {
+      if (!test.test(row)) {
+        from = row + 1;
+      } else if (row + 1 - from > longest[1] - longest[0]) {
+        longest[0] = from;
+        longest[1] = row + 1;
+      }
+    }
+    return longest;
+  }
+
+  /** Says that trials end inside the window, if nothing follows their ends but they are too few for {@link TrialSupport}. */
   private Optional<String> shortTrials(SpikeRecording spikes, int[] kept, int[] used) {
     if (!recording.trials().table().has(Trials.STOP)) {
       return Optional.empty();
@@ -173,19 +212,27 @@ final class Converter {
     }).toList();
   }
 
-  /** What the kept units did in each trial, task by task. Binned activity is left out if there are gaps, or too much for an array. */
+  /** What the kept units did in each trial, task by task. Binned activity is left out if it is too much for an array. */
   private Optional<RecordedActivity> activity(UnitRates[] rates, int[] kept, int[] trials, Optional<SpikeWindows> spikes) {
     int[] tasks = Arrays.stream(trials).map(trial -> plan.task()[trial]).toArray();
     int[] folds = Arrays.stream(trials).map(trial -> plan.fold()[trial]).toArray();
-    if (spikes.isPresent()) {
-      SpikeWindows windows = spikes.get();
-      return Optional.of(new TrialSpikes(1000 * windows.lengthS(), tasks, folds, windows.counts(), windows::sorted));
+    if (spikes.isEmpty() && (long) trials.length * plan.rows() * kept.length > Integer.MAX_VALUE / 2) {
+      return Optional.empty();
     }
+    RecordedActivity activity = spikes.isPresent()
+        ? new TrialSpikes(1000 * spikes.get().lengthS(), tasks, folds, spikes.get().counts(), spikes.get()::sorted)
+        : new TrialActivity(kept.length, timing.binWidthS(), tasks, folds, index -> ratesHz(trials[index], kept));
     boolean gaps = Arrays.stream(kept).anyMatch(unit -> rates[unit].observed < 1);
-    boolean tooLarge = (long) trials.length * plan.rows() * kept.length > Integer.MAX_VALUE / 2;
-    return gaps || tooLarge
-        ? Optional.empty()
-        : Optional.of(new TrialActivity(kept.length, timing.binWidthS(), tasks, folds, index -> ratesHz(trials[index], kept)));
+    return Optional.of(gaps ? new PartlyObserved(activity, trials.length, index -> observedMs(trials[index], kept)) : activity);
+  }
+
+  /** The longest time in a trial in which each of the kept units was observed, as {@link PartlyObserved} stores it. */
+  private double[] observedMs(int trial, int[] kept) {
+    double[] counts = new double[plan.rows()];
+    return Arrays.stream(kept).flatMap(unit -> {
+      observation.count(trial, unit, plan.zeroS()[trial] + timing.startS(), counts);
+      return Arrays.stream(longestRun(row -> !Double.isNaN(counts[row])));
+    }).mapToDouble(row -> 1000 * row * timing.binWidthS()).toArray();
   }
 
   /** The rates of the kept units in a trial, {@code [row * units + unit]}. */
@@ -193,8 +240,7 @@ final class Converter {
     float[] rates = new float[plan.rows() * kept.length];
     double[] counts = new double[plan.rows()];
     for (int column = 0; column < kept.length; column++) {
-      Arrays.fill(counts, 0);
-      recording.count(trial, kept[column], plan.zeroS()[trial] + timing.startS(), timing.binWidthS(), counts);
+      observation.count(trial, kept[column], plan.zeroS()[trial] + timing.startS(), counts);
       for (int row = 0; row < counts.length; row++) {
         rates[row * kept.length + column] = (float) (counts[row] / timing.binWidthS());
       }
@@ -254,8 +300,7 @@ final class Converter {
       for (int trial = 0; trial < plan.task().length; trial++) {
         int task = plan.task()[trial];
         if (task >= 0) {
-          Arrays.fill(counts, 0);
-          recording.count(trial, unit, plan.zeroS()[trial] + timing.startS() - reach * timing.binWidthS(), timing.binWidthS(), counts);
+          observation.count(trial, unit, plan.zeroS()[trial] + timing.startS() - reach * timing.binWidthS(), counts);
           add(counts, spikes[task][plan.fold()[trial]], measured[task][plan.fold()[trial]]);
           total += Arrays.stream(counts, reach, reach + plan.rows()).filter(count -> !Double.isNaN(count)).sum();
           binsWithData += (int) Arrays.stream(counts, reach, reach + plan.rows()).filter(count -> !Double.isNaN(count)).count();
@@ -267,10 +312,13 @@ final class Converter {
       observed = (double) binsWithData / ((long) used * plan.rows());
     }
 
-    /** Whether each bin of each task has data, also if one fold is left out. */
     private boolean isComplete() {
-      return Arrays.stream(trials).flatMap(Arrays::stream)
-          .allMatch(fold -> Arrays.stream(fold, reach, reach + plan.rows()).allMatch(count -> count > 0));
+      return IntStream.range(0, plan.rows()).allMatch(this::hasData);
+    }
+
+    /** Whether a row has data in each fold of each task. */
+    private boolean hasData(int row) {
+      return Arrays.stream(trials).flatMap(Arrays::stream).allMatch(fold -> fold[reach + row] > 0);
     }
 
     private static void add(double[] counts, float[] sums, int[] trials) {

@@ -42,26 +42,29 @@ final class EarlyDifference {
       for (int spike = 0; spike < own.timesMs().length && own.timesMs()[spike] < untilMs; spike++) {
         counts[trial][own.neurons()[spike]] += own.count(spike);
       }
+      double[] ofTrial = counts[trial];
+      Arrays.setAll(ofTrial, neuron -> own.observes(neuron, 0, untilMs) ? ofTrial[neuron] : Double.NaN);
     }
     for (int neuron = 0; neuron < spikes.neurons(); neuron++) {
       standardise(neuron);
     }
     for (double[] ofTrial : counts) {
-      double common = Arrays.stream(ofTrial).average().orElse(0);
-      Arrays.setAll(ofTrial, neuron -> ofTrial[neuron] - common);
+      double common = Arrays.stream(ofTrial).filter(count -> !Double.isNaN(count)).average().orElse(0);
+      Arrays.setAll(ofTrial, neuron -> Double.isNaN(ofTrial[neuron]) ? 0 : ofTrial[neuron] - common);
     }
   }
 
   private void standardise(int neuron) {
     double sum = 0;
     double squares = 0;
-    for (double[] ofTrial : counts) {
+    double[][] observed = Arrays.stream(counts).filter(ofTrial -> !Double.isNaN(ofTrial[neuron])).toArray(double[][]::new);
+    for (double[] ofTrial : observed) {
       sum += ofTrial[neuron];
       squares += ofTrial[neuron] * ofTrial[neuron];
     }
-    double mean = sum / counts.length;
+    double mean = sum / observed.length;
     double deviation = Math.sqrt(squares - sum * mean);
-    for (double[] ofTrial : counts) {
+    for (double[] ofTrial : observed) {
       ofTrial[neuron] = deviation > 0 ? (ofTrial[neuron] - mean) / deviation : 0;
     }
   }

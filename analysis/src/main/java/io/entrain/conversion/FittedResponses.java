@@ -35,7 +35,7 @@ final class FittedResponses {
     byName().values().forEach(own -> {
       List<Integer> tasks = own.stream().map(Stimulation::task).toList();
       List<Trial> ofTasks = trials.trials().stream().filter(trial -> tasks.contains(trial.task()))
-          .map(trial -> new Trial(tasks.indexOf(trial.task()), trial.fold(), trial.timesMs(), trial.neurons(), trial.counts())).toList();
+          .map(trial -> trial.ofTask(tasks.indexOf(trial.task()))).toList();
       SpikeTrains stimulated = new SpikeTrains(trials.neurons(), trials.periodMs(), trials.binMs(), ofTasks);
       changed.add(
           new Changed(

@@ -8,9 +8,10 @@ import io.entrain.experiment.ProgressListener;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
 import io.entrain.recording.TrialEvents;
+import io.entrain.session.BinnedRecording;
+import io.entrain.session.Misreading;
 import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.Recording;
-import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.ReadingLog;
 import io.entrain.session.format.ReadingOptions;
@@ -22,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A recording that was read and checked.
@@ -51,11 +54,18 @@ public record RecordingSource(
    *
    * @param trials table of the trials, as a CSV file, or an NWB file that has them; empty: those of the recording
    * @param unitGiven whether the user said in which unit the times are; then it is not questioned
-   * @throws ConfigException if the options do not fit the files, or the times are probably not in seconds
+   * @throws ConfigException if the options do not fit the files, or the result cannot be true
    */
   public static RecordingSource read(
       Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
-    return naming(path, () -> readFiles(path, trials, options, unitGiven, progress));
+    return naming(path, () -> readFiles(path, trials, options, unitGiven, progress, finding -> {
+      throw new ConfigException(finding);
+    }));
+  }
+
+  /** As {@link #read}, for a first look: a result that cannot be true gives a note, not an error. */
+  public static RecordingSource inspect(Path path, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
+    return naming(path, () -> readFiles(path, Optional.empty(), options, unitGiven, progress, UnaryOperator.identity()));
   }
 
   /** Takes a step. If it fails because settings do not fit the recording, the message names the recording. */
@@ -67,24 +77,24 @@ public record RecordingSource(
     }
   }
 
+  /** {@code onMisreading}: turns a sign that the files were misread into a note, or throws. */
   private static RecordingSource readFiles(
-      Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
+      Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress,
+      UnaryOperator<String> onMisreading) {
     progress.advanced("reading", 0, 1);
     RecordingFormat format = RecordingFormat.of(path);
     ReadingLog log = new ReadingLog();
-    Recording recording = format.open(path, options, log);
-    if (trials.isPresent()) {
-      recording = recording.with(TrialFile.read(trials.get(), options, log));
-    }
-    Optional<PlausibilityChecks.Finding> unit = unitGiven ? Optional.empty() : PlausibilityChecks.timeUnit(recording);
-    if (unit.isPresent()) {
-      throw new ConfigException(unit.get().toString());
-    }
-    boolean sure = recording instanceof SpikeRecording ? unitGiven : options.values().isPresent();
-    PlausibilityChecks.highRate(recording).filter(_ -> !sure).ifPresent(finding -> {
-      throw new ConfigException(finding.toString());
-    });
-    List<String> notes = new ArrayList<>(log.notes());
+    ReadingLog ofTrials = new ReadingLog();
+    Optional<Trials> separate = trials.map(file -> TrialFile.read(file, options, ofTrials));
+    Recording read = format.open(path, separate.map(options::withNumbersOf).orElse(options), log);
+    log.addAll(ofTrials);
+    Recording joined = separate.map(read::with).orElse(read);
+    double offsetS = options.trials().clockOffsetS();
+    Recording recording = offsetS == 0 ? joined : joined.shifted(offsetS);
+    boolean unitKnown = unitGiven || recording instanceof BinnedRecording && options.binWidthS().isPresent();
+    List<String> notes = new ArrayList<>();
+    Misreading.of(recording, unitKnown, log.assumed()).map(Object::toString).map(onMisreading).ifPresent(notes::add);
+    notes.addAll(log.notes());
     PlausibilityChecks.of(recording).forEach(finding -> notes.add(finding.toString()));
     progress.advanced("reading", 1, 1);
     return new RecordingSource(path, format.name(), recording, log.files(), notes, log.parts());
@@ -113,6 +123,9 @@ public record RecordingSource(
         .put("keep_trials", settings.trials().orElse(""))
         .put("by", String.join(",", settings.conditions()))
         .put("folds", settings.folds());
+    if (settings.keepSilence()) {
+      json.withObject("/settings").put("keep_silence", true);
+    }
     ArrayNode stimulations = settings.stimulations().isEmpty() ? mapper.createArrayNode() : json.withArray("/settings/stimulations");
     settings.stimulations().forEach(
         each -> stimulations.addObject().put("name", each.name()).put("trials", each.trials()).put("units", each.units())
@@ -126,12 +139,16 @@ public record RecordingSource(
    * @param program name and version of the program, which are stored with the result
    */
   public Conversion convert(String program, ConversionSettings settings, ProgressListener progress) {
-    return naming(path, () -> {
-      Optional<Trials> moved = recording.trials().withBeginnings(settings.alignment());
-      Recording aligned = moved.map(recording::with).orElse(recording);
-      Conversion conversion = Converter.convert(aligned, settings, provenance(program, settings), progress);
-      String note = settings.alignment() + " counts from the beginning of each trial, so " + Trials.START + " is added";
-      return moved.isEmpty() ? conversion : conversion.withNote(note);
-    });
+    try {
+      List<String> found = new ArrayList<>();
+      Recording prepared = Preparation.of(recording, settings, found::add);
+      return Converter.convert(prepared, settings, provenance(program, settings), progress).withNotes(found);
+    } catch (ConfigException e) {
+      // A column that is missing may be one that could not be read.
+      boolean missing = String.valueOf(e.getMessage()).contains("column");
+      String omitted =
+          notes.stream().filter(note -> missing && ReadingLog.isOmission(note)).map(note -> ". " + note).collect(Collectors.joining());
+      throw new ConfigException(path + ": " + e.getMessage() + omitted, e);
+    }
   }
 }

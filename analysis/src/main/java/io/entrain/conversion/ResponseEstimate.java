@@ -174,8 +174,10 @@ final class ResponseEstimate {
       }
     }
     int n = trials.size();
-    return new Spectrum(
-        map((f, i) -> sum[f][i] / n), map((f, i) -> (squares[f][i] - sum[f][i] * sum[f][i] / n) / ((double) n * (n - 1))));
+    Spectrum spectrum =
+        new Spectrum(map((f, i) -> sum[f][i] / n), map((f, i) -> (squares[f][i] - sum[f][i] * sum[f][i] / n) / ((double) n * (n - 1))));
+    ObservedMeans.of(trials, neurons, rows, binMs, cosines).forEach(partial -> partial.writeTo(spectrum.mean(), spectrum.noise()));
+    return spectrum;
   }
 
   /** The coefficients of each task after the filter. */

@@ -5,15 +5,17 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.files.SafeText;
+import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The trials that are used, each with its time, task and fold.
@@ -36,6 +38,10 @@ record TrialPlan(
     List<StimulatedTask> stimulated,
     List<String> notes) {
   private static final int MAX_ROWS = 100_000;
+  private static final String OUTSIDE = "the window is outside of the recording";
+  /** A few trials at the ends of a session are often not recorded. */
+  private static final double MAX_OUTSIDE = 0.1;
+  private static final int MAX_REASONS = 5;
   private static final Pattern MISSING = Pattern.compile("nan|n/?a|null|none|-", Pattern.CASE_INSENSITIVE);
 
   /**
@@ -44,6 +50,11 @@ record TrialPlan(
    * @throws ConfigException if an event or condition does not exist, the window is invalid, or no trial is left
    */
   static TrialPlan of(Recording recording, ConversionSettings settings) {
+    return of(recording, settings, new BitSet());
+  }
+
+  /** The same without some trials in which no unit fires. */
+  static TrialPlan of(Recording recording, ConversionSettings settings, BitSet empty) {
     AttributeTable table = recording.trials().table();
     Choice choice = new Choice(table.rows());
     settings.trials().ifPresent(condition -> choice.keep(table.matching("--keep-trials", condition), "not " + condition));
@@ -54,17 +65,41 @@ record TrialPlan(
         choice.drop(trial, reason(table, settings.alignment(), trial));
       }
     }
-    Window window = settings.window().orElseGet(() -> untilEnd(recording.trials(), zeroS, choice, settings.binWidthS()));
+    Window window = settings.window().orElseGet(() -> untilEnd(recording, zeroS, choice, settings.binWidthS()));
     int rows = rows(window, settings.binWidthS());
     times(recording, zeroS, choice, settings.alignment(), window).requirePossible(zeroS);
-    for (int trial = 0; trial < zeroS.length; trial++) {
-      if (choice.isKept(trial) && !recording.covers(trial, zeroS[trial] + window.fromS(), zeroS[trial] + window.toS())) {
-        choice.drop(trial, "the window is outside of the recording");
-      }
-    }
-    List<String> notes = times(recording, zeroS, choice, settings.alignment(), window).notes();
+    List<String> notes = new ArrayList<>();
+    dropUncovered(recording, zeroS, window, choice, settings.alignment()).ifPresent(notes::add);
+    empty.stream().forEach(trial -> choice.drop(trial, "no unit fires, as in a gap of the recording (--keep-silence keeps them)"));
+    notes.addAll(times(recording, zeroS, choice, settings.alignment(), window).notes());
     StimulatedGroups stimulations = new StimulatedGroups(recording.trials(), zeroS, settings.stimulations());
     return group(table, choice, settings, window, rows, zeroS, stimulations, notes);
+  }
+
+  /**
+   * Drops the trials without data. If some are outside of the recording, returns both ranges of times.
+   *
+   * @throws ConfigException if all are
+   */
+  private static Optional<String> dropUncovered(Recording recording, double[] zeroS, Window window, Choice choice, String event) {
+    int[] kept = choice.kept();
+    double firstS = recording.firstS();
+    double lastS = recording.lastS();
+    int outside = 0;
+    for (int trial : kept) {
+      double fromS = zeroS[trial] + window.fromS();
+      double toS = zeroS[trial] + window.toS();
+      if (!recording.covers(trial, fromS, toS)) {
+        boolean inGap = recording.hasOneClock() && fromS >= firstS && toS <= lastS;
+        choice.drop(trial, inGap ? "no unit was observed in the window" : OUTSIDE);
+        outside += inGap ? 0 : 1;
+      }
+    }
+    String ranges = new WindowChecks(recording, event, Arrays.stream(kept).mapToDouble(trial -> zeroS[trial]).toArray(), window).ranges();
+    if (outside > 0 && outside == kept.length) {
+      throw new ConfigException("no trial is left: " + reasons(choice) + "; " + ranges);
+    }
+    return outside > MAX_OUTSIDE * kept.length ? Optional.of("trials-outside: " + ranges) : Optional.empty();
   }
 
   private static WindowChecks times(Recording recording, double[] zeroS, Choice choice, String event, Window window) {
@@ -86,17 +121,26 @@ record TrialPlan(
     }
   }
 
-  /** The window from the event to the end of the shortest trial, in whole bins. */
-  private static Window untilEnd(Trials trials, double[] zeroS, Choice choice, double binWidthS) {
-    double[] stops = trials.event(Trials.STOP);
-    double shortest = Arrays.stream(choice.kept()).mapToDouble(trial -> stops[trial] - zeroS[trial]).min().orElse(Double.NaN);
-    double bins = Math.floor(shortest / binWidthS + 1e-6);
+  /** The window from the event, or from the beginning of a time axis around it, to the end of the shortest trial, in whole bins. */
+  private static Window untilEnd(Recording recording, double[] zeroS, Choice choice, double binWidthS) {
+    double[] stops = recording.trials().event(Trials.STOP);
+    double fromS = recording instanceof BinnedRecording binned && !binned.hasOneClock() && Arrays.equals(zeroS, binned.zeroS())
+        ? binned.firstS()
+        : 0;
+    double[] starts = recording.trials().event(Trials.START);
+    // A trial without any data, such as one that is all NaN, has no length, and is left out later.
+    double shortest = Arrays.stream(choice.kept())
+        .filter(trial -> stops[trial] != starts[trial])
+        .mapToDouble(trial -> stops[trial] - zeroS[trial])
+        .min()
+        .orElse(Double.NaN);
+    double bins = Math.floor((shortest - fromS) / binWidthS + 1e-6);
     if (!(bins >= 1)) {
       throw new ConfigException(
           "--window: must be given, such as -1s:2s, because "
               + (Double.isNaN(shortest) ? "the end of the trials is not known" : "some trials end before the event, or right after it"));
     }
-    return new Window(0, bins * binWidthS);
+    return new Window(fromS, fromS + bins * binWidthS);
   }
 
   private static int rows(Window window, double binWidthS) {
@@ -218,8 +262,7 @@ record TrialPlan(
   private static String reasons(Choice choice) {
     return choice.count() == 0
         ? "the recording has none"
-        : choice.dropped().entrySet().stream().map(entry -> entry.getValue().size() + " " + entry.getKey())
-            .collect(Collectors.joining(", "));
+        : SafeText.list(List.copyOf(choice.dropped().entrySet()), MAX_REASONS, entry -> entry.getValue().size() + " " + entry.getKey());
   }
 
   /** Undisturbed trials come first. */

@@ -9,7 +9,9 @@ import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Checks the windows of the trials before anything is computed: an event on another clock than the spikes gives every trial the same ones.
@@ -55,7 +57,22 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
   }
 
   private boolean hasOneClock() {
-    return recording instanceof SpikeRecording || recording instanceof BinnedRecording binned && binned.startS().length == 1;
+    return recording instanceof SpikeRecording || recording.hasOneClock();
+  }
+
+  /** Says which times the events and the activity have, and what may make them agree. */
+  String ranges() {
+    if (!recording.hasOneClock()) {
+      return recording instanceof BinnedRecording
+          ? String.format(Locale.ROOT, "the time axis of each trial goes from %.6g s to %.6g s", recording.firstS(), recording.lastS())
+          : "the spikes are listed by trial, on clocks that show 0 at " + Trials.START;
+    }
+    DoubleSummaryStatistics events = Arrays.stream(zeroS).summaryStatistics();
+    return String.format(
+        Locale.ROOT,
+        "%s goes from %.2f s to %.2f s, and the activity from %.2f s to %.2f s. If the events have another unit, give it with "
+            + "--event-time-unit, such as ms or 30000Hz; if they have another clock, move the activity with --clock-offset",
+        event, events.getMin(), events.getMax(), recording.firstS(), recording.lastS());
   }
 
   /** What the user should know about the windows. */
@@ -69,7 +86,7 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     for (int trial = 1; trial < ordered.length; trial++) {
       overlapping += ordered[trial] + window.fromS() < ordered[trial - 1] + window.toS() - ROUNDING_S ? 1 : 0;
     }
-    double end = recording instanceof SpikeRecording spikes ? spikes.lastS() : Double.POSITIVE_INFINITY;
+    double end = recording instanceof SpikeRecording && recording.hasOneClock() ? recording.lastS() : Double.POSITIVE_INFINITY;
     long late = Arrays.stream(zeroS).filter(time -> time + window.toS() > end + 1).count();
     List<String> notes = new ArrayList<>();
     if (overlapping > 0) {

@@ -11,12 +11,16 @@ import java.util.stream.IntStream;
  *
  * @param tasks task of each trial, from 0
  */
-record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks) {
+record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks, JointObservation observation) {
   static BinnedTrials of(SpikeTrains spikes) {
     int neurons = spikes.neurons();
-    int bins = (int) (spikes.periodMs() / SpikeCounts.BIN_MS + 1e-6);
-    List<SpikeCounts> counts = spikes.trials().parallelStream().map(trial -> SpikeCounts.of(trial, neurons, bins)).toList();
-    return new BinnedTrials(neurons, bins, counts, spikes.trials().stream().mapToInt(Trial::task).toArray());
+    JointObservation observation = new JointObservation(spikes);
+    int bins = observation.endBin();
+    List<SpikeCounts> counts = IntStream.range(0, spikes.trials().size()).parallel()
+        .mapToObj(
+            i -> SpikeCounts.of(spikes.trials().get(i), neurons, observation.firstBin(), bins, neuron -> observation.observes(i, neuron)))
+        .toList();
+    return new BinnedTrials(neurons, bins, counts, spikes.trials().stream().mapToInt(Trial::task).toArray(), observation);
   }
 
   int trials() {
@@ -28,11 +32,19 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
     return IntStream.range(0, trials()).filter(trial -> tasks[trial] == task).toArray();
   }
 
+  /** In how many of these trials each neuron was observed. */
+  int[] observed(int[] chosen) {
+    return IntStream.range(0, neurons)
+        .map(neuron -> (int) Arrays.stream(chosen).filter(trial -> observation.observes(trial, neuron)).count())
+        .toArray();
+  }
+
   /** Mean counts in the trials of a task, [neuron][bin]; 0 if it has none. */
   double[][] mean(int task) {
     double[][] mean = new double[neurons][bins];
     int[] own = ofTask(task);
-    Arrays.stream(own).forEach(trial -> counts.get(trial).addTo(mean, 1.0 / own.length));
+    int[] observed = observed(own);
+    Arrays.stream(own).forEach(trial -> counts.get(trial).addTo(mean, neuron -> 1.0 / observed[neuron]));
     return mean;
   }
 
@@ -47,9 +59,9 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
         }
       }
     }
-    double seconds = chosen.length * (double) bins * SpikeCounts.BIN_MS / 1000;
+    int[] observed = observed(chosen);
     for (int neuron = 0; neuron < neurons; neuron++) {
-      rates[neuron] /= seconds;
+      rates[neuron] /= Math.max(1, observed[neuron]) * (double) (bins - observation.firstBin()) * SpikeCounts.BIN_MS / 1000;
     }
     return rates;
   }

@@ -26,6 +26,8 @@ public final class CouplingEstimator {
   private static final int FOLDS = 5;
   /** Fewest trials that must be left out, to know how much the prediction differs from trial to trial. */
   private static final int FEWEST_LEFT_OUT = 4;
+  /** Two neurons that were observed together in fewer trials get no coupling. */
+  private static final int MIN_JOINT_TRIALS = 10;
   /** With more neurons, the choice is made with the couplings onto so many of them. */
   private static final int MOST_TARGETS = 256;
   /** By how many standard errors the couplings must predict better than nothing. */
@@ -123,7 +125,8 @@ public final class CouplingEstimator {
     }
     return new Determined(
         new Couplings(
-            best.tauMs, couplings, signs, best.oneSign, regression.ratesHz, regression.covariance.atAnyTime(), best.explained.value(),
+            best.tauMs, couplings, signs, best.oneSign, regression.ratesHz,
+            trials.observation().whileObserved(regression.covariance.atAnyTime()), best.explained.value(),
             best.explained.error()));
   }
 
@@ -249,13 +252,20 @@ public final class CouplingEstimator {
     private double[] couplings(int target, int[] signs) {
       Range[] ranges = new Range[signs.length];
       double[] products = new double[signs.length];
+      JointObservation observation = trials.observation();
+      int least = Math.min(MIN_JOINT_TRIALS, trials.trials());
       for (int i = 0; i < signs.length; i++) {
-        boolean related = deviations[i] > 0 && i != target && !isSameNeuron(i, target);
+        boolean related = deviations[i] > 0 && i != target && !isSameNeuron(i, target) && observation.together(i, target) >= least;
         ranges[i] = related ? Range.ofSign(signs[i]) : Range.ZERO;
         products[i] = related ? covariance.withRates()[target][i] / deviations[i] : 0;
       }
       double[] couplings = lasso.solve(products, ranges);
-      Arrays.setAll(couplings, i -> couplings[i] == 0 ? 0 : couplings[i] / deviations[i]);
+      // The variance of a trace comes from all trials of its neuron, but its product with the target only from those of both.
+      Arrays.setAll(
+          couplings,
+          i -> couplings[i] == 0
+              ? 0
+              : couplings[i] / deviations[i] * ((double) observation.together(i, i) / observation.together(i, target)));
       return couplings;
     }
 

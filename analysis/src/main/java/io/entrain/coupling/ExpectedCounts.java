@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
  * fluctuation. Neurons that drift together would otherwise seem to drive one another.
  *
  * <p>The slow changes of a task are the first cosines over its trials, separately for each neuron and bin. They are estimated from some of
- * the trials, and known for all, also for those in between.
+ * the trials, and known for all, also for those in between. If the observed neurons change, this is done for each of the strata of
+ * {@link JointObservation} in place of each task.
  */
 final class ExpectedCounts {
   /** One cosine for so many trials: each removes as much of the fluctuations as one trial contains. */
@@ -36,8 +37,10 @@ final class ExpectedCounts {
   ExpectedCounts(BinnedTrials trials, boolean[] fitted) {
     this.trials = trials;
     this.fitted = fitted.clone();
-    for (int task : Arrays.stream(trials.tasks()).distinct().sorted().toArray()) {
-      strengths(trials.ofTask(task)).forEach(ofTrial -> components.add(new Component(ofTrial, sum(ofTrial))));
+    int[] strata = trials.observation().strata();
+    for (int stratum : Arrays.stream(strata).distinct().sorted().toArray()) {
+      strengths(IntStream.range(0, strata.length).filter(trial -> strata[trial] == stratum).toArray())
+          .forEach(ofTrial -> components.add(new Component(ofTrial, sum(ofTrial))));
     }
   }
 
@@ -88,13 +91,18 @@ final class ExpectedCounts {
    */
   SpikeCounts change(int stimulated, int undisturbed) {
     double[][] change = new double[trials.neurons()][trials.bins()];
-    int count = (int) Arrays.stream(trials.ofTask(stimulated)).filter(trial -> fitted[trial]).count();
-    for (int task : new int[] {stimulated, undisturbed}) {
-      int[] own = Arrays.stream(trials.ofTask(task)).filter(trial -> fitted[trial]).toArray();
-      double factor = (task == stimulated ? 1 : -1) * Math.sqrt(count) / own.length;
-      Arrays.stream(own).forEach(trial -> trials.counts().get(trial).addTo(change, factor));
-    }
+    int[] with = Arrays.stream(trials.ofTask(stimulated)).filter(trial -> fitted[trial]).toArray();
+    int[] without = Arrays.stream(trials.ofTask(undisturbed)).filter(trial -> fitted[trial]).toArray();
+    int[] counts = trials.observed(with);
+    int[] controls = trials.observed(without);
+    Arrays.stream(with)
+        .forEach(trial -> trials.counts().get(trial).addTo(change, i -> controls[i] == 0 ? 0 : Math.sqrt(counts[i]) / counts[i]));
+    Arrays.stream(without).forEach(trial -> trials.counts().get(trial).addTo(change, i -> -Math.sqrt(counts[i]) / controls[i]));
     return SpikeCounts.of(change);
+  }
+
+  boolean observes(int trial, int neuron) {
+    return trials.observation().observes(trial, neuron);
   }
 
   /** Indices of the fitted trials. */

@@ -82,6 +82,14 @@ public final class LinearModel {
     return new Influence(meanProduct(sent, received), meanProduct(reversed(sent), reversed(received)));
   }
 
+  /** The fraction of the trials in which a neuron of one set and one of the other were both observed, on average over such pairs. */
+  public double observedTogether(int[] some, int[] others) {
+    JointObservation observation = trials.observation();
+    int all = observation.trials();
+    return Arrays.stream(some).flatMap(one -> Arrays.stream(others).map(other -> observation.together(one, other))).average().orElse(all)
+        / all;
+  }
+
   /** How much a lasting input to each neuron of a group raises the mean rate of the group, on average over the time that it lasts. */
   private double[] sensitivities(int[] group, double durationMs) {
     int steps = (int) Math.max(1, Math.rint(durationMs / SpikeCounts.BIN_MS));

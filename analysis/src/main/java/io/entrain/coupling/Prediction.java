@@ -46,6 +46,9 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         }
       }
       for (int i = 0; i < targets.length; i++) {
+        if (!expected.observes(trials[trial], targets[i])) {
+          continue;
+        }
         double[] fluctuation = summed(actual[targets[i]], together);
         double[] prediction = summed(predicted[i], together);
         sums.squares[trial][i] = Vectors.dot(fluctuation, fluctuation);

@@ -2,6 +2,8 @@ package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * Numbers of spikes in the bins of a trial, or a weighted sum of them over trials. Only bins with spikes are stored, those of neuron
@@ -11,12 +13,12 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
   /** Width of the bins, ms. */
   static final double BIN_MS = 10;
 
-  /** Counts the spikes of a trial in its first bins. */
-  static SpikeCounts of(Trial trial, int neurons, int bins) {
+  /** Counts the spikes of a trial in the bins {@code firstBin} to {@code bins - 1}, of the observed neurons only. */
+  static SpikeCounts of(Trial trial, int neurons, int firstBin, int bins, IntPredicate observed) {
     double[][] counts = new double[neurons][bins];
     for (int spike = 0; spike < trial.neurons().length; spike++) {
       int bin = (int) (trial.timesMs()[spike] / BIN_MS);
-      if (bin < bins) {
+      if (bin >= firstBin && bin < bins && observed.test(trial.neurons()[spike])) {
         counts[trial.neurons()[spike]][bin] += trial.count(spike);
       }
     }
@@ -59,7 +61,13 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
 
   /** Adds the counts, multiplied by a factor, to those in {@code dense[neuron][bin]}. */
   void addTo(double[][] dense, double factor) {
+    addTo(dense, _ -> factor);
+  }
+
+  /** The same with a factor for each neuron. */
+  void addTo(double[][] dense, IntToDoubleFunction ofNeuron) {
     for (int neuron = 0; neuron < neurons(); neuron++) {
+      double factor = ofNeuron.applyAsDouble(neuron);
       for (int i = offsets[neuron]; i < offsets[neuron + 1]; i++) {
         dense[neuron][bins[i]] += factor * counts[i];
       }

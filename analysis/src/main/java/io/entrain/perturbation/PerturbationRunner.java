@@ -209,7 +209,8 @@ public final class PerturbationRunner {
       List<InputBalance> balances =
           spikes.totals().stream()
               .map(totals -> InputBalance.of(network.model(), network.part().learned().weights(), totals.ratesPerMs())).toList();
-      SpikeFile.write(file, format, log, new SpikeFile.Origin(config.digest(), loop, options.trials(), time.stimOffMs(), balances));
+      SpikeFile.Origin origin = new SpikeFile.Origin(config.digest(), loop, options.trials(), time.stimOffMs(), balances);
+      SpikeFile.write(file, format, log, origin, () -> NeuronAttributes.labels(directory, neurons));
       return responses;
     }
   }

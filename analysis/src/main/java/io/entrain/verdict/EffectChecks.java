@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 public final class EffectChecks {
   /** Recorded neurons count as silenced if they lose this fraction of their rate. */
   private static final double MIN_SILENCING = 0.8;
+  /** The checks were validated with simultaneous recordings, so they need both sides in this fraction of the trials. */
+  private static final double MIN_OBSERVED_TOGETHER = 0.8;
 
   private final LinearModel model;
   private final List<StimulationResponse> stimulations;
@@ -77,6 +79,9 @@ public final class EffectChecks {
       Evidence own = evidence.get(i);
       Reason reason = recorded.map(response -> response.changeHz(groups.get(i).neurons()))
           .flatMap(drives ? own::ofRecordedDriving : own::ofRecordedSilencing).or(() -> doubt).orElse(reasons.get(i));
+      if (model.observedTogether(perturbed(results, groups.get(i)), groups.get(i).neurons()) < MIN_OBSERVED_TOGETHER) {
+        reason = Reason.NOT_RECORDED_TOGETHER;
+      }
       return EffectVerdict.of(groups.get(i), reason, own.forward().error());
     }).toList();
   }
@@ -90,14 +95,19 @@ public final class EffectChecks {
     TimeBins bins = results.bins();
     double durationMs = bins.edgeMs(bins.end(Period.DURING)) - bins.edgeMs(bins.begin(Period.DURING));
     LinearModel.Influence influence = model.influence(changesHz, group.neurons(), durationMs);
-    int[] perturbed = IntStream.concat(Arrays.stream(results.perturbed().neurons()), IntStream.range(0, cut.length).filter(i -> cut[i] > 0))
-        .toArray();
+    int[] perturbed = perturbed(results, group);
     BitSet sources = inAreasOf(perturbed.length == 0 || group.driven() ? IntStream.range(0, cut.length).toArray() : perturbed);
     if (perturbed.length == 0 || group.driven()) {
       Arrays.stream(group.neurons()).forEach(sources::clear);
     }
     Estimate explained = model.explainedResponse(sources, group.neurons());
     return new Evidence(group.rateHz(), group.changeHz().mean(), influence.forward(), influence.backward(), explained);
+  }
+
+  /** The neurons that are silenced or driven, or whose synapses onto a group are cut. */
+  private static int[] perturbed(PerturbationResults results, GroupEffect group) {
+    IntStream cut = IntStream.range(0, results.ratesHz().length).filter(neuron -> group.cutFraction().applyAsDouble(neuron) > 0);
+    return IntStream.concat(Arrays.stream(results.perturbed().neurons()), cut).toArray();
   }
 
   /** All neurons in the areas of these ones. */

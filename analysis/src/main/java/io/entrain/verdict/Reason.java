@@ -20,6 +20,8 @@ public enum Reason {
   MISSING_RECORDING(Verdict.DOUBTED, "the recording was not found"),
   /** The perturbation acts on, or at, something that the recorded trials do not show. */
   OUTSIDE_RECORDING(Verdict.DOUBTED, "outside of what was recorded"),
+  /** The perturbed neurons and the group were seldom or never observed in the same trials, as in a population of pooled sessions. */
+  NOT_RECORDED_TOGETHER(Verdict.DOUBTED, "not recorded at the same time"),
   /** The influence is at least half as strong with time reversed, as it is for shared input and for mutual connections. */
   SHARED_INPUT(Verdict.DOUBTED, "shared input would look the same"),
   /** The group leads the perturbed neurons more than it follows them. */

@@ -115,7 +115,7 @@ class ConverterTest {
     double[][] always = {{0, 6}};
     double[][] fromTheThirdTrialOn = {{2, 6}};
     SpikeRecording observed =
-        ((SpikeRecording) recording()).observed(ObservedTimes.of(new double[][][] {fromTheThirdTrialOn, always, always}));
+        ((SpikeRecording) recording()).observedOnly(ObservedTimes.of(new double[][][] {fromTheThirdTrialOn, always, always}));
     Conversion conversion =
         Converter.convert(observed, settings(Optional.empty(), Optional.empty(), List.of(), 1), "{}", ProgressListener.NONE);
     assertThat(conversion.result().rates().getFirst()[0]).as("3 + 4 + 5 + 6 spikes in 4 trials").isEqualTo(9);
@@ -126,7 +126,7 @@ class ConverterTest {
   void shouldDropUnitsThatWereNeverObservedInATask() {
     double[][] always = {{0, 6}};
     double[][] trialsOfB = {{0, 1}, {2, 3}, {4, 5}};
-    SpikeRecording observed = ((SpikeRecording) recording()).observed(ObservedTimes.of(new double[][][] {trialsOfB, always, always}));
+    SpikeRecording observed = ((SpikeRecording) recording()).observedOnly(ObservedTimes.of(new double[][][] {trialsOfB, always, always}));
     Conversion conversion =
         Converter.convert(observed, settings(Optional.empty(), Optional.empty(), List.of("side"), 1), "{}", ProgressListener.NONE);
     assertThat(conversion.unitChoice().dropped()).containsEntry("not observed in a part of the window", List.of(0));

@@ -27,6 +27,7 @@ import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.Stimulation;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
@@ -108,6 +109,12 @@ public final class CompareJob {
     SpikeTrains allRecorded = RecordingValidator.read(recording);
     RecordingValidator.requireCompatible(directory, recording, allModel, allRecorded, Objects.requireNonNullElse(request.fold(), 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
+    if (PartlyObserved.lacksTimes(recording)) {
+      reporter.warn(
+          Warning.Kind.RECORDING,
+          recording + ": an earlier release did not store when its units were observed, so they count as silent in the other trials, and "
+              + "their rates are too low. Convert it again, and fit in a new directory.");
+    }
     Provenance provenance = ProvenanceFile.read(directory);
     int fold = request.fold() == null ? defaultFold(provenance, allRecorded) : request.fold();
     boolean heldOut = fold > 0 && isHeldOut(provenance, fold);

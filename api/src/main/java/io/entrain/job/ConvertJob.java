@@ -1,6 +1,5 @@
 package io.entrain.job;
 
-import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
@@ -14,7 +13,6 @@ import io.entrain.provenance.Release;
 import io.entrain.session.format.ReadingOptions;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -83,19 +81,12 @@ public final class ConvertJob {
     ConversionSettings settings = new ConversionSettings(
         request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
-        request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()));
+        request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence());
     RecordingSource recording = read(request, reporter);
     Conversion conversion = recording.convert(Release.signature(), settings, reporter);
     Consumer<String> note = text -> reporter.warn(Warning.Kind.RECORDING, text);
     recording.notes().forEach(note);
     conversion.notes().forEach(note);
-    AttributeTable neurons = conversion.result().neurons();
-    long partlyObserved = neurons.has("observed") ? Arrays.stream(neurons.numbers("observed")).filter(share -> share < 1).count() : 0;
-    if (partlyObserved > 0) {
-      note.accept(
-          partlyObserved + " units were not observed all the time; their rates are means over the trials in which they were, but a "
-              + "comparison takes them as silent in the others; `keep_units` 'observed == 1' leaves them out");
-    }
     Path target = request.target();
     if (target != null) {
       reporter.advanced("writing", 0, 1);
@@ -112,7 +103,7 @@ public final class ConvertJob {
     Optional<Path> file = Optional.of(namesTable ? trials.substring(0, colon) : trials).filter(name -> !name.isEmpty()).map(Path::of);
     ReadingHints hints = request.reading();
     ReadingOptions options = hints.resolve(namesTable ? Optional.of(trials.substring(colon + 1)) : Optional.empty());
-    return RecordingSource.read(request.source(), file, options, hints.timeUnit() != null || hints.samplingRate() != null, reporter);
+    return RecordingSource.read(request.source(), file, options, hints.givesUnit(), reporter);
   }
 
   private static Window window(String text) {

@@ -96,6 +96,7 @@ final class EffectReview {
     return switch (reason) {
       case MISSING_RECORDING -> "The checks need the converted file that the network has learned: name it with `recording`.";
       case POOR_FIT -> "The network explains too little of the held-out responses; the fit has said what limits it.";
+      case NOT_RECORDED_TOGETHER -> "To settle it, fit a session in which the perturbed neurons and these were recorded together.";
       case CONTRADICTED -> "Believe the recorded trials with this perturbation.";
       case OUTSIDE_RECORDING -> "Only recorded trials with this perturbation can settle it.";
       default -> "To settle it, " + experiment;

@@ -10,7 +10,6 @@ import io.entrain.files.IoFailures;
 import io.entrain.hdf5.FileContent;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.ReadingOptions;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -59,11 +59,11 @@ public final class InspectJob {
 
   public static Result run(Request request, JobContext context) {
     Reporter reporter = new Reporter(context);
-    Content content = content(request.path(), request.reading().resolve(Optional.empty()), reporter);
+    Content content = content(request.path(), request.reading(), reporter);
     return new Result(content, reporter.warnings());
   }
 
-  private static Content content(Path path, ReadingOptions options, Reporter reporter) {
+  private static Content content(Path path, ReadingHints hints, Reporter reporter) {
     if (Files.exists(path.resolve(ConfigLoader.FILE_NAME))) {
       return directory(path);
     }
@@ -71,17 +71,16 @@ public final class InspectJob {
     if (datasets.isPresent()) {
       return new EntrainFile(datasets.get(), ConvertedRecording.session(path));
     }
+    ReadingOptions options = hints.resolve(Optional.empty());
     Consumer<String> note = text -> reporter.warn(Warning.Kind.RECORDING, text);
     try {
-      RecordingSource source = RecordingSource.read(path, Optional.empty(), options, true, reporter);
-      PlausibilityChecks.timeUnit(source.recording()).map(Object::toString).ifPresent(note);
+      RecordingSource source = RecordingSource.inspect(path, options, hints.givesUnit(), reporter);
       source.notes().forEach(note);
       return new RecordedSession(source, source.recording() instanceof SpikeRecording spikes ? ratesHz(spikes) : new double[0]);
     } catch (ConfigException | DataFileException e) {
       if (RecordingFormat.isTable(path)) {
         AttributeTable table = AttributeCsv.read(path, note);
-        AttributeTable trials = Trials.of(table, 1).table();
-        return trials.has(Trials.START) ? new Table(trials, true, e) : new Table(table, false, e);
+        return Trials.areIn(table) ? new Table(Trials.of(table, 1).table(), true, e) : new Table(table, false, e);
       }
       Optional<FileContent> other = FileContent.of(path);
       if (other.isEmpty() && e instanceof DataFileException) {
@@ -106,8 +105,11 @@ public final class InspectJob {
 
   private static double[] ratesHz(SpikeRecording spikes) {
     Trials trials = spikes.trials();
-    double durationS = trials.clockS().length > 0 ? durationS(trials) : spikes.lastS() - spikes.firstS();
-    return IntStream.range(0, spikes.units().rows()).mapToDouble(unit -> spikes.spikes(unit) / durationS).sorted().toArray();
+    double firstS = spikes.firstS();
+    double lastS = spikes.lastS();
+    IntToDoubleFunction durationS = unit -> spikes.hasOneClock() ? spikes.observed().durationS(unit, firstS, lastS) : durationS(trials);
+    return IntStream.range(0, spikes.units().rows())
+        .mapToDouble(unit -> spikes.spikes(unit) == 0 ? 0 : spikes.spikes(unit) / durationS.applyAsDouble(unit)).sorted().toArray();
   }
 
   private static double durationS(Trials trials) {

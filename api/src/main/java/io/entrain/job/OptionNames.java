@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
 public final class OptionNames {
   /** Other words between backticks are users' text. */
   public static final Set<String> ALL = Set.of(
-      "align", "axes", "bin", "by", "dataset", "events", "excitatory", "feedforward_rates", "first_number", "fold", "folds", "from", "gpu",
-      "hold_out_neurons", "inputs", "keep_external_input", "keep_trials", "keep_units", "mean_rate", "neuron_map", "no_couplings",
+      "align", "axes", "bin", "by", "clock_offset", "dataset", "event_time_unit", "events", "excitatory", "feedforward_rates",
+      "first_number", "fold", "folds", "from", "gpu",
+      "hold_out_neurons", "inputs", "keep_external_input", "keep_silence", "keep_trials", "keep_units", "mean_rate", "neuron_map",
+      "no_couplings",
       "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
       "recording", "set", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values", "window");
 

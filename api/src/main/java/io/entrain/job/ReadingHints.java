@@ -1,9 +1,15 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
+import io.entrain.session.Spelling;
 import io.entrain.session.format.ReadingOptions;
 import io.entrain.session.format.ReadingOptions.Values;
+import io.entrain.session.format.TrialOptions;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param dataset array with the activity, group with one of several recordings, or table of units in an NWB file
  * @param axes axes of binned activity in order, such as {@code unit,time}
  * @param firstNumber whether the numbers of units and trials count from 0 or from 1
+ * @param eventTimeUnit unit of the times of trials, if it is not that of the spikes: {@code s}, {@code ms}, or a sampling rate such as
+ *        {@code 30000Hz}
+ * @param clockOffset time that is added to the times of the activity to put them on the clock of the trials, s
+ * @param keepSilence whether long silences count as real, not as time in which units were not observed
  */
 public record ReadingHints(
     @Nullable String timeUnit,
@@ -26,7 +36,12 @@ public record ReadingHints(
     @Nullable Double meanRate,
     @Nullable String dataset,
     @Nullable String axes,
-    @Nullable Integer firstNumber) {
+    @Nullable Integer firstNumber,
+    @Nullable String eventTimeUnit,
+    @Nullable Double clockOffset,
+    boolean keepSilence) {
+  private static final Pattern SAMPLING_RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(k?)Hz");
+
   /**
    * The options of the readers.
    *
@@ -50,8 +65,25 @@ public record ReadingHints(
     }
     return new ReadingOptions(
         Optional.ofNullable(samplingRate), unit, Optional.ofNullable(sourceBin), Optional.ofNullable(values).map(ReadingHints::parseValues),
-        Optional.ofNullable(meanRate), Optional.ofNullable(dataset), Optional.ofNullable(axes), trialTable,
+        Optional.ofNullable(meanRate), Optional.ofNullable(dataset), Optional.ofNullable(axes),
+        new TrialOptions(
+            trialTable, Optional.ofNullable(eventTimeUnit).map(ReadingHints::parseEventUnit), Objects.requireNonNullElse(clockOffset, 0.0),
+            List.of()),
         Optional.ofNullable(firstNumber));
+  }
+
+  /** Whether the unit of the spike times is given, so that it is not questioned. */
+  boolean givesUnit() {
+    return timeUnit != null || samplingRate != null;
+  }
+
+  private static double parseEventUnit(String text) {
+    Matcher rate = SAMPLING_RATE.matcher(text);
+    if (rate.matches() && Double.parseDouble(rate.group(1)) > 0) {
+      return (rate.group(2).isEmpty() ? 1 : 1e-3) / Double.parseDouble(rate.group(1));
+    }
+    return Spelling.unitOfTime(text).orElseThrow(
+        () -> new ConfigException("`event_time_unit` " + text + ": must be s, ms, or the rate of samples, such as 30000Hz"));
   }
 
   private static Values parseValues(String text) {

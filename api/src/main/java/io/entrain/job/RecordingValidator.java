@@ -128,7 +128,7 @@ final class RecordingValidator {
       return recorded;
     }
     return recorded.withTasks(task -> {
-      int same = learned.indexOf(compared.get(task));
+      int same = learned.stream().map(RecordingValidator::compact).toList().indexOf(compact(compared.get(task)));
       if (same < 0) {
         throw new ConfigException(
             "%s: has trials with \"%s\", and the network in %s has learned %s; convert with the same `by`".formatted(
@@ -222,7 +222,7 @@ final class RecordingValidator {
       return Optional.of("it has %d tasks, and the network %d".formatted(recording.tasks(), network.tasks()));
     }
     for (int task = 0; task < Math.min(network.conditions().size(), recording.conditions().size()); task++) {
-      if (!network.conditions().get(task).equals(recording.conditions().get(task))) {
+      if (!compact(network.conditions().get(task)).equals(compact(recording.conditions().get(task)))) {
         return Optional.of(
             "it has other tasks: number %d is \"%s\", and \"%s\" in the network".formatted(
                 task + 1, recording.conditions().get(task), network.conditions().get(task)));
@@ -238,6 +238,11 @@ final class RecordingValidator {
               text(recording.alignment().get()), text(network.alignment().get())));
     }
     return Optional.empty();
+  }
+
+  /** Releases before 0.4.0 also put spaces around an equals sign within a label. */
+  private static String compact(String condition) {
+    return condition.replace(" = ", "=");
   }
 
   private static String text(Alignment alignment) {

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
     name = "convert",
     description = {
       "Convert recorded spikes or rates to targets.",
-      "SRC: an NWB, MATLAB, HDF5, JLD2, NumPy or CSV file, or a result of Kilosort, Phy, ALF (IBL), SpikeInterface, suite2p or CaImAn."
+      "SRC: an NWB, MATLAB, HDF5, JLD2, NumPy, CSV, xlsx or Parquet file, or a result of Kilosort, Phy, ALF (IBL), "
+          + "SpikeInterface, suite2p or CaImAn."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -123,7 +124,7 @@ final class ConvertCommand extends BaseCommand {
   public Integer call() {
     ReadingHints hints = new ReadingHints(
         reading.timeUnit, reading.samplingRate, reading.bin, reading.values, reading.meanRate, reading.dataset, reading.axes,
-        reading.firstNumber);
+        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence);
     ConvertJob.Request request = new ConvertJob.Request(
         source, dryRun ? null : target, hints, selection.trials, selection.alignment, selection.window, selection.conditions,
         selection.keptTrials, selection.keptUnits, selection.stimulations, selection.folds, rates.bin, rates.smooth);

@@ -20,7 +20,7 @@ import java.util.Optional;
 final class InspectJson {
   private InspectJson() {}
 
-  /** An object that describes a recording, or a file with its datasets. For anything else, the problem is thrown. */
+  /** An object that describes a recording, or a file with its datasets. What is no complete recording has a {@code problem}. */
   static ObjectNode of(InspectJob.Result result) {
     ObjectNode json = switch (result.content()) {
       case InspectJob.DataDirectory _ -> JsonNodeFactory.instance.objectNode().put("format", "data directory");
@@ -35,8 +35,13 @@ final class InspectJson {
       }
       case InspectJob.RecordedSession session -> recording(session.source());
       case InspectJob.OtherFile file -> datasets("HDF5 file", file.datasets()).put("problem", file.problem().getMessage());
-      case InspectJob.Table table -> throw table.problem();
-      case InspectJob.HintNeeded recording -> throw recording.problem();
+      case InspectJob.Table(AttributeTable rows, boolean trials, RuntimeException problem) -> {
+        ObjectNode file = JsonNodeFactory.instance.objectNode().put("format", trials ? "table of trials" : "table");
+        table(file, trials ? "trials" : "rows", rows);
+        yield trials ? file : file.put("problem", problem.getMessage());
+      }
+      case InspectJob.HintNeeded(String format, RuntimeException problem) ->
+          JsonNodeFactory.instance.objectNode().put("format", format).put("problem", problem.getMessage());
     };
     return JobConsole.json(json, result.warnings());
   }

@@ -81,8 +81,9 @@ final class InspectOutput extends JobConsole {
         }
       }
       case BinnedRecording binned -> screen.line(
-          "%d units, %d x %d bins of %s ms"
-              .formatted(binned.units().rows(), binned.startS().length, binned.bins(), AttributeTable.cell(1000 * binned.binWidthS())));
+          "%d units, %d x %d bins of %s ms%s".formatted(
+              binned.units().rows(), binned.zeroS().length, binned.bins(), AttributeTable.cell(1000 * binned.binWidthS()),
+              binned.firstS() == 0 ? "" : String.format(Locale.ROOT, ", from %.2f s to %.2f s", binned.firstS(), binned.lastS())));
     }
     columns("units", source.recording().units());
     columns("trials", source.recording().trials().table());

@@ -9,6 +9,26 @@ final class ReadingArguments {
   @Nullable
   String timeUnit;
 
+  @Option(
+      names = "--event-time-unit",
+      paramLabel = "U",
+      description = "Unit of the times of trials, if it is another one: s, ms, or the rate of samples, such as 30000Hz.")
+  @Nullable
+  String eventTimeUnit;
+
+  @Option(
+      names = "--clock-offset",
+      paramLabel = "T",
+      converter = OptionConverters.Seconds.class,
+      description = "Time that is added to spike times to put them on the clock of the trials, such as -1.5s.")
+  @Nullable
+  Double clockOffset;
+
+  @Option(
+      names = "--keep-silence",
+      description = "Long silences are real. Without this, they count as time in which units were not observed.")
+  boolean keepSilence;
+
   @Option(names = "--sampling-rate", paramLabel = "HZ", description = "Spike times are numbers of samples at this rate.")
   @Nullable
   Double samplingRate;

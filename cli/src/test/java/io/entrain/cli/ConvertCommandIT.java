@@ -165,4 +165,13 @@ class ConvertCommandIT {
         .contains("NWB file", "8 units", "area: ALM (5), VISp (3)", "trials: 24", "side: ");
     assertThat(CommandRun.of("inspect", RECORDINGS.resolve("rates.jld2")).out()).contains("/rates", "2 x 8 x 16", "--source-bin");
   }
+
+  @Test
+  void shouldDescribeAsJsonWhatIsNoCompleteRecording() throws IOException {
+    Path events = Files.writeString(temporary.resolve("events.csv"), ",stimOn_times,choice\n0,1.25,1\n1,6.25,-1\n2,11.25,1\n");
+
+    assertThat(CommandRun.succeed("inspect", events, "--output", "json")).contains("\"format\":\"table of trials\"", "\"count\":3");
+    assertThat(CommandRun.succeed("inspect", RECORDINGS.resolve("counts.npy"), "--output", "json"))
+        .contains("\"problem\":\"", "--source-bin");
+  }
 }

@@ -4,13 +4,15 @@ import io.entrain.attributes.AttributeTable;
 import java.util.Arrays;
 
 /**
- * Activity that was already counted in bins: of each trial, or of the whole session without a break.
+ * Activity that was already counted in bins: of each trial, or of the whole session.
  *
- * @param startS beginning of each part, s. There is one part for each trial, or a single one
+ * @param zeroS when the time axis of each part shows 0, s. There is one part for each trial, or a single one
+ * @param segments where the bins of a part lie on its time axis
  * @param bins number of bins of a part
  * @param counts spikes in each bin, {@code [(part * bins + bin) * units + unit]}; NaN: no data. Not copied
  */
-public record BinnedRecording(AttributeTable units, Trials trials, double[] startS, double binWidthS, int bins, float[] counts)
+public record BinnedRecording(
+    AttributeTable units, Trials trials, double[] zeroS, Segments segments, double binWidthS, int bins, float[] counts)
     implements Recording {
   /** How much of a bin may be outside of the data because of rounding. */
   private static final double ROUNDING = 1e-6;
@@ -30,29 +32,40 @@ public record BinnedRecording(AttributeTable units, Trials trials, double[] star
    * @param parts number of trials
    */
   public static BinnedRecording ofTrials(AttributeTable units, int parts, double binWidthS, int bins, float[] counts) {
-    BinnedRecording recording = new BinnedRecording(units, Trials.none(), new double[parts], binWidthS, bins, counts);
+    return ofTrials(units, parts, Segments.from(0), binWidthS, bins, counts);
+  }
+
+  /** The same with a time axis. */
+  public static BinnedRecording ofTrials(AttributeTable units, int parts, Segments segments, double binWidthS, int bins, float[] counts) {
+    BinnedRecording recording = new BinnedRecording(units, Trials.none(), new double[parts], segments, binWidthS, bins, counts);
     return parts == 1 ? recording : recording.with(new Trials(AttributeTable.ofRows(parts)));
   }
 
   /**
    * {@inheritDoc}
    *
-   * <p>If the activity is that of separate trials, there must be as many trials. They keep their clocks if their beginning is not known.
+   * <p>If the activity is that of separate trials, there must be as many trials. Their time axis, if known, is 0 at their beginning.
    */
   @Override
-  public BinnedRecording with(Trials trials) {
-    if (startS.length == 1) {
-      return new BinnedRecording(units, trials, startS, binWidthS, bins, counts);
+  public BinnedRecording with(Trials others) {
+    if (hasOneClock()) {
+      return new BinnedRecording(units, others, zeroS, segments, binWidthS, bins, counts);
     }
-    Trials ordered = trials.describing(startS.length);
+    Trials ordered = others.describing(zeroS.length);
     double[] known = ordered.event(Trials.START);
-    double[] starts = Arrays.stream(known).anyMatch(Double::isNaN) ? startS : known;
-    double[] stops = new double[starts.length];
-    Arrays.setAll(stops, part -> starts[part] + binsWithData(part) * binWidthS);
+    double[] starts = Arrays.stream(known).anyMatch(Double::isNaN) ? zeroS : known;
     double unit = ordered.secondsPerUnit();
-    AttributeTable table = ordered.table().with(Trials.START, Arrays.stream(starts).map(time -> time / unit).toArray())
-        .with(Trials.STOP, Arrays.stream(stops).map(time -> time / unit).toArray());
-    return new BinnedRecording(units, new Trials(table, unit), starts, binWidthS, bins, counts);
+    AttributeTable table = ordered.table().with(Trials.START, Arrays.stream(starts).map(time -> time / unit).toArray());
+    return new BinnedRecording(units, new Trials(table, unit), starts, segments, binWidthS, bins, counts).withZero(Trials.START);
+  }
+
+  /** The same activity of separate trials, whose time axis shows 0 at an event. The trials end with their last bin. */
+  public BinnedRecording withZero(String event) {
+    double[] zeros = trials.event(event);
+    double[] stops = new double[zeros.length];
+    Arrays.setAll(stops, part -> (zeros[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
+    Trials ended = new Trials(trials.table().with(Trials.STOP, stops), trials.secondsPerUnit());
+    return new BinnedRecording(units, ended, zeros, segments, binWidthS, bins, counts);
   }
 
   /** Number of bins up to the last one with data. Programs fill the rest of short trials with NaN. */
@@ -65,49 +78,86 @@ public record BinnedRecording(AttributeTable units, Trials trials, double[] star
     return Math.ceilDiv(end - first, Math.max(1, units.rows()));
   }
 
-  /** The same continuous activity, beginning at another time, s. */
-  public BinnedRecording startingAt(double start) {
-    return new BinnedRecording(units, trials, new double[] {start}, binWidthS, bins, counts);
+  @Override
+  public BinnedRecording observedOnly(ObservedTimes times) {
+    float[] known = counts.clone();
+    for (int bin = 0; bin < bins; bin++) {
+      double fromS = zeroS[0] + segments.timeS(bin, binWidthS);
+      for (int unit = 0; unit < units.rows(); unit++) {
+        if (!times.contains(unit, fromS, fromS + binWidthS)) {
+          known[bin * units.rows() + unit] = Float.NaN;
+        }
+      }
+    }
+    return new BinnedRecording(units, trials, zeroS, segments, binWidthS, bins, known);
+  }
+
+  @Override
+  public BinnedRecording shifted(double offsetS) {
+    Segments later = new Segments(segments.firstBins(), Arrays.stream(segments.startS()).map(time -> time + offsetS).toArray());
+    BinnedRecording shifted = new BinnedRecording(units, trials, zeroS, later, binWidthS, bins, counts);
+    return hasOneClock() ? shifted : shifted.withZero(Trials.START);
+  }
+
+  @Override
+  public boolean hasOneClock() {
+    return zeroS.length == 1;
+  }
+
+  /** {@inheritDoc} Of separate trials, it is that on their time axis. */
+  @Override
+  public double firstS() {
+    return segments.startS()[0];
+  }
+
+  /** {@inheritDoc} Of separate trials, it is that on their time axis. */
+  @Override
+  public double lastS() {
+    return segments.timeS(bins, binWidthS);
   }
 
   @Override
   public boolean covers(int trial, double fromS, double toS) {
-    double first = (fromS - startS[part(trial)]) / binWidthS;
-    double last = (toS - startS[part(trial)]) / binWidthS;
-    return first > -ROUNDING && last < bins + ROUNDING;
+    double from = fromS - zeroS[part(trial)];
+    double to = toS - zeroS[part(trial)];
+    double rounding = ROUNDING * binWidthS;
+    int last = segments.at(to - rounding);
+    double end = segments.startS()[last] + (segments.end(last, bins) - segments.firstBins()[last]) * binWidthS;
+    return from > firstS() - rounding && to < lastS() + rounding && end > from + rounding;
   }
 
   /** Spikes of a bin that is only partly in a new one are divided in proportion to time. */
   @Override
-  public void count(int trial, int unit, double fromS, double binWidthS, double[] result) {
+  public void count(int trial, int unit, double fromS, double widthS, double[] result) {
     int part = part(trial);
-    double ratio = binWidthS / this.binWidthS;
-    double first = (fromS - startS[part]) / this.binWidthS;
-    if (Math.abs(first - Math.rint(first)) < ROUNDING) {
-      first = Math.rint(first);
-    }
-    if (Math.abs(ratio - Math.rint(ratio)) < ROUNDING) {
-      ratio = Math.rint(ratio);
-    }
+    double from = fromS - zeroS[part];
+    double ratio = snapped(widthS / binWidthS);
     for (int i = 0; i < result.length; i++) {
-      result[i] += sum(part, unit, first + i * ratio, first + (i + 1) * ratio);
+      int segment = segments.at(from + i * widthS + ROUNDING * binWidthS);
+      double first = snapped((from - segments.startS()[segment]) / binWidthS) + segments.firstBins()[segment];
+      double begin = first + i * ratio;
+      double end = first + (i + 1) * ratio;
+      boolean inside = begin >= segments.firstBins()[segment] - ROUNDING && end <= segments.end(segment, bins) + ROUNDING;
+      result[i] += inside ? sum(part, unit, begin, end) : Double.NaN;
     }
+  }
+
+  private static double snapped(double number) {
+    return Math.abs(number - Math.rint(number)) < ROUNDING ? Math.rint(number) : number;
   }
 
   /** Spikes between two times in the part, in units of its bins. */
   private double sum(int part, int unit, double from, double to) {
-    if (from < -ROUNDING || to > bins + ROUNDING) {
-      return Double.NaN;
-    }
     double sum = 0;
     for (int bin = Math.max(0, (int) from); bin < Math.min(to, bins); bin++) {
       double share = Math.min(to, bin + 1) - Math.max(from, bin);
-      sum += share * counts[(part * bins + bin) * units.rows() + unit];
+      float count = counts[(part * bins + bin) * units.rows() + unit];
+      sum += share < ROUNDING && Float.isNaN(count) ? 0 : share * count;
     }
     return sum;
   }
 
   private int part(int trial) {
-    return startS.length == 1 ? 0 : trial;
+    return hasOneClock() ? 0 : trial;
   }
 }

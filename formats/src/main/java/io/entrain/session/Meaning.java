@@ -29,6 +29,12 @@ public enum Meaning {
   RATES,
   /** Binned activity as numbers of spikes. */
   COUNTS,
+  /** The time of each bin, or the edges of the bins. */
+  BIN_TIME,
+  /** Beginning and end of the times in which all units were observed, as two columns. */
+  OBSERVED_INTERVAL,
+  /** The same for times whose activity must not be used. */
+  INVALID_INTERVAL,
   /** Tables of numbers that are no activity. */
   NO_ACTIVITY,
   /** The name or number of a unit, in a table of units. */

@@ -12,7 +12,22 @@ public sealed interface Recording permits SpikeRecording, BinnedRecording {
   /** The same activity with other trials. */
   Recording with(Trials trials);
 
-  /** Whether there is data for a trial in the whole time from {@code fromS} to {@code toS}. */
+  /** The same activity, of which nothing is known outside of these times. There must be one clock for all trials. */
+  Recording observedOnly(ObservedTimes times);
+
+  /** The same activity, so much later on the clock of the trials, s. */
+  Recording shifted(double offsetS);
+
+  /** Whether all trials have the clock of the session, so that their windows can overlap. */
+  boolean hasOneClock();
+
+  /** Time of the first activity, s; NaN if there is none. */
+  double firstS();
+
+  /** Time of the last activity, s; NaN if there is none. */
+  double lastS();
+
+  /** Whether there is data for a trial in the time from {@code fromS} to {@code toS}, perhaps with gaps. */
   boolean covers(int trial, double fromS, double toS);
 
   /**

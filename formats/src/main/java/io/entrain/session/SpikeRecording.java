@@ -45,9 +45,20 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
     return sorted;
   }
 
-  /** The same spikes of units that were observed at some times only. */
-  public SpikeRecording observed(ObservedTimes observed) {
-    return new SpikeRecording(units, trials, times, offsets, observed);
+  @Override
+  public SpikeRecording observedOnly(ObservedTimes only) {
+    return new SpikeRecording(units, trials, times, offsets, observed.intersection(only));
+  }
+
+  @Override
+  public SpikeRecording shifted(double shiftS) {
+    return new SpikeRecording(
+        units, trials, Arrays.stream(times).map(time -> time + shiftS).toArray(), offsets, observed.shifted(shiftS));
+  }
+
+  @Override
+  public boolean hasOneClock() {
+    return trials.clockS().length == 0;
   }
 
   public int spikes(int unit) {
@@ -70,12 +81,12 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
     return second - Math.max(ROUNDING_S, 4 * Math.ulp(second));
   }
 
-  /** Time of the first spike of all units, s; NaN if there are no spikes. */
+  @Override
   public double firstS() {
     return extreme(0);
   }
 
-  /** Time of the last spike of all units, s; NaN if there are no spikes. */
+  @Override
   public double lastS() {
     return extreme(1);
   }
@@ -98,7 +109,7 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
    */
   @Override
   public SpikeRecording with(Trials trials) {
-    if (this.trials.clockS().length == 0) {
+    if (hasOneClock()) {
       return new SpikeRecording(units, trials, times, offsets, observed);
     }
     Trials ordered = trials.describing(this.trials.count());
@@ -120,13 +131,12 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
   /**
    * {@inheritDoc}
    *
-   * <p>If it is not known when units were observed, a time counts if any unit fires before its end, and after its beginning.
+   * <p>On the clock of a session, some unit must also fire before the end of this time, and some unit after its beginning.
    */
   @Override
   public boolean covers(int trial, double fromS, double toS) {
-    return observed == ObservedTimes.ALWAYS
-        ? toS > firstS() && fromS < lastS()
-        : IntStream.range(0, units.rows()).anyMatch(unit -> observed.contains(unit, fromS, toS));
+    return (!hasOneClock() || toS > firstS() && fromS < lastS())
+        && IntStream.range(0, units.rows()).anyMatch(unit -> observed.overlaps(unit, fromS, toS));
   }
 
   /** A spike at the edge of two bins belongs to the second one. */
@@ -140,7 +150,7 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
       }
       bins[bin]++;
     }
-    for (int bin = 0; bin < bins.length && observed != ObservedTimes.ALWAYS; bin++) {
+    for (int bin = 0; bin < bins.length && !observed.isAlways(); bin++) {
       if (!observed.contains(unit, fromS + bin * binWidthS, fromS + (bin + 1) * binWidthS)) {
         bins[bin] = Double.NaN;
       }

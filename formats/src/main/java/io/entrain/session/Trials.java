@@ -3,9 +3,11 @@ package io.entrain.session;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +28,9 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
 
   /** Share of the trials in which a time must be in its trial for a reading of it to be believed. */
   private static final double MOST = 0.9;
+  /** With fewer different times of an event, a 0 may be one of them. */
+  private static final int MIN_TIMES = 4;
+  private static final Set<String> EVENT_WORDS = Set.of("time", "onset");
 
   /** Trials on the clock of the recording. */
   public Trials(AttributeTable table, double secondsPerUnit) {
@@ -38,7 +43,8 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
   }
 
   /** Trials of a table in which the columns of beginning and end may have other common names, and a unit in their name. */
-  public static Trials of(AttributeTable table, double secondsPerUnit) {
+  public static Trials of(AttributeTable written, double secondsPerUnit) {
+    AttributeTable table = Durations.toNumbers(written, secondsPerUnit);
     AttributeTable started =
         named(table, Meaning.BEGINNING_OF_TRIAL.in(table.columns()), Meaning.BEGINNING_OF_TRIAL, START, secondsPerUnit);
     AttributeTable named = named(started, end(started, secondsPerUnit), Meaning.END_OF_TRIAL, STOP, secondsPerUnit);
@@ -122,6 +128,39 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     double[] stops = times(STOP, secondsPerUnit);
     long inside = IntStream.range(0, times.length).filter(trial -> times[trial] >= starts[trial] && times[trial] <= stops[trial]).count();
     return (double) inside / Math.max(1, Arrays.stream(times).filter(Double::isFinite).count());
+  }
+
+  /**
+   * These trials with empty cells where an event has a placeholder, such as 0 or -1, that means "did not happen"; empty if it has none. A
+   * placeholder is a whole number that is not above 0, among times that vary and are all clearly later.
+   */
+  public Optional<Trials> withoutPlaceholders(String column) {
+    double[] values = table.has(column) ? table.numbers(column) : new double[0];
+    double[] marks = Arrays.stream(values).filter(value -> value <= 0).distinct().toArray();
+    double[] times = Arrays.stream(values).filter(value -> value > 0).sorted().distinct().toArray();
+    if (marks.length != 1 || marks[0] != Math.rint(marks[0]) || times.length < MIN_TIMES) {
+      return Optional.empty();
+    }
+    // Times on the clock of a session may begin with 0, but then only the first trial can have it.
+    boolean outOfOrder = IntStream.range(1, values.length).anyMatch(
+        trial -> values[trial] <= 0 && values[trial - 1] != 0
+            || values[trial] == 0 && values[0] == 0);
+    boolean ascending = isAscending(Arrays.stream(values).filter(value -> value > 0).toArray());
+    boolean beforeItsTrial = !column.equals(START) && table.has(START) && values[0] <= 0 && table.number(START, 0) > 0;
+    boolean found = ascending ? outOfOrder || beforeItsTrial : times[0] - marks[0] > times[times.length - 1] - times[0];
+    double[] cleared = Arrays.stream(values).map(value -> value <= 0 ? Double.NaN : value).toArray();
+    return found ? Optional.of(new Trials(table.with(column, cleared), secondsPerUnit, clockS)) : Optional.empty();
+  }
+
+  private static boolean isAscending(double[] times) {
+    return IntStream.range(1, times.length).allMatch(i -> times[i] > times[i - 1]);
+  }
+
+  /** Whether a table describes trials: it has their beginnings, or a column of ascending times that is called so. */
+  public static boolean areIn(AttributeTable table) {
+    return of(table, 1).table().has(START) || table.columns().stream().anyMatch(
+        column -> Spelling.of(column).words().size() > 1 && !Collections.disjoint(Spelling.of(column).words(), EVENT_WORDS)
+            && !Meaning.SPIKE_TIME.fits(column) && isAscending(Arrays.stream(table.numbers(column)).filter(Double::isFinite).toArray()));
   }
 
   /**

@@ -15,13 +15,14 @@ class PlausibilityChecksTest {
 
   @Test
   void shouldRecogniseMilliseconds() {
-    assertThat(PlausibilityChecks.timeUnit(recording(1000, Trials.none())).orElseThrow().text())
+    assertThat(Misreading.of(recording(1000, Trials.none()), false, Misreading.Assumed.NOTHING).orElseThrow().text())
         .contains("look like milliseconds", "--time-unit ms");
   }
 
   @Test
   void shouldRecogniseSamples() {
-    assertThat(PlausibilityChecks.timeUnit(recording(30_000, Trials.none())).orElseThrow().text()).contains("--sampling-rate");
+    assertThat(Misreading.of(recording(30_000, Trials.none()), false, Misreading.Assumed.NOTHING).orElseThrow().text())
+        .contains("--sampling-rate");
   }
 
   @Test
@@ -49,6 +50,6 @@ class PlausibilityChecksTest {
     AttributeTable trials = AttributeTable.ofRows(3).with(Trials.START, starts)
         .with(Trials.STOP, Arrays.stream(starts).map(start -> start + 1).toArray());
     assertThat(PlausibilityChecks.of(recording(1, new Trials(trials)))).isEmpty();
-    assertThat(PlausibilityChecks.timeUnit(recording(1, Trials.none()))).isEmpty();
+    assertThat(Misreading.of(recording(1, Trials.none()), false, Misreading.Assumed.NOTHING)).isEmpty();
   }
 }

@@ -5,6 +5,8 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.SpikeFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TargetSource;
 import java.nio.file.Files;
@@ -60,6 +62,13 @@ public final class NeuronAttributes {
           file, "has " + table.rows() + " rows", "must have one for each of the " + neurons + " neurons, or be deleted");
     }
     return ordered(table);
+  }
+
+  /** What a data directory knows of its neurons and of the conditions of its tasks. */
+  public static SpikeFile.Labels labels(Path directory, int neurons) {
+    return new SpikeFile.Labels(
+        read(directory, neurons),
+        RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).map(RecordedTrials::conditions).orElse(List.of()));
   }
 
   private static AttributeTable ordered(AttributeTable table) {

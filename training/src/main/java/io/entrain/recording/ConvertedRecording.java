@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * @param tasks name of each task; empty if there is only one
  * @param rates rates of each task, Hz, {@code [row * neurons + neuron]}
  * @param folds the same for cross-validation; empty if there are no folds
- * @param activity what was recorded in each trial that was used; empty if it is not known for all neurons all the time
+ * @param activity what was recorded in each trial that was used; empty if it is too much to be stored
  * @param stimulations which neurons were stimulated in the last tasks; empty if none was
  * @param provenance files and settings that the rates were computed from, as JSON
  */

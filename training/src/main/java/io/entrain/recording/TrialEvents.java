@@ -174,7 +174,8 @@ public final class TrialEvents {
     Map<String, double[]> times = new LinkedHashMap<>();
     events.all().forEach(event -> times.put(name(event.column()), event.timesMs()));
     return new RecordedTrials(
-        session.tasks().stream().map(task -> task.replace("=", " = ")).toList(), name(events.alignment), 1000 * session.timing().startS(),
+        session.tasks().stream().map(task -> task.replaceAll("(^|, )([\\p{L}\\p{Nd}_]+)=", "$1$2 = ")).toList(), name(events.alignment),
+        1000 * session.timing().startS(),
         events.smoothing, times, events.endsMs());
   }
 

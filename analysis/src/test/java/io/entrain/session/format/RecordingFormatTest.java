@@ -81,14 +81,14 @@ class RecordingFormatTest {
   }
 
   @Test
-  void shouldSayHowToReadParquetFiles() throws IOException {
+  void shouldSayHowToConvertAParquetFileThatCannotBeRead() throws IOException {
     for (String file : List.of("spikes.times.npy", "spikes.clusters.npy")) {
       Files.copy(FOLDER.resolve("alf/probe00").resolve(file), temporary.resolve(file));
     }
-    Files.createFile(temporary.resolve("clusters.metrics.pqt"));
+    Files.writeString(temporary.resolve("clusters.metrics.pqt"), "PAR1\u0015 cut off");
     ReadingLog log = new ReadingLog();
     RecordingFormat.of(temporary).open(temporary, ReadingOptions.DEFAULT, log);
-    assertThat(log.notes()).singleElement().asString().contains("to_csv('" + temporary.resolve("clusters.metrics.csv") + "'");
+    assertThat(log.notes()).singleElement().asString().contains("read_parquet", temporary.resolve("clusters.metrics.csv").toString());
     Files.writeString(temporary.resolve("clusters.metrics.csv"), "cluster_id,ks2_label\n4,good\n");
     Recording recording = RecordingFormat.of(temporary).open(temporary, ReadingOptions.DEFAULT, new ReadingLog());
     assertThat(recording.units().text("quality", 0)).isEmpty();

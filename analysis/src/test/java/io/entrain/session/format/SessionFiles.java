@@ -151,7 +151,7 @@ final class SessionFiles {
     table(writer, group, AttributeTable.ofRows(session.ids().length).with("id", session.unitNumbers()).with("area", session.areas()));
   }
 
-  private static void table(Hdf5Writer writer, String group, AttributeTable table) {
+  static void table(Hdf5Writer writer, String group, AttributeTable table) {
     for (String column : table.columns()) {
       if (Double.isNaN(table.number(column, 0))) {
         writer.texts(group + "/" + column, IntStream.range(0, table.rows()).mapToObj(row -> table.text(column, row)).toList());
@@ -189,7 +189,7 @@ final class SessionFiles {
     }
   }
 
-  private static Matrix row(double[] values) {
+  static Matrix row(double[] values) {
     Matrix row = Mat5.newMatrix(1, values.length);
     for (int i = 0; i < values.length; i++) {
       row.setDouble(i, values[i]);
@@ -211,7 +211,7 @@ final class SessionFiles {
     return folder.resolve("trials.csv");
   }
 
-  private static Path zip(Map<String, byte[]> arrays, Path file) throws IOException {
+  static Path zip(Map<String, byte[]> arrays, Path file) throws IOException {
     try (OutputStream out = Files.newOutputStream(file); ZipOutputStream zip = new ZipOutputStream(out)) {
       for (Map.Entry<String, byte[]> array : arrays.entrySet()) {
         zip.putNextEntry(new ZipEntry(array.getKey() + ".npy"));
@@ -221,23 +221,23 @@ final class SessionFiles {
     return file;
   }
 
-  private static byte[] npy(double[] values) {
+  static byte[] npy(double[] values) {
     return npy("<f8", values.length + ",", bytes(values));
   }
 
-  private static byte[] bytes(double[] values) {
+  static byte[] bytes(double[] values) {
     ByteBuffer bytes = ByteBuffer.allocate(8 * values.length).order(ByteOrder.LITTLE_ENDIAN);
     bytes.asDoubleBuffer().put(values);
     return bytes.array();
   }
 
-  private static byte[] npy(long[] values) {
+  static byte[] npy(long[] values) {
     ByteBuffer bytes = ByteBuffer.allocate(8 * values.length).order(ByteOrder.LITTLE_ENDIAN);
     bytes.asLongBuffer().put(values);
     return npy("<i8", values.length + ",", bytes.array());
   }
 
-  private static byte[] npy(String[] values) {
+  static byte[] npy(String[] values) {
     int length = Arrays.stream(values).mapToInt(String::length).max().orElse(1);
     ByteBuffer bytes = ByteBuffer.allocate(4 * length * values.length).order(ByteOrder.LITTLE_ENDIAN);
     for (int i = 0; i < values.length; i++) {
@@ -248,7 +248,7 @@ final class SessionFiles {
   }
 
   /** Version 1.0 of the format: the header fills a multiple of 64 bytes. */
-  private static byte[] npy(String type, String shape, byte[] values) {
+  static byte[] npy(String type, String shape, byte[] values) {
     String header = "{'descr': '" + type + "', 'fortran_order': False, 'shape': (" + shape + "), }";
     String padded = header + " ".repeat(63 - (10 + header.length()) % 64) + "\n";
     return ByteBuffer.allocate(10 + padded.length() + values.length).order(ByteOrder.LITTLE_ENDIAN).put((byte) 0x93)

@@ -32,10 +32,10 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
   private static final Pattern PART = Pattern.compile("(.*?)(\\d{1,9})");
 
   /** Reads the names of the files. */
-  static AlfFiles of(Path folder, String object, ReadingLog log) throws IOException {
+  static AlfFiles of(Path folder, String object) throws IOException {
     AlfFiles found = new AlfFiles(folder, object, new TreeMap<>());
     for (Path revision : revisions(folder)) {
-      found.add(revision, log);
+      found.add(revision);
     }
     return found;
   }
@@ -57,19 +57,15 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     }
   }
 
-  private void add(Path revision, ReadingLog log) throws IOException {
+  private void add(Path revision) throws IOException {
     Map<String, List<Path>> own = new TreeMap<>();
     try (Stream<Path> all = Files.list(revision)) {
       for (Path file : all.sorted().toList()) {
         Matcher name = NAME.matcher(file.getFileName().toString());
         if (name.matches() && name.group(1).equals(object)) {
           Path table = file.resolveSibling(file.getFileName().toString().replaceFirst("pqt$", "csv"));
-          if (!name.group(4).equals("pqt")) {
+          if (!name.group(4).equals("pqt") || !Files.exists(table)) {
             own.computeIfAbsent(name.group(2), _ -> new ArrayList<>()).add(file);
-          } else if (!Files.exists(table)) {
-            log.note(
-                file.getFileName() + " is a Parquet file, which is not read; save it as CSV: python3 -c \"import pandas; "
-                    + "pandas.read_parquet('" + file + "').to_csv('" + table + "', index=False)\"");
           }
         }
       }

@@ -64,7 +64,7 @@ final class AlfFormat implements RecordingFormat {
       throw new DataFileException(source, "contains several probes", "give the folder of one: " + sortings);
     }
     Path folder = sortings.getFirst();
-    AlfFiles spikes = AlfFiles.of(folder, "spikes", log);
+    AlfFiles spikes = AlfFiles.of(folder, "spikes");
     String clusters = spikes.attribute("clusters").orElseThrow(
         () -> new DataFileException(folder, "has no spikes.clusters.npy", "must say which cluster each spike belongs to"));
     String timesName = spikes.attribute("times").orElseThrow(
@@ -78,7 +78,7 @@ final class AlfFormat implements RecordingFormat {
     spikes.use(timesName, Role.SPIKE_TIMES, log);
     spikes.use(clusters, Role.SPIKE_UNITS, log);
     options.toSeconds(times);
-    Trials trials = Trials.of(trials(folder, log), options.secondsPerUnit());
+    Trials trials = Trials.of(trials(folder, log), options.trialUnit());
     Recording recording = SpikesOfUnits.group(times, labels.unitOfSpike(), units(folder, labels.units(), log), trials, log);
     log.ignore(SessionFolder.fileNames(folder), "it is no attribute of clusters, channels or trials");
     return recording;
@@ -102,7 +102,7 @@ final class AlfFormat implements RecordingFormat {
   private static AttributeTable trials(Path folder, ReadingLog log) throws IOException {
     Path current = folder.toAbsolutePath().normalize();
     for (int level = 0; level < MAX_DEPTH && current != null; level++) {
-      Map<String, AttributeTable> columns = AlfFiles.of(current, "trials", log).columns(log);
+      Map<String, AttributeTable> columns = AlfFiles.of(current, "trials").columns(log);
       if (!columns.isEmpty()) {
         return table(columns, log);
       }
@@ -113,7 +113,7 @@ final class AlfFormat implements RecordingFormat {
 
   /** Joins the attributes of clusters to the units that fire. Without a column for it, row i is cluster i. */
   private static AttributeTable units(Path folder, AttributeTable fired, ReadingLog log) throws IOException {
-    Map<String, AttributeTable> columns = AlfFiles.of(folder, "clusters", log).columns(log);
+    Map<String, AttributeTable> columns = AlfFiles.of(folder, "clusters").columns(log);
     List<AttributeTable> named = new ArrayList<>(columns.values().stream().filter(table -> table.has(CLUSTER)).toList());
     columns.values().removeAll(named);
     AttributeTable clusters = table(columns, log);
@@ -122,7 +122,7 @@ final class AlfFormat implements RecordingFormat {
     for (AttributeTable table : named) {
       units = AttributeJoin.join(units, table);
     }
-    AttributeTable channels = table(AlfFiles.of(folder, "channels", log).columns(log), log);
+    AttributeTable channels = table(AlfFiles.of(folder, "channels").columns(log), log);
     Optional<String> area = AREAS.stream().filter(channels::has).findFirst();
     boolean fromOne = units.has("peakChannel");
     if (area.isPresent() && !units.has("area") && (fromOne || units.has("channels"))) {

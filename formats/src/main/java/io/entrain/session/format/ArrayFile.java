@@ -36,6 +36,16 @@ interface ArrayFile {
     return Optional.empty();
   }
 
+  /** A number that the file attaches to an array, such as its {@code rate}; NaN if there is none. */
+  default double numberAttribute(String name, String attribute) {
+    return Double.NaN;
+  }
+
+  /** The names of the axes of an array; none if the file does not name them. */
+  default List<String> dimensions(String name) {
+    return List.of();
+  }
+
   /** What is the same for all names of one array. */
   default Object identity(String name) {
     return name;

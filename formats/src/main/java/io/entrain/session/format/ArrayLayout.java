@@ -3,16 +3,15 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Meaning;
+import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.NamedArray.Form;
-import io.entrain.session.format.ReadingOptions.Values;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +27,7 @@ final class ArrayLayout {
   private final ReadingOptions options;
   private final ReadingLog log;
   private final List<NamedArray> arrays;
+  private final Optional<PynappleFile> pynapple;
   /** The groups with spike times, which may be those of several recordings. */
   private final Set<String> sessions;
 
@@ -39,6 +39,7 @@ final class ArrayLayout {
     this.options = options;
     this.log = log;
     this.arrays = NamedArray.of(file);
+    this.pynapple = PynappleFile.of(arrays, log);
     this.sessions = arrays.stream()
         .filter(array -> array.refusal().isEmpty() && array.rank(Meaning.SPIKE_TIME) >= 0 && !Descriptions.isOf(array, Descriptions.UNIT))
         .map(NamedArray::group).filter(group -> !group.replace("/", "").isEmpty()).collect(Collectors.toSet());
@@ -64,6 +65,12 @@ final class ArrayLayout {
     } else {
       recording = table(choice.array().isPresent() ? choice.array().get() : BinnedArrays.choose(file.path(), choice.arrays()));
     }
+    List<NamedArray> own = arrays.stream().filter(array -> !belongsToOther(array, home())).toList();
+    recording = IntervalArrays.restrict(recording, own, options.secondsPerUnit(), log);
+    if (pynapple.isPresent() && recording.hasOneClock()) {
+      recording = recording.observedOnly(ObservedTimes.ofAll(recording.units().rows(), pynapple.get().timeSupport()));
+      List.of("start", "end").forEach(name -> log.use(name, Role.OBSERVED_TIMES));
+    }
     account(recording);
     return recording;
   }
@@ -72,7 +79,7 @@ final class ArrayLayout {
   private void account(Recording recording) {
     int units = recording.units().rows();
     int trials = recording.trials().count();
-    String home = log.parts().isEmpty() ? "" : log.parts().getFirst().name().replaceFirst("[^/]*$", "");
+    String home = home();
     Map<Object, String> used = new LinkedHashMap<>();
     arrays.stream().filter(array -> log.knows(array.name())).forEach(array -> used.putIfAbsent(array.identity(), array.name()));
     for (NamedArray array : arrays) {
@@ -99,13 +106,18 @@ final class ArrayLayout {
     }
   }
 
+  /** The group with the activity, which is the first part that was used. */
+  private String home() {
+    return log.parts().isEmpty() ? "" : log.parts().getFirst().name().replaceFirst("[^/]*$", "");
+  }
+
   private static boolean isIn(String name, String group) {
     return name.startsWith(group) && name.indexOf('/', group.length()) < 0;
   }
 
   private Descriptions descriptions(String home) {
-    List<NamedArray> near = arrays.stream().filter(array -> !belongsToOther(array, home)).toList();
-    return new Descriptions(near, options.secondsPerUnit(), log);
+    List<NamedArray> near = arrays.stream().filter(array -> !belongsToOther(array, home) && !IntervalArrays.isOne(array)).toList();
+    return new Descriptions(near, options.trialUnit(), log);
   }
 
   /** Whether an array is in a group with the spikes of another session than that in the group {@code home}. */
@@ -171,7 +183,7 @@ final class ArrayLayout {
 
   private Trials trials(Descriptions descriptions, int units) throws IOException {
     AttributeTable named = descriptions.trials();
-    return Trials.of(named.rows() > 0 ? named : descriptions.unnamedTrials(units), options.secondsPerUnit());
+    return Trials.of(named.rows() > 0 ? named : descriptions.unnamedTrials(units), options.trialUnit());
   }
 
   /** A list of vectors for units, or for units and trials; or of a matrix for each trial. */
@@ -186,7 +198,7 @@ final class ArrayLayout {
     }
     log.use(array.name(), Role.ACTIVITY);
     List<NumberGrid> trials = TrialMatrices.timeFirst(array.name(), elements, options, log);
-    return binned(BinnedTable.ofTrials(array.name(), trials), array, options.withAxes("trial,time,unit"), trials.size());
+    return binned(array).ofTrials(trials);
   }
 
   /** A table with the time and the unit of each spike for each trial. */
@@ -201,7 +213,7 @@ final class ArrayLayout {
     Descriptions descriptions = descriptions(array.group());
     AttributeTable trials = descriptions.trials();
     AttributeTable others = descriptions.unnamed(array.group(), tables.size(), Role.TRIAL_COLUMN);
-    Trials known = Trials.of(trials.rows() == others.rows() ? others.with(trials) : others, options.secondsPerUnit());
+    Trials known = Trials.of(trials.rows() == others.rows() ? others.with(trials) : others, options.trialUnit());
     return new SpikesOfTrials(times, labels.unitOfSpike(), trialOfSpike).recording(labels.units(), known, false, log);
   }
 
@@ -213,7 +225,7 @@ final class ArrayLayout {
     SpikeLists byUnit = numbered ? lists : lists.withUnitsFirst(named.rows(), options.axes());
     AttributeTable described = descriptions.units(byUnit.units(), false);
     AttributeTable units = AreaColumn.added(identified(withOthers(descriptions, array, described)));
-    Trials trials = Trials.of(named.rows() > 0 ? named : descriptions.unnamedTrials(units.rows()), options.secondsPerUnit());
+    Trials trials = Trials.of(named.rows() > 0 ? named : descriptions.unnamedTrials(units.rows()), options.trialUnit());
     double[] times = byUnit.times();
     TimeScale.of(array, times, arrays, options, log).toSeconds(times);
     if (numbered) {
@@ -246,7 +258,7 @@ final class ArrayLayout {
       trains.add(vector.length() == 0 ? new double[0] : vector.numbers());
       log.use(vector.name(), Role.SPIKE_TIMES);
     }
-    double[] ids = vectors.stream().mapToDouble(NumberedArrays::number).toArray();
+    String[] ids = vectors.stream().map(NumberedArrays::id).toArray(String[]::new);
     double[] times = trains.stream().flatMapToDouble(Arrays::stream).toArray();
     TimeScale.of(vectors.getFirst(), times, arrays, options, log).toSeconds(times);
     Descriptions descriptions = descriptions(vectors.getFirst().group());
@@ -266,14 +278,14 @@ final class ArrayLayout {
     }
     Optional<AttributeTable> own = FieldTripTrials.read(file, array.group(), log);
     AttributeTable known = own.orElse(trials.table());
-    TrialNames names = TrialNames.of(array.name(), numbers, known, numbering());
-    Trials each = own.isPresent() || known.rows() > 0 ? new Trials(known, options.secondsPerUnit()) : new Trials(names.table());
+    TrialNames names = TrialNames.of(array.name(), numbers, known, numbering(), options.trials().numbers());
+    Trials each = own.isPresent() || known.rows() > 0 ? new Trials(known, options.trialUnit()) : new Trials(names.table());
     return new SpikesOfTrials(times, unitOfSpike, names.trialOfSpike()).recording(units, each, own.isPresent(), log);
   }
 
   /** Units with the column {@code id}: their names in the file, or numbers from 1. FieldTrip calls the names {@code spike.label}. */
   private static AttributeTable identified(AttributeTable units) {
-    Optional<String> key = AttributeJoin.key(units.columns()).or(() -> Optional.of(LABEL).filter(units::has));
+    Optional<String> key = AttributeJoin.key(units).or(() -> Optional.of(LABEL).filter(units::has));
     String[] ids = IntStream.rangeClosed(1, units.rows()).mapToObj(Integer::toString).toArray(String[]::new);
     if (key.isPresent()) {
       ids = AttributeJoin.names(units, key.get());
@@ -298,44 +310,23 @@ final class ArrayLayout {
           array.name() + " has a row for each spike: the column that ascends to the end is taken as its time, the other one as its unit");
       return labelled(array, spikes.get().times(), UnitLabels.of(spikes.get().units()), array.name(), Optional.empty());
     }
-    if (array.rank(Meaning.SPIKE_TIME) >= 0 && options.binWidthS().isEmpty()) {
+    boolean calledTimes = array.rank(Meaning.SPIKE_TIME) >= 0 && array.rank(Meaning.COUNTS) < 0;
+    if (calledTimes || array.rank(Meaning.SPIKE_TIME) >= 0 && options.binWidthS().isEmpty()) {
       Optional<SpikeLists> padded = SpikeLists.ofPadded(array.shape(), values, options.axes());
       if (padded.isPresent()) {
         log.use(array.name(), Role.SPIKE_TIMES);
         return lists(array, Optional.empty(), padded.get());
+      } else if (calledTimes && options.values().isEmpty() && Arrays.stream(values).anyMatch(value -> value % 1 > 0)) {
+        throw new DataFileException(
+            file.path(), array.name() + " is called spike times, but is no matrix with the ascending times of each unit",
+            "save a vector for each unit, or for each unit and trial; if it is binned activity, say what it is with --values");
       }
     }
     log.use(array.name(), Role.ACTIVITY);
-    BinnedTable table = new BinnedTable(array.name(), array.shape(), values);
-    Descriptions descriptions = descriptions(array.group());
-    return binned(
-        table, array, TimeAxis.of(table, descriptions.rows(Descriptions.TRIAL), descriptions.rows(Descriptions.UNIT), options, log), 0);
+    return binned(array).ofTable(values, arrays);
   }
 
-  /**
-   * Binned activity with what the file says of its units and trials.
-   *
-   * @param trials number of trials that other arrays of the same structure describe; 0 if they describe something else
-   */
-  private Recording binned(BinnedTable table, NamedArray array, ReadingOptions known, int trials) throws IOException {
-    Descriptions descriptions = descriptions(array.group());
-    AttributeTable ofTrials = descriptions.trials();
-    if (trials > 0) {
-      AttributeTable others = descriptions.unnamed(array.group(), trials, Role.TRIAL_COLUMN);
-      ofTrials = ofTrials.rows() == trials ? others.with(ofTrials) : others;
-    }
-    AttributeTable units = AreaColumn.added(descriptions.units(table.units(known), false));
-    return table.recording(units, Trials.of(ofTrials, options.secondsPerUnit()), withValues(array, known), log);
-  }
-
-  private ReadingOptions withValues(NamedArray array, ReadingOptions known) {
-    boolean rates =
-        array.file().unit(array.name()).map(unit -> Set.of("hz", "spikes/s", "1/s", "sp/s").contains(unit.toLowerCase(Locale.ROOT)))
-            .orElse(array.rank(Meaning.RATES) >= 0);
-    if (!rates || known.values().isPresent()) {
-      return known;
-    }
-    log.note(array.name() + " is taken as rates in Hz; --values says otherwise");
-    return known.withValues(Values.RATES);
+  private BinnedLayout binned(NamedArray array) {
+    return new BinnedLayout(array, descriptions(array.group()), pynapple, options, log);
   }
 }

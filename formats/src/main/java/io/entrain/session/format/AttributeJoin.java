@@ -3,12 +3,17 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.session.Meaning;
+import io.entrain.session.Spelling;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides which row of a table describes which unit. A table that names its units, in a column such as {@code id} or {@code cluster_id},
@@ -20,8 +25,16 @@ final class AttributeJoin {
   private AttributeJoin() {}
 
   /** The column that names the unit of each row; empty if there is none. */
-  static Optional<String> key(Collection<String> columns) {
-    return Meaning.UNIT.in(columns);
+  static Optional<String> key(AttributeTable table) {
+    return key(table.columns(), column -> names(table, column));
+  }
+
+  /** The same from the cells of each column. One like {@code cluster} whose values repeat is a class of units, unless it is called id. */
+  static Optional<String> key(Collection<String> columns, Function<String, String[]> cells) {
+    return Meaning.UNIT.all(columns).stream().filter(column -> {
+      List<String> names = Stream.of(cells.apply(column)).filter(name -> !name.isEmpty()).toList();
+      return Spelling.of(column).words().contains(ID) || Set.copyOf(names).size() == names.size();
+    }).findFirst();
   }
 
   /** A table without the column that names its units. */
@@ -36,7 +49,7 @@ final class AttributeJoin {
    * @throws ConfigException if the table does not name its units and has another number of rows, or names a unit twice
    */
   static AttributeTable join(AttributeTable units, AttributeTable attributes) {
-    Optional<String> key = key(attributes.columns());
+    Optional<String> key = key(attributes);
     if (key.isEmpty() && attributes.rows() != units.rows()) {
       throw new ConfigException(
           "there are " + units.rows() + " units, but attributes of " + attributes.rows()

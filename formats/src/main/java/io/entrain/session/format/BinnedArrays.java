@@ -16,7 +16,7 @@ final class BinnedArrays {
    * @throws DataFileException if there is none, or several
    */
   static NamedArray choose(Path path, List<NamedArray> arrays) {
-    List<NamedArray> tables = arrays.stream().filter(NamedArray::isTable).toList();
+    List<NamedArray> tables = arrays.stream().filter(array -> array.isTable() && !IntervalArrays.isOne(array)).toList();
     List<NamedArray> possible = tables.stream().filter(array -> array.rank(Meaning.NO_ACTIVITY) < 0).toList();
     List<NamedArray> likely = possible.stream()
         .filter(array -> !Descriptions.isOf(array, Descriptions.UNIT) && !Descriptions.isOf(array, Descriptions.TRIAL)).toList();

@@ -3,11 +3,15 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Misreading.Assumed;
+import io.entrain.session.Segments;
+import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
 import io.entrain.session.format.ReadingOptions.Values;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An array with binned activity, of two axes (time, units) or three (trials, time, units).
@@ -37,6 +41,11 @@ record BinnedTable(String name, long[] shape, double[] values) {
    * @param trials trials of the file; without rows if there are none
    */
   BinnedRecording recording(AttributeTable units, Trials trials, ReadingOptions options, ReadingLog log) {
+    return recording(units, trials, Segments.from(0), options, log);
+  }
+
+  /** The same with a time axis. */
+  BinnedRecording recording(AttributeTable units, Trials trials, Segments segments, ReadingOptions options, ReadingLog log) {
     int[] axes = TimeAxis.positions(this, options);
     int parts = axes[0] < 0 ? 1 : size(axes[0]);
     int bins = size(axes[1]);
@@ -61,7 +70,7 @@ record BinnedTable(String name, long[] shape, double[] values) {
     AttributeTable named = known.has("id")
         ? known
         : AttributeTable.ofRows(columns).with("id", IntStream.range(0, columns).asDoubleStream().toArray()).with(known);
-    BinnedRecording recording = BinnedRecording.ofTrials(named, parts, binWidthS, bins, counts);
+    BinnedRecording recording = BinnedRecording.ofTrials(named, parts, segments, binWidthS, bins, counts);
     return trials.count() == 0 ? recording : recording.with(trials);
   }
 
@@ -73,17 +82,22 @@ record BinnedTable(String name, long[] shape, double[] values) {
     return Math.toIntExact(shape[axis]);
   }
 
-  /** What the values are: rates in Hz if they are fractions or multiples of one spike in a bin; otherwise numbers of spikes. */
+  /**
+   * What the values are: rates in Hz if they are multiples of one spike in a bin, or fractions that are not called counts; otherwise
+   * numbers of spikes.
+   */
   private Values guess(double binWidthS, ReadingLog log) {
     boolean whole = Arrays.stream(values).allMatch(value -> value == Math.rint(value) || Double.isNaN(value));
     long divisor =
         whole ? Arrays.stream(values).filter(value -> value > 0).mapToLong(value -> (long) value).reduce(0, BinnedTable::divisor) : 0;
     boolean multiples = divisor > 1 && Math.abs(divisor * binWidthS - 1) < ROUNDING;
+    boolean counts = whole ? !multiples : Stream.of(name.split("/")).anyMatch(part -> Spelling.of(part).words().contains("count"));
     String text = multiples
         ? "multiples of " + divisor + ", which are taken as rates in Hz, because that is one spike in a bin"
-        : whole ? "whole numbers, which are taken as numbers of spikes" : "fractions, which are taken as rates in Hz";
+        : (whole ? "whole numbers" : "fractions") + ", which are taken as " + (counts ? "numbers of spikes" : "rates in Hz");
     log.note(name + " has " + text + "; --values says otherwise");
-    return whole && !multiples ? Values.COUNTS : Values.RATES;
+    log.assume(counts ? Assumed.COUNTS : Assumed.RATES);
+    return counts ? Values.COUNTS : Values.RATES;
   }
 
   private static long divisor(long left, long right) {

@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.TableFiles;
 import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.expression.Condition;
@@ -22,8 +23,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A table as text, with a header. Either each line is a spike, with columns for its time and unit; other columns describe the unit. Or each
- * line is a time, with a column for each unit. Without a header, see {@link SpikeLines}.
+ * A table with a header: a text, a workbook or a Parquet file. Either each line is a spike, with columns for its time and unit; other
+ * columns describe the unit. Or each line is a time, with a column for each unit. See also {@link SpikeColumns} and {@link SpikeLines}.
  */
 final class CsvFormat implements RecordingFormat {
   /** Words of names that are certainly those of units. */
@@ -41,13 +42,16 @@ final class CsvFormat implements RecordingFormat {
 
   @Override
   public boolean recognises(Path source) {
-    return Files.isRegularFile(source) && source.toString().matches("(?i).*\\.(csv|tsv|txt|dat|gdf)");
+    return Files.isRegularFile(source) && TableFiles.isTable(source);
   }
 
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     log.read(source);
-    if (SpikeLines.areIn(source)) {
+    Optional<Recording> columns = SpikeColumns.read(source, options, log);
+    if (columns.isPresent()) {
+      return columns.get();
+    } else if (SpikeLines.areIn(source)) {
       return SpikeLines.read(source, log).recording(options, log);
     }
     try (TableReader lines = TableReader.open(source, log::note)) {
@@ -149,8 +153,8 @@ final class CsvFormat implements RecordingFormat {
             .max().orElse(0);
     double unit = options.secondsPerUnit();
     double[] times = lines.stream().mapToDouble(line -> number(source, line, time) * unit).toArray();
-    double binWidthS =
-        FrameTimes.binWidthS(source, times, lines.stream().mapToLong(Row::line).toArray(), StrictMath.pow(10, -decimals) * unit);
+    BinTimes stored = BinTimes.of(source, times, row -> "line " + lines.get(row).line(), StrictMath.pow(10, -decimals) * unit, log);
+    BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, header.get(time))).orElse(stored);
     columns.forEach(column -> log.use(header.get(column), Role.ACTIVITY));
     log.ignore(header, "it counts the lines");
     String[] ids = columns.stream().map(header::get).toArray(String[]::new);
@@ -159,7 +163,6 @@ final class CsvFormat implements RecordingFormat {
       units = units.with("status", columns.stream().map(column -> status.get().cells().get(column)).toArray(String[]::new));
     }
     return new BinnedTable(source.getFileName().toString(), new long[] {lines.size(), ids.length}, values)
-        .recording(units, Trials.none(), options.binWidthS().isPresent() ? options : options.withBin(binWidthS), log)
-        .startingAt(times[0]);
+        .recording(units, Trials.none(), bins.segments(), options.withBin(bins.binWidthS()), log);
   }
 }

@@ -87,7 +87,7 @@ final class Descriptions {
    */
   AttributeTable units(int rows, boolean named) throws IOException {
     Map<String, String[]> columns = columns(UNIT, "unit");
-    Optional<String> key = named ? AttributeJoin.key(columns.keySet()) : Optional.empty();
+    Optional<String> key = named ? AttributeJoin.key(columns.keySet(), name -> cells(columns, name)) : Optional.empty();
     int longest = columns.values().stream().mapToInt(cells -> cells.length).max().orElse(0);
     boolean other = named && columns.values().stream().noneMatch(cells -> cells.length == rows);
     int expected = key.map(name -> cells(columns, name).length).orElse(other && longest > 1 ? longest : rows);

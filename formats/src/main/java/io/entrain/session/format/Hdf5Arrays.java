@@ -26,7 +26,9 @@ import java.util.stream.IntStream;
  * @param columnMajor whether Julia or MATLAB wrote it. They store arrays with the first index changing fastest, and HDF5 then names the
  *     axes in reverse order
  */
-record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places, Map<String, CodedTexts> codes) implements ArrayFile {
+record Hdf5Arrays(
+    Hdf5File file, boolean columnMajor, Map<String, Place> places, Map<String, CodedTexts> codes, Map<String, List<String>> axes)
+    implements ArrayFile {
   private static final String MATLAB_CLASS = "MATLAB_class";
   private static final String CHAR = "char";
 
@@ -42,15 +44,20 @@ record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places,
     private RecordDataset records() {
       return file.records(path).orElseThrow();
     }
+
+    private boolean has(String attribute) {
+      return file.hasAttribute(path, attribute);
+    }
   }
 
   static Hdf5Arrays of(Hdf5File file, ReadingLog log) {
     boolean columnMajor = file.path().toString().toLowerCase(Locale.ROOT).matches(".*\\.(jld2?|mat)");
-    Hdf5Arrays arrays = new Hdf5Arrays(file, columnMajor, new LinkedHashMap<>(), new HashMap<>());
+    Hdf5Arrays arrays = new Hdf5Arrays(file, columnMajor, new LinkedHashMap<>(), new HashMap<>(), new HashMap<>());
     for (DatasetName name : file.names()) {
       arrays.add(name, log);
     }
-    arrays.hideSparse();
+    arrays.refuseSparse();
+    arrays.axes.putAll(NetcdfDimensions.in(arrays));
     arrays.codes.putAll(CodedTexts.in(arrays));
     arrays.codes.values().forEach(coded -> arrays.places.remove(coded.texts()));
     return arrays;
@@ -97,13 +104,18 @@ record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places,
     fields.forEach(field -> places.put(name + "/" + field, new Place(owner, path, field, List.of(identity, field), Optional.empty())));
   }
 
-  /** Leaves out the parts of sparse matrices of MATLAB. */
-  private void hideSparse() {
+  /** Replaces the parts of each sparse matrix of MATLAB 7.3 by one array, which says how to save it otherwise. */
+  private void refuseSparse() {
     List<String> parts = places.keySet().stream().filter(name -> {
       String group = name.substring(0, name.lastIndexOf('/') + 1);
       return places.containsKey(group + "ir") && places.containsKey(group + "jc");
     }).toList();
-    parts.forEach(places::remove);
+    for (String part : parts) {
+      places.remove(part);
+      String name = part.substring(0, part.lastIndexOf('/'));
+      DataFileException reason = new DataFileException(file.path(), name, "is a sparse matrix, which is read only if it is saved with -v7");
+      places.put(name, new Place(file, name, "", name, Optional.of(reason)));
+    }
   }
 
   @Override
@@ -149,12 +161,35 @@ record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places,
   Optional<String> attribute(String name, String attribute) {
     Place place = place(name);
     try {
-      return place.file().hasAttribute(place.path(), attribute)
+      return place.has(attribute)
           ? Optional.of(place.file().textAttribute(place.path(), attribute))
           : Optional.empty();
     } catch (DataFileException _) {
       return Optional.empty(); // an attribute of another type
     }
+  }
+
+  @Override
+  public double numberAttribute(String name, String attribute) {
+    return number(place(name), attribute, Double.NaN);
+  }
+
+  /** An attribute with several numbers; none if the array has no such attribute. */
+  double[] numbersAttribute(String name, String attribute) {
+    Place place = place(name);
+    return place.has(attribute) ? place.file().numbersOfAttribute(place.path(), attribute) : new double[0];
+  }
+
+  @Override
+  public List<String> dimensions(String name) {
+    return axes.getOrDefault(name, List.of());
+  }
+
+  /** Whether pandas wrote the file, whose tables have no columns that others could read. */
+  boolean isOfPandas() {
+    return names().stream().filter(name -> name.endsWith("/block0_values") || name.endsWith("/table/index")).map(this::place)
+        .anyMatch(
+            place -> file.hasAttribute(place.path().substring(0, place.path().lastIndexOf('/')), "pandas_type") || place.field().isEmpty());
   }
 
   /** Whether an array has numbers that are neither texts nor truth values. */
@@ -218,7 +253,7 @@ record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places,
   /** The numbers that are meant: those that a program has packed, as netCDF does, or stored in another unit, as NWB does. */
   private static double[] scaled(Place place, double[] values) {
     double factor = number(place, "scale_factor", number(place, "conversion", 1));
-    double offset = number(place, "add_offset", place.file().hasAttribute(place.path(), "conversion") ? number(place, "offset", 0) : 0);
+    double offset = number(place, "add_offset", place.has("conversion") ? number(place, "offset", 0) : 0);
     double missing = number(place, "_FillValue", number(place, "missing_value", Double.NaN));
     if (factor != 1 || offset != 0 || !Double.isNaN(missing)) {
       Arrays
@@ -234,7 +269,7 @@ record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places,
 
   private static double number(Place place, String attribute, double otherwise) {
     try {
-      return place.file().hasAttribute(place.path(), attribute) ? place.file().number(place.path(), attribute) : otherwise;
+      return place.has(attribute) ? place.file().number(place.path(), attribute) : otherwise;
     } catch (DataFileException _) {
       return otherwise; // an attribute of another type
     }
@@ -243,14 +278,14 @@ record Hdf5Arrays(Hdf5File file, boolean columnMajor, Map<String, Place> places,
   /** Texts, tables and other objects of MATLAB are stored as numbers that only MATLAB understands. */
   private void requirePlain(String name) {
     Place place = place(name);
-    if (place.file().hasAttribute(place.path(), "MATLAB_object_decode")) {
+    if (place.has("MATLAB_object_decode")) {
       throw MatlabObjects.refused(path(), name, place.file().textAttribute(place.path(), MATLAB_CLASS));
     }
   }
 
   /** MATLAB writes the size of an empty array instead of its elements, which are none. */
   private boolean isEmpty(String name) {
-    return columnMajor && place(name).file().hasAttribute(place(name).path(), "MATLAB_empty");
+    return columnMajor && place(name).has("MATLAB_empty");
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.entrain.session.format;
 
-import io.entrain.files.DataFileException;
+import io.entrain.attributes.TableFiles;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.Recording;
 import java.io.IOException;
@@ -22,10 +22,17 @@ final class Hdf5Format implements RecordingFormat {
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     try (Hdf5File file = Hdf5File.open(log.read(source))) {
-      if (options.dataset().isEmpty() && file.datasets().stream().anyMatch(name -> name.endsWith("/block0_values"))) {
-        throw new DataFileException(source, "is a table of pandas", "save it with to_csv instead of to_hdf");
+      Hdf5Arrays arrays = Hdf5Arrays.of(file, log);
+      if (options.dataset().isEmpty()) {
+        refusePandas(arrays);
       }
-      return ArrayLayout.read(Hdf5Arrays.of(file, log), options, log);
+      return ArrayLayout.read(arrays, options, log);
+    }
+  }
+
+  static void refusePandas(Hdf5Arrays arrays) {
+    if (arrays.isOfPandas()) {
+      throw TableFiles.notRead(arrays.path(), "a table of pandas", "read_hdf");
     }
   }
 }

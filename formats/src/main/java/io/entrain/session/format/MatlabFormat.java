@@ -15,7 +15,6 @@ import us.hebi.matlab.mat.format.Mat5Tag;
 import us.hebi.matlab.mat.format.Mat5Type;
 import us.hebi.matlab.mat.types.Array;
 import us.hebi.matlab.mat.types.MatFile;
-import us.hebi.matlab.mat.types.MatlabType;
 import us.hebi.matlab.mat.types.Source;
 import us.hebi.matlab.mat.types.Sources;
 
@@ -57,8 +56,7 @@ final class MatlabFormat implements RecordingFormat {
     try (Source bytes = Sources.openFile(source.toFile())) {
       long limit = Math.min(ALWAYS_ALLOWED + Files.size(source) * MAX_RATIO, Runtime.getRuntime().maxMemory() / 2);
       BufferAllocator memory = new LimitedMemory(source, limit);
-      MatFile file = new LimitedReader(source, bytes, limit).setBufferAllocator(memory).disableSubsystemProcessing()
-          .setEntryFilter(header -> header.getType() != MatlabType.Sparse).readMat();
+      MatFile file = new LimitedReader(source, bytes, limit).setBufferAllocator(memory).disableSubsystemProcessing().readMat();
       return MatlabVariables.of(source, file);
     } catch (IOException e) {
       if (e.getCause() instanceof DataFileException refusal) {

@@ -9,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import us.hebi.matlab.mat.types.Array;
 import us.hebi.matlab.mat.types.Cell;
@@ -24,6 +26,8 @@ import us.hebi.matlab.mat.types.Struct;
 /** The variables of a MATLAB file of version 5 to 7. Fields of structures have names such as {@code units/area}. */
 record MatlabVariables(Path path, Map<String, Variable> variables) implements ArrayFile {
   private static final int MAX_DEPTH = 8;
+  /** Sparse matrices are read as full ones. */
+  private static final int MAX_SPARSE = 100_000_000;
 
   /** Types whose numbers can have more digits than a {@code double}. */
   private static final Set<MatlabType> WHOLE = Set.of(MatlabType.Int64, MatlabType.UInt64);
@@ -38,32 +42,46 @@ record MatlabVariables(Path path, Map<String, Variable> variables) implements Ar
     boolean isArray() {
       return shape.length == 0;
     }
+
+    /** What the elements contain, which are cell arrays or structures of the same size. Their own axis comes first. */
+    Variable inner(BiFunction<Array, Integer, Array> content) {
+      Array first = elements.getFirst();
+      List<Array> inner = elements.stream()
+          .flatMap(element -> IntStream.range(0, first.getNumElements()).mapToObj(i -> content.apply(element, i))).toList();
+      if (elements.size() == 1) {
+        return new Variable(first.getDimensions(), inner);
+      }
+      return new Variable(first.getNumElements() == 1 ? shape : new int[] {first.getNumElements(), elements.size()}, inner);
+    }
   }
 
   static MatlabVariables of(Path path, MatFile file) {
     MatlabVariables variables = new MatlabVariables(path, new LinkedHashMap<>());
     for (MatFile.Entry entry : file.getEntries()) {
-      variables.add(entry.getName(), entry.getValue(), 0);
+      variables.add(entry.getName(), new Variable(new int[0], List.of(entry.getValue())), 0);
     }
     return variables;
   }
 
-  private void add(String name, Array value, int depth) {
-    if (value instanceof Struct struct && depth < MAX_DEPTH) {
+  /** Adds a variable, or the fields of its structures. Cells that hold one structure each count as a structure array, as Neo writes it. */
+  private void add(String name, Variable variable, int depth) {
+    List<Array> elements = variable.elements;
+    Array first = elements.isEmpty() || depth >= MAX_DEPTH ? null : elements.getFirst();
+    if (first instanceof Struct struct && elements.stream().allMatch(element -> isLike(element, struct))) {
       for (String field : struct.getFieldNames()) {
-        if (struct.getNumElements() == 1) {
-          add(name + "/" + field, struct.get(field, 0), depth + 1);
-        } else {
-          List<Array> elements = IntStream.range(0, struct.getNumElements()).<Array>mapToObj(i -> struct.get(field, i)).toList();
-          variables.put(name + "/" + field, new Variable(struct.getDimensions(), elements));
-        }
+        Variable values = variable.inner((element, i) -> ((Struct) element).get(field, i));
+        add(name + "/" + field, values.elements.size() == 1 ? new Variable(new int[0], values.elements) : values, depth + 1);
       }
-    } else if (value instanceof Cell cell) {
-      List<Array> elements = IntStream.range(0, cell.getNumElements()).<Array>mapToObj(i -> cell.get(i)).toList();
-      variables.put(name, new Variable(cell.getDimensions(), elements));
+    } else if (first instanceof Cell cell && elements.stream().allMatch(element -> isLike(element, cell))) {
+      add(name, variable.inner((element, i) -> ((Cell) element).get(i)), depth + 1);
     } else {
-      variables.put(name, new Variable(new int[0], List.of(value)));
+      variables.put(name, variable);
     }
+  }
+
+  private static boolean isLike(Array element, Array first) {
+    return element.getType() == first.getType() && element.getNumElements() == first.getNumElements()
+        && (!(first instanceof Struct struct) || ((Struct) element).getFieldNames().equals(struct.getFieldNames()));
   }
 
   private Variable get(String name) {
@@ -71,7 +89,12 @@ record MatlabVariables(Path path, Map<String, Variable> variables) implements Ar
     for (Array element : variable.elements) {
       if (element instanceof Opaque object) {
         throw MatlabObjects.refused(path, name, object.getClassName());
-      } else if (!(element instanceof Char || element instanceof Matrix) || element instanceof Sparse) {
+      } else if (element instanceof Sparse && (double) element.getNumRows() * element.getNumCols() > MAX_SPARSE) {
+        throw new DataFileException(
+            path, name,
+            "is a sparse matrix of more than %d elements; save its spikes with [spike_times, spike_clusters] = find(x), and give the "
+                .formatted(MAX_SPARSE) + "rate of its rows with --sampling-rate");
+      } else if (!(element instanceof Char || element instanceof Matrix)) {
         throw new DataFileException(path, name, "contains neither numbers nor texts; save plain arrays instead");
       }
     }
@@ -105,7 +128,25 @@ record MatlabVariables(Path path, Map<String, Variable> variables) implements Ar
     if (!(value instanceof Matrix matrix)) {
       throw new DataFileException(path, "a text", "must be numbers");
     }
+    if (matrix instanceof Sparse sparse) {
+      double[] full = new double[sparse.getNumElements()];
+      sparse.forEach((row, column, real, _) -> full[column * sparse.getNumRows() + row] = real);
+      return full;
+    }
     return IntStream.range(0, matrix.getNumElements()).mapToDouble(matrix::getDouble).toArray();
+  }
+
+  /** Neo writes the unit of each array into a field beside it. */
+  @Override
+  public Optional<String> unit(String name) {
+    Variable units = variables.get(name + "_units");
+    Set<String> all = units == null || !units.elements.stream().allMatch(Char.class::isInstance)
+        ? Set.of()
+        : Set.copyOf(List.of(texts(name + "_units")));
+    if (all.size() > 1) {
+      throw new DataFileException(path, name + " has times in different units", "save all in seconds");
+    }
+    return all.stream().findFirst();
   }
 
   @Override

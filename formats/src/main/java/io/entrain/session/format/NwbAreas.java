@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.session.Meaning;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -42,6 +43,13 @@ final class NwbAreas {
     Arrays.setAll(
         areas, unit -> known.stream().map(each -> each[unit]).filter(AreaColumn::isKnown).findFirst().orElse(known.getFirst()[unit]));
     return named.with(AreaColumn.NAME, areas);
+  }
+
+  /** The name of the group of electrodes, as a rule a probe, of each unit; an empty text where it is not known. */
+  static List<String> groupNames(NwbTable table, int units, ReadingLog log) {
+    String names = ELECTRODES + "group_name";
+    return new NwbAreas(table, units).electrodes(log).filter(_ -> table.arrays().has(names))
+        .map(rows -> List.of(at(List.of(table.arrays().texts(names)), rows))).orElse(Collections.nCopies(units, ""));
   }
 
   /** The areas of all units from each source, best first. */

@@ -3,7 +3,6 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
@@ -22,7 +21,6 @@ import java.util.stream.Collectors;
 final class NwbFormat implements RecordingFormat {
   private static final String TIMES = "spike_times";
   private static final String INDEX = "_index";
-  private static final String OBSERVED = "obs_intervals";
 
   /** Where files of version 1 have their version. */
   private static final String VERSION_1 = "/nwb_version";
@@ -48,7 +46,7 @@ final class NwbFormat implements RecordingFormat {
       Hdf5Arrays arrays = Hdf5Arrays.of(file, log);
       if (options.dataset().isPresent() && arrays.has("/" + options.dataset().get().replaceFirst("^/", ""))
           && !options.dataset().get().endsWith(TIMES)) {
-        return ArrayLayout.read(arrays, options, log);
+        return NwbObservation.withoutInvalidTimes(ArrayLayout.read(arrays, options, log), arrays, options, log);
       }
       NwbTable table = new NwbTable(arrays, group(arrays, options, log));
       double[] times = arrays.numbers(table.group() + TIMES);
@@ -65,7 +63,7 @@ final class NwbFormat implements RecordingFormat {
                 + (intervals.size() > 1 ? ", or others of " + intervals : ""));
       }
       SpikeRecording recording = SpikesOfUnits.sorted(times, offsets, units, trials.orElseGet(Trials::none), log);
-      SpikeRecording observed = table.has(OBSERVED) ? recording.observed(observed(table, options, units.rows(), log)) : recording;
+      Recording observed = NwbObservation.restrict(recording, table, options, log);
       Set<Object> used = arrays.names().stream().filter(log::knows).map(arrays::identity).collect(Collectors.toSet());
       for (String name : arrays.names()) {
         log.ignore(
@@ -102,20 +100,5 @@ final class NwbFormat implements RecordingFormat {
     throw new DataFileException(
         arrays.path(), "has no spike times",
         "must have the dataset /units/spike_times; are the spikes sorted? An array with other activity can be named with --dataset");
-  }
-
-  private static ObservedTimes observed(NwbTable table, ReadingOptions options, int units, ReadingLog log) {
-    double[] values = table.arrays().numbers(table.group() + OBSERVED);
-    log.use(table.group() + OBSERVED, Role.SETTING);
-    int[] offsets = table.offsets(OBSERVED, values.length / 2);
-    double[][][] intervals = new double[units][][];
-    for (int unit = 0; unit < units; unit++) {
-      intervals[unit] = new double[offsets[unit + 1] - offsets[unit]][];
-      for (int i = 0; i < intervals[unit].length; i++) {
-        int at = 2 * (offsets[unit] + i);
-        intervals[unit][i] = new double[] {values[at] * options.secondsPerUnit(), values[at + 1] * options.secondsPerUnit()};
-      }
-    }
-    return ObservedTimes.of(intervals);
   }
 }

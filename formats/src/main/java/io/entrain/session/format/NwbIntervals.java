@@ -3,6 +3,7 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Trials;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ final class NwbIntervals {
   private static final String TRIALS = "/trials";
 
   /** Intervals to be ignored, which are no trials. */
-  private static final String INVALID = GROUP + "invalid_times";
+  static final String INVALID = GROUP + "invalid_times";
 
   private NwbIntervals() {}
 
@@ -35,7 +36,7 @@ final class NwbIntervals {
   /** The table that the options name, otherwise the trials, otherwise the only table; empty if there is none or several. */
   static Optional<Trials> find(Hdf5Arrays arrays, ReadingOptions options, ReadingLog log) {
     List<String> tables = tables(arrays);
-    Optional<String> chosen = options.trialTable().map(name -> name.replaceFirst("/$", ""));
+    Optional<String> chosen = options.trials().table().map(name -> name.replaceFirst("/$", ""));
     List<String> called = tables.stream().filter(table -> table.endsWith(TRIALS)).toList();
     if (chosen.isPresent() && !arrays.has(chosen.get() + BEGIN)) {
       throw new DataFileException(arrays.path(), "no table " + chosen.get() + " with a start_time", "the file has " + tables);
@@ -46,9 +47,9 @@ final class NwbIntervals {
       log.note("the trials are " + chosen.get() + ", the only table of " + (called.size() == 1 ? "trials" : "intervals"));
     }
     return chosen.map(name -> {
-      int rows = Math.toIntExact(Stream.of(arrays.shape(name + BEGIN)).mapToLong(shape -> shape.length == 0 ? 1 : shape[0]).sum());
+      int rows = Math.toIntExact(Arrays.stream(arrays.shape(name + BEGIN)).max().orElse(1));
       AttributeTable table = new NwbTable(arrays, name + "/").columns(rows, Role.TRIAL_COLUMN, log);
-      return Trials.of(table, options.secondsPerUnit());
+      return Trials.of(table, options.trialUnit());
     });
   }
 

@@ -26,7 +26,7 @@ record NwbTable(Hdf5Arrays arrays, String group) {
   private static final Set<String> SKIPPED =
       Set.of(
           "spike_times", "obs_intervals", "electrodes", "electrode_group", "waveform_mean", "waveform_sd", "waveforms", "spike_amplitudes",
-          "timeseries", "tags");
+          "timeseries", "tags", NwbObservation.GOOD_TRIALS);
 
   boolean has(String column) {
     return arrays.has(group + column);

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  */
 final class PhyFormat implements RecordingFormat {
   private static final String TIMES = "spike_times.npy";
+  private static final String ALIGNED = "(?i)spike_times_.*(adj|align|sync|correct).*\\.npy";
+  private static final double OVERFLOW = 0x1p32;
   private static final String PARAMETERS = "params.py";
   /** A number of Python, after which no further calculation follows. */
   private static final Pattern RATE =
@@ -49,25 +51,52 @@ final class PhyFormat implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     ReadingOptions known = options.samplingHz().isPresent() ? options : options.withSamplingRate(samplingHz(source, log));
     UnitLabels clusters = UnitLabels.of(clusters(source, log));
-    double[] times = NumpyArray.read(log.read(source.resolve(TIMES))).numbers();
+    String name = options.dataset().isPresent() ? options.dataset().get() : timesFile(source, log);
+    double[] times = NumpyArray.read(log.read(source.resolve(name))).numbers();
     if (times.length != clusters.unitOfSpike().length) {
       throw new DataFileException(
-          source.resolve(TIMES),
+          source.resolve(name),
           "has " + times.length + " spikes",
           "must have as many as there are clusters: " + clusters.unitOfSpike().length);
     }
     if (Arrays.stream(times).anyMatch(time -> time != Math.rint(time))) {
-      log.note(TIMES + " has fractions, so its times are taken as seconds, not as numbers of samples");
+      log.note(name + " has fractions, so its times are taken as seconds, not as numbers of samples");
     } else {
+      undoOverflow(times, name, log);
       known.toSeconds(times);
     }
-    log.use(TIMES, Role.SPIKE_TIMES);
+    log.use(name, Role.SPIKE_TIMES);
     Recording recording =
         SpikesOfUnits.group(times, clusters.unitOfSpike(), attributes(source, clusters.units(), log), Trials.none(), log);
     List<String> names = SessionFolder.fileNames(source);
-    log.ignore(names.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains("trial")).toList(), "--trials can name it");
+    log.ignore(names.stream().filter(file -> file.toLowerCase(Locale.ROOT).contains("trial")).toList(), "--trials can name it");
     log.ignore(names, "it says nothing about the spikes that is needed here");
     return recording;
+  }
+
+  /** The file with the times that TPrime, or a similar program, has aligned to the clock of the events; otherwise that of the sorter. */
+  private static String timesFile(Path source, ReadingLog log) throws IOException {
+    List<String> aligned = SessionFolder.fileNames(source).stream().filter(name -> name.matches(ALIGNED)).toList();
+    if (aligned.size() > 1) {
+      throw new DataFileException(source, "has several files with aligned spike times", "choose one with --dataset: " + aligned);
+    }
+    aligned.forEach(
+        name -> log.note(
+            "the spike times are those of " + name + ", which were aligned to the clock of the events; --dataset " + TIMES
+                + " reads those of the sorter"));
+    return aligned.isEmpty() ? TIMES : aligned.getFirst();
+  }
+
+  /** Numbers of samples with 32 bits run over after 20 or 40 hours at 30 kHz. Sorters write them in order, so this can be undone. */
+  private static void undoOverflow(double[] samples, String name, ReadingLog log) {
+    double added = 0;
+    for (int spike = 1; spike < samples.length; spike++) {
+      if (Math.abs(samples[spike - 1] - samples[spike] - added - OVERFLOW) < OVERFLOW / 100) {
+        added += OVERFLOW;
+        log.note("overflow: the samples in " + name + " have 32 bits and ran over; 2^32 is added to the later ones");
+      }
+      samples[spike] += added;
+    }
   }
 
   /** The cluster of each spike. Phy changes {@code spike_clusters.npy}; Kilosort alone may write only the templates. */

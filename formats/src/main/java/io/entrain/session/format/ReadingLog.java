@@ -1,5 +1,6 @@
 package io.entrain.session.format;
 
+import io.entrain.session.Misreading.Assumed;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -10,9 +11,12 @@ import java.util.Set;
 
 /** Which files were read, what each part of them was read as, and what the user should know. */
 public final class ReadingLog {
+  private static final String NOT_USED = " is not used: ";
+
   private final Set<Path> files = new LinkedHashSet<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, Part> parts = new LinkedHashMap<>();
+  private Assumed assumed = Assumed.NOTHING;
 
   /**
    * A part of a recording: an array, a column or a file.
@@ -40,12 +44,33 @@ public final class ReadingLog {
   /** Says why a part is not used that seems to belong to the recording. The user gets a note. */
   public void leaveOut(String part, String reason) {
     parts.put(part, new Part(part, Role.NOT_USED, reason));
-    note(part + " is not used: " + reason);
+    note(part + NOT_USED + reason);
   }
 
   /** Says why parts are not used, if they have no role yet. */
   public void ignore(Collection<String> names, String reason) {
     names.forEach(name -> parts.putIfAbsent(name, new Part(name, Role.NOT_USED, reason)));
+  }
+
+  /** Says what the values of bins were taken for, although neither the file nor the user says it. */
+  void assume(Assumed values) {
+    assumed = values;
+  }
+
+  public Assumed assumed() {
+    return assumed;
+  }
+
+  /** Whether a note says that something which seems to belong to the recording was left out. */
+  public static boolean isOmission(String note) {
+    return note.contains(NOT_USED);
+  }
+
+  /** Adds what was read from another file. */
+  public void addAll(ReadingLog other) {
+    files.addAll(other.files);
+    notes.addAll(other.notes);
+    parts.putAll(other.parts);
   }
 
   /** Whether a part has a role. */

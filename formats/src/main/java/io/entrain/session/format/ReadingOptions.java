@@ -1,6 +1,10 @@
 package io.entrain.session.format;
 
+import io.entrain.session.Meaning;
 import io.entrain.session.Spelling;
+import io.entrain.session.Trials;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,7 +17,7 @@ import java.util.Optional;
  * @param meanHz mean rate to which the activity of each unit is scaled, if its values are {@link Values#DECONVOLVED}
  * @param dataset name of the array with the activity, or of the group with one of several recordings; empty: found by its name
  * @param axes order of the axes of binned activity, as letters; empty: trials, time, units
- * @param trialTable table of an NWB file with the trials, such as {@code /intervals/epochs}; empty: its trials, or its only table
+ * @param trials what is known of the trials
  * @param firstNumber whether numbers of units and trials count from 0 or from 1; empty: found by their values
  */
 public record ReadingOptions(
@@ -24,7 +28,7 @@ public record ReadingOptions(
     Optional<Double> meanHz,
     Optional<String> dataset,
     Optional<String> axes,
-    Optional<String> trialTable,
+    TrialOptions trials,
     Optional<Integer> firstNumber) {
   /** For files that say everything, with times in seconds. */
   public static final ReadingOptions DEFAULT =
@@ -34,22 +38,35 @@ public record ReadingOptions(
   public ReadingOptions(
       Optional<Double> samplingHz, double secondsPerUnit, Optional<Double> binWidthS, Optional<Values> values, Optional<String> dataset,
       Optional<String> axes) {
-    this(samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, Optional.empty(), Optional.empty());
+    this(samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, TrialOptions.NONE, Optional.empty());
+  }
+
+  /** The unit of the times of trials, s. */
+  double trialUnit() {
+    return trials.secondsPerUnit().orElse(secondsPerUnit);
+  }
+
+  /** These options for spikes whose trials are in a separate table. */
+  public ReadingOptions withNumbersOf(Trials separate) {
+    List<Double> numbers = Meaning.TRIAL.in(separate.table().columns())
+        .map(column -> Arrays.stream(separate.table().numbers(column)).boxed().toList()).orElse(List.of());
+    TrialOptions numbered = new TrialOptions(trials.table(), trials.secondsPerUnit(), trials.clockOffsetS(), numbers);
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, numbered, firstNumber);
   }
 
   ReadingOptions withBin(double lengthS) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trialTable, firstNumber);
+        samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trials, firstNumber);
   }
 
   /** These options with a sampling rate, Hz. */
   ReadingOptions withSamplingRate(double hz) {
-    return new ReadingOptions(Optional.of(hz), secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trialTable, firstNumber);
+    return new ReadingOptions(Optional.of(hz), secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber);
   }
 
   /** These options with a unit of times, s. */
   ReadingOptions withUnit(double seconds) {
-    return new ReadingOptions(samplingHz, seconds, binWidthS, values, meanHz, dataset, axes, trialTable, firstNumber);
+    return new ReadingOptions(samplingHz, seconds, binWidthS, values, meanHz, dataset, axes, trials, firstNumber);
   }
 
   /** These options with the unit of times that the name of a column says, such as {@code spike_time_ms}. */
@@ -59,13 +76,13 @@ public record ReadingOptions(
 
   ReadingOptions withAxes(String order) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trialTable, firstNumber);
+        samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trials, firstNumber);
   }
 
   /** These options for other values, if the user does not say what they are. */
   ReadingOptions withValues(Values others) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, binWidthS, values.or(() -> Optional.of(others)), meanHz, dataset, axes, trialTable, firstNumber);
+        samplingHz, secondsPerUnit, binWidthS, values.or(() -> Optional.of(others)), meanHz, dataset, axes, trials, firstNumber);
   }
 
   /** These options for traces of calcium imaging, whose rows are cells. What the user gives has priority. */

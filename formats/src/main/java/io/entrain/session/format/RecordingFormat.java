@@ -3,6 +3,7 @@ package io.entrain.session.format;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.SafeText;
 import io.entrain.session.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A format of recordings: a file or a folder that a program writes. */
 public interface RecordingFormat {
@@ -55,11 +57,24 @@ public interface RecordingFormat {
     } catch (IOException e) {
       throw IoFailures.reading(source, e);
     }
+    refuseZarr(source);
     String known = all().stream().map(RecordingFormat::name).collect(Collectors.joining(", "));
     throw new DataFileException(source, "is not a recording of a known format", "known are: " + known);
   }
 
-  /** Whether a file is a table as text. It may have something else than a recording, such as trials. */
+  private static void refuseZarr(Path source) {
+    if (Stream.of(".zgroup", "zarr.json").noneMatch(name -> Files.exists(source.resolve(name)))) {
+      return;
+    }
+    String advice = "save it as HDF5, with the export of NWBZarrIO if it is NWB, or with to_netcdf of xarray";
+    if (Files.exists(source.resolve("unit_ids")) || Files.exists(source.resolve("sorting/unit_ids"))) {
+      advice = "save the sorting as a folder: python3 -c 'import sys, spikeinterface as si; s = si.load(sys.argv[1]); "
+          + "getattr(s, \"sorting\", s).save(folder=sys.argv[2])' " + SafeText.shellWord(source) + " sorting";
+    }
+    throw new DataFileException(source, "is a Zarr store, and is not read", advice);
+  }
+
+  /** Whether a file is a table. It may have something else than a recording, such as trials. */
   static boolean isTable(Path source) {
     return new CsvFormat().recognises(source);
   }

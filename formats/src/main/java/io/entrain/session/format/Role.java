@@ -8,6 +8,8 @@ public enum Role {
   ACTIVITY("binned activity"),
   UNIT_COLUMN("column of units"),
   TRIAL_COLUMN("column of trials"),
+  BIN_TIMES("times of bins"),
+  OBSERVED_TIMES("observed times"),
   SETTING("setting"),
   NOT_USED("not used");
 

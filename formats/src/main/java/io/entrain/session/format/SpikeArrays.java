@@ -27,7 +27,7 @@ record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedA
   private static final int MAX_GROUP = 100;
 
   /** Words of groups with a list of units. */
-  private static final Set<String> UNITS = Set.of("unit", "neuron", "cell", "cluster", "spike");
+  private static final Set<String> UNITS = Set.of("unit", "neuron", "cell", "cluster", "spike", "spiketrain");
 
   /**
    * Finds the spikes of the only session in a file; empty if there are no spikes.

@@ -1,10 +1,10 @@
 package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.TableFiles;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
-import io.entrain.files.TextFile;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import java.io.BufferedReader;
@@ -31,7 +31,7 @@ record SpikeLines(Path file, List<List<String>> lines) {
 
   /** Whether a file has this form. Reads two lines. */
   static boolean areIn(Path file) throws IOException {
-    try (BufferedReader reader = TextFile.open(file, _ -> {})) {
+    try (BufferedReader reader = TableFiles.open(file, _ -> {})) {
       List<List<String>> start = reader.lines().filter(line -> !isComment(line) && !line.isBlank()).limit(2)
           .map(line -> values(line, false)).toList();
       return !start.isEmpty() && start.stream().allMatch(line -> line.stream().skip(1).allMatch(SpikeLines::isNumber))
@@ -55,7 +55,7 @@ record SpikeLines(Path file, List<List<String>> lines) {
 
   /** Reads a file. Blank lines at its end are left out, because editors and programs add them. */
   static SpikeLines read(Path file, ReadingLog log) throws IOException {
-    try (BufferedReader reader = TextFile.open(file, log::note)) {
+    try (BufferedReader reader = TableFiles.open(file, log::note)) {
       List<String> texts = new ArrayList<>(reader.lines().filter(line -> !isComment(line)).toList());
       while (texts.getLast().isBlank()) {
         texts.removeLast();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Vectors of spike times, one for each unit, or one for each unit and trial.
@@ -23,12 +24,12 @@ record SpikeLists(int units, int trials, List<double[]> vectors) {
   }
 
   /**
-   * The rows of a matrix in which NaN follows the last spike of each unit; empty if it is another one.
+   * The rows or columns of a matrix in which NaN, 0 or -1 follows the last spike of each unit; empty if it is another one.
    *
    * @param axes order of the axes that the user gives, such as {@code time,unit}
    */
   static Optional<SpikeLists> ofPadded(long[] shape, double[] values, Optional<String> axes) {
-    if (shape.length != 2 || Arrays.stream(values).noneMatch(Double::isNaN)) {
+    if (shape.length != 2 || Arrays.stream(values).allMatch(value -> value > 0)) {
       return Optional.empty();
     }
     Optional<List<double[]>> rows = trains((int) shape[0], (int) shape[1], (int) shape[1], 1, values);
@@ -41,7 +42,7 @@ record SpikeLists(int units, int trials, List<double[]> vectors) {
     return (units ? rows : columns).map(vectors -> new SpikeLists(vectors.size(), 1, vectors));
   }
 
-  /** The spikes of each unit; empty if one of them has a time after a NaN, or times that do not ascend. */
+  /** The spikes of each unit; empty if one of them has other values. */
   private static Optional<List<double[]>> trains(int units, int length, int unitStride, int stride, double[] values) {
     List<double[]> trains = new ArrayList<>();
     for (int unit = 0; unit < units; unit++) {
@@ -49,15 +50,25 @@ record SpikeLists(int units, int trials, List<double[]> vectors) {
       for (int i = 0; i < length; i++) {
         train[i] = values[unit * unitStride + i * stride];
       }
-      int count = (int) Arrays.stream(train).filter(time -> !Double.isNaN(time)).count();
-      for (int i = 0; i < count; i++) {
-        if (Double.isNaN(train[i]) || i > 0 && train[i] < train[i - 1]) {
-          return Optional.empty();
-        }
+      Optional<double[]> times = withoutPadding(train);
+      if (times.isEmpty()) {
+        return Optional.empty();
       }
-      trains.add(Arrays.copyOf(train, count));
+      trains.add(times.get());
     }
     return Optional.of(trains);
+  }
+
+  /** The times before the padding; empty if they do not ascend, or if most are equal, as the counts of a unit are. */
+  static Optional<double[]> withoutPadding(double[] padded) {
+    double last = padded.length == 0 ? 1 : padded[padded.length - 1];
+    int count = padded.length;
+    while (count > 0 && (Double.isNaN(last) || last == 0 || last == -1) && Double.compare(padded[count - 1], last) == 0) {
+      count--;
+    }
+    double[] times = Arrays.copyOf(padded, count);
+    boolean ascending = IntStream.range(0, count).allMatch(i -> times[i] >= times[Math.max(0, i - 1)]);
+    return ascending && 2 * Arrays.stream(times).distinct().count() >= count ? Optional.of(times) : Optional.empty();
   }
 
   /**

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -74,7 +73,16 @@ record SpikeRows(Path file, List<String> header, int time, int unit) {
     AttributeTable known = attributes(rows, attributes, varies, log).select(order);
     double[] timesS = Arrays.copyOf(times, count);
     options.toSeconds(timesS);
-    return recording(timesS, unitOfSpike, trial, Arrays.copyOf(trials, count), known, log);
+    if (trial.isEmpty()) {
+      return SpikesOfUnits.group(timesS, unitOfSpike, known, Trials.none(), log);
+    }
+    TrialNames names = TrialNames.of(
+        header.get(trial.get()), Arrays.copyOf(trials, count), AttributeTable.ofRows(0), new Numbering(Optional.empty(), false),
+        options.trials().numbers());
+    SpikesOfTrials spikes = new SpikesOfTrials(timesS, unitOfSpike, names.trialOfSpike());
+    return spikes.followEachOther()
+        ? SpikesOfUnits.group(timesS, unitOfSpike, known, Trials.none(), log)
+        : spikes.recording(known, new Trials(names.table()), false, log);
   }
 
   private AttributeTable attributes(Map<String, Integer> rows, List<String[]> attributes, boolean[] varies, ReadingLog log) {
@@ -91,32 +99,5 @@ record SpikeRows(Path file, List<String> header, int time, int unit) {
       }
     }
     return AreaColumn.added(table);
-  }
-
-  private Recording recording(
-      double[] times, int[] unitOfSpike, Optional<Integer> trial, double[] numbers, AttributeTable units, ReadingLog log) {
-    if (trial.isEmpty() || followEachOther(times, numbers)) {
-      return SpikesOfUnits.group(times, unitOfSpike, units, Trials.none(), log);
-    }
-    TrialNames names = TrialNames.of(header.get(trial.get()), numbers, AttributeTable.ofRows(0), new Numbering(Optional.empty(), false));
-    return new SpikesOfTrials(times, unitOfSpike, names.trialOfSpike()).recording(units, new Trials(names.table()), false, log);
-  }
-
-  /** Whether the spikes of each trial come after those of the trial before, so that all have the same clock. */
-  private static boolean followEachOther(double[] times, double[] trials) {
-    Map<Double, double[]> ranges = new TreeMap<>();
-    for (int spike = 0; spike < times.length; spike++) {
-      double[] range = ranges.computeIfAbsent(trials[spike], _ -> new double[] {Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY});
-      range[0] = Math.min(range[0], times[spike]);
-      range[1] = Math.max(range[1], times[spike]);
-    }
-    double last = Double.NEGATIVE_INFINITY;
-    for (double[] range : ranges.values()) {
-      if (range[0] < last) {
-        return false;
-      }
-      last = range[1];
-    }
-    return true;
   }
 }

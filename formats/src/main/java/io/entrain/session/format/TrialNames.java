@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.session.Meaning;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -21,8 +22,9 @@ record TrialNames(int[] trialOfSpike, AttributeTable table) {
    * @param what array with the numbers; for messages
    * @param numbers the trial of each spike
    * @param trials trials of the file; without rows if nothing is known of them
+   * @param listed the numbers of the trials in a separate table; none if they are not known
    */
-  static TrialNames of(String what, double[] numbers, AttributeTable trials, Numbering numbering) {
+  static TrialNames of(String what, double[] numbers, AttributeTable trials, Numbering numbering, List<Double> listed) {
     Optional<String> key = Meaning.TRIAL.in(trials.columns()).or(() -> Optional.of("id").filter(trials::has));
     if (key.isPresent()) {
       Map<Double, Integer> rows = new HashMap<>();
@@ -34,6 +36,10 @@ record TrialNames(int[] trialOfSpike, AttributeTable table) {
     }
     if (trials.rows() > 0) {
       return new TrialNames(numbering.rows(what, "trials", numbers, trials.rows()), trials);
+    }
+    if (!listed.isEmpty() && Arrays.stream(numbers).distinct().allMatch(listed::contains)) {
+      double[] sorted = listed.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+      return of(what, numbers, AttributeTable.ofRows(sorted.length).with("trial", sorted), numbering, List.of());
     }
     // Trials without spikes may be missing, also before the others; but trials 11 to 18 are eight.
     int least = (int) Math.clamp(Arrays.stream(numbers).min().orElse(1), 0, Integer.MAX_VALUE);

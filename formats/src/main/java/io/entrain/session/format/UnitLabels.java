@@ -83,7 +83,7 @@ record UnitLabels(int[] unitOfSpike, AttributeTable units) {
    * @throws ConfigException if the table describes other units
    */
   UnitLabels described(AttributeTable table, String what, Numbering numbering) {
-    Optional<String> key = AttributeJoin.key(table.columns());
+    Optional<String> key = AttributeJoin.key(table);
     List<String> fired = List.of(AttributeJoin.names(units, "id"));
     List<String> named = key.isEmpty()
         ? List.of()

@@ -183,7 +183,7 @@ class ArrayLayoutTest {
         .with("unit_area", new String[] {"a", "b", "c", "d"});
     assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("--first-number 0");
     options = new ReadingOptions(
-        Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), TrialOptions.NONE,
         Optional.of(0));
     assertThat(spikes()).startsWith("0; 1 0.5 1.5 7.5");
   }

@@ -1,0 +1,194 @@
+package io.entrain.conversion;
+
+import io.entrain.conversion.SilentRuns.Run;
+import io.entrain.files.SafeText;
+import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The activity in the windows of the trials, without the time in which units were not observed although the file does not say so: gaps in
+ * all units, and units that drift in or out or were recorded in other sessions.
+ */
+final class Observation {
+  private static final int MAX_NAMED = 10;
+  /** Fewer units are not pooled to find gaps in the whole recording. */
+  private static final int MIN_POOLED = 3;
+  /** A gap reaches into the trial beside it, or applies to a further unit, if so many spikes are missing there. */
+  private static final double MIN_MISSING_SPIKES = 10;
+  /** Far shorter than a bin, and longer than a rounding error, s. */
+  private static final double MARGIN_S = 1e-6;
+
+  private final Recording recording;
+  private final TrialPlan plan;
+  private final double binWidthS;
+  /** From when and until when a unit was observed in each trial, s, {@code [2 * trial + end]}; only for units that have gaps. */
+  private final Map<Integer, double[]> bounds = new HashMap<>();
+  private final BitSet emptyTrials = new BitSet();
+  private final List<String> notes = new ArrayList<>();
+
+  /** Looks for gaps in the trials that a plan uses, unless the settings say that silence is real. */
+  Observation(Recording recording, TrialPlan plan, ConversionSettings settings) {
+    this.recording = recording;
+    this.plan = plan;
+    binWidthS = settings.binWidthS();
+    if (!settings.keepSilence()) {
+      findGaps();
+    }
+  }
+
+  private void findGaps() {
+    boolean ordered = recording instanceof SpikeRecording || recording.hasOneClock();
+    int[] trials = Arrays.stream(plan.choice().kept()).boxed().sorted(Comparator.comparingDouble(trial -> ordered ? fromS(trial) : trial))
+        .mapToInt(Integer::intValue).toArray();
+    int[] all = IntStream.range(0, recording.units().rows()).toArray();
+    double[][] counts = Arrays.stream(all).mapToObj(unit -> counts(unit, trials)).toArray(double[][]::new);
+    if (all.length >= MIN_POOLED) {
+      double[] pooled = new double[plan.task().length];
+      Arrays.setAll(
+          pooled,
+          trial -> Arrays.stream(counts).mapToDouble(own -> own[trial]).filter(count -> count >= 0).reduce(Double::sum).orElse(Double.NaN));
+      emptyTrials.or(excludeSilence(all, trials, pooled));
+    }
+    int[] active = Arrays.stream(trials).filter(trial -> !emptyTrials.get(trial)).toArray();
+    List<BitSet> gaps = Arrays.stream(all).mapToObj(unit -> excludeSilence(new int[] {unit}, active, counts[unit])).toList();
+    List<BitSet> sessions = shared(gaps);
+    List<String> lost = new ArrayList<>();
+    for (int unit : all) {
+      if (!gaps.get(unit).isEmpty() || excludeShared(unit, counts[unit], sessions)) {
+        lost.add(recording.units().textOr("id", unit, Integer.toString(unit + 1)));
+      }
+    }
+    if (!lost.isEmpty()) {
+      notes.add(
+          ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, as after drift or "
+              + "in pooled sessions: %s. If the silence is real: --keep-silence")
+              .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable)));
+    }
+  }
+
+  /** The gaps that several units have in common, as those of one session do; the most frequent first. */
+  private static List<BitSet> shared(List<BitSet> gaps) {
+    return gaps.stream().filter(gap -> !gap.isEmpty()).collect(Collectors.groupingBy(gap -> gap, LinkedHashMap::new, Collectors.counting()))
+        .entrySet().stream().filter(gap -> gap.getValue() >= MIN_POOLED).sorted(Map.Entry.<BitSet, Long>comparingByValue().reversed())
+        .map(Map.Entry::getKey).toList();
+  }
+
+  /** A unit that fires too little to show a gap by itself gets that of other units, if it is silent there. Returns whether it did. */
+  private boolean excludeShared(int unit, double[] counts, List<BitSet> gaps) {
+    for (BitSet gap : gaps) {
+      double mean = IntStream.range(0, counts.length).filter(trial -> !gap.get(trial) && counts[trial] >= 0)
+          .mapToDouble(trial -> counts[trial]).average().orElse(0);
+      if (gap.stream().allMatch(trial -> counts[trial] == 0) && mean * gap.cardinality() >= MIN_MISSING_SPIKES) {
+        gap.stream().forEach(trial -> restrict(new int[] {unit}, trial, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The spikes of a unit in the window of each trial; NaN if it was not observed, or if the trial is not among these. */
+  private double[] counts(int unit, int[] trials) {
+    double[] counts = new double[plan.task().length];
+    Arrays.fill(counts, Double.NaN);
+    for (int trial : trials) {
+      double[] bins = new double[1];
+      recording.count(trial, unit, fromS(trial), lengthS(), bins);
+      if (Double.isNaN(bins[0])) {
+        bins = new double[plan.rows()];
+        recording.count(trial, unit, fromS(trial), binWidthS, bins);
+      }
+      counts[trial] = Arrays.stream(bins).filter(count -> count >= 0).reduce(Double::sum).orElse(Double.NaN);
+    }
+    return counts;
+  }
+
+  /** Takes the long silences of some units as gaps, and returns the trials in them. */
+  private BitSet excludeSilence(int[] units, int[] candidates, double[] ofTrial) {
+    int[] trials = Arrays.stream(candidates).filter(trial -> ofTrial[trial] >= 0).toArray();
+    double[] counts = Arrays.stream(trials).mapToDouble(trial -> ofTrial[trial]).toArray();
+    int[] tasks = Arrays.stream(trials).map(trial -> plan.task()[trial]).toArray();
+    double spikesPerSecond = Arrays.stream(counts).filter(count -> count > 0).average().orElse(0) / lengthS();
+    BitSet silent = new BitSet();
+    for (Run run : SilentRuns.find(counts, tasks, units.length > 1, i -> nextSpikeS(units, fromS(trials[i - 1])) < fromS(trials[i]))) {
+      IntStream.range(run.from(), run.to()).forEach(i -> {
+        silent.set(trials[i]);
+        restrict(units, trials[i], Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
+      });
+      double lastS = lastSpikeS(units, fromS(trials[run.from()]));
+      if (run.from() > 0 && (fromS(trials[run.from() - 1]) + lengthS() - lastS) * spikesPerSecond >= MIN_MISSING_SPIKES) {
+        restrict(units, trials[run.from() - 1], Double.NEGATIVE_INFINITY, lastS);
+      }
+      double nextS = nextSpikeS(units, fromS(trials[run.to() - 1]));
+      if (run.to() < trials.length && (nextS - fromS(trials[run.to()])) * spikesPerSecond >= MIN_MISSING_SPIKES) {
+        restrict(units, trials[run.to()], nextS, Double.POSITIVE_INFINITY);
+      }
+    }
+    return silent;
+  }
+
+  /** The first spike of any of the units after a time; NaN if there is none, or if single spikes are not known. */
+  private double nextSpikeS(int[] units, double timeS) {
+    return recording instanceof SpikeRecording spikes
+        ? Arrays.stream(units).filter(unit -> spikes.first(unit, timeS) < spikes.offsets()[unit + 1])
+            .mapToDouble(unit -> spikes.times()[spikes.first(unit, timeS)]).min().orElse(Double.NaN)
+        : Double.NaN;
+  }
+
+  /** The same for the last spike before a time. */
+  private double lastSpikeS(int[] units, double timeS) {
+    return recording instanceof SpikeRecording spikes
+        ? Arrays.stream(units).filter(unit -> spikes.first(unit, timeS) > spikes.offsets()[unit])
+            .mapToDouble(unit -> spikes.times()[spikes.first(unit, timeS) - 1]).max().orElse(Double.NaN)
+        : Double.NaN;
+  }
+
+  private void restrict(int[] units, int trial, double fromS, double toS) {
+    for (int unit : units) {
+      double[] own = bounds.computeIfAbsent(
+          unit,
+          _ -> IntStream.range(0, 2 * plan.task().length).mapToDouble(i -> i % 2 == 0 ? -Double.MAX_VALUE : Double.MAX_VALUE).toArray());
+      own[2 * trial] = Math.max(own[2 * trial], fromS);
+      own[2 * trial + 1] = Math.min(own[2 * trial + 1], toS);
+    }
+  }
+
+  private double fromS(int trial) {
+    return plan.zeroS()[trial] + plan.window().fromS();
+  }
+
+  private double lengthS() {
+    return plan.rows() * binWidthS;
+  }
+
+  /** The trials in which no unit was observed. */
+  BitSet emptyTrials() {
+    return emptyTrials;
+  }
+
+  /** What the user should know of the gaps, one line each. */
+  List<String> notes() {
+    return notes;
+  }
+
+  /** Writes the spikes of a unit in a trial into bins, as {@link Recording#count} counts them, with NaN in its gaps. */
+  void count(int trial, int unit, double fromS, double[] bins) {
+    Arrays.fill(bins, 0);
+    recording.count(trial, unit, fromS, binWidthS, bins);
+    double[] own = bounds.get(unit);
+    for (int bin = 0; own != null && bin < bins.length; bin++) {
+      if (fromS + bin * binWidthS < own[2 * trial] - MARGIN_S || fromS + (bin + 1) * binWidthS > own[2 * trial + 1] + MARGIN_S) {
+        bins[bin] = Double.NaN;
+      }
+    }
+  }
+}

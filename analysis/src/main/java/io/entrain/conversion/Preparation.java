@@ -1,0 +1,101 @@
+package io.entrain.conversion;
+
+import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.session.BinnedRecording;
+import io.entrain.session.ObservedTimes;
+import io.entrain.session.Recording;
+import io.entrain.session.SpikeGrid;
+import io.entrain.session.SpikeRecording;
+import io.entrain.session.TrialSupport;
+import io.entrain.session.Trials;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** What is corrected in a recording once it is known how it will be cut into trials. Each correction gives a note. */
+final class Preparation {
+  /** Couplings are estimated in bins of this length, s. */
+  private static final double COUPLING_BIN_S = 0.01;
+  /** Times that differ by less are the same, s. */
+  private static final double SAME_S = 1e-3;
+  /** Silence before the first and after the last spike that is kept when spike times become bins, s. */
+  private static final double MARGIN_S = 1;
+
+  private final ConversionSettings settings;
+  private final String event;
+  private final Consumer<String> notes;
+
+  private Preparation(ConversionSettings settings, Consumer<String> notes) {
+    this.settings = settings;
+    this.notes = notes;
+    event = settings.alignment();
+  }
+
+  static Recording of(Recording recording, ConversionSettings settings, Consumer<String> notes) {
+    Preparation preparation = new Preparation(settings, notes);
+    return switch (preparation.withUsableEvent(recording)) {
+      case SpikeRecording spikes -> preparation.binnedIfRounded(preparation.withinTrials(spikes));
+      case BinnedRecording binned -> preparation.anchored(binned);
+    };
+  }
+
+  private Recording withUsableEvent(Recording recording) {
+    Optional<Trials> cleared = recording.trials().withoutPlaceholders(event);
+    cleared.ifPresent(_ -> notes.accept("placeholders: where " + event + " is 0 or less, it is taken not to have happened"));
+    Optional<Trials> moved = cleared.orElse(recording.trials()).withBeginnings(event);
+    moved.ifPresent(_ -> notes.accept(event + " counts from the beginning of each trial, so " + Trials.START + " is added"));
+    return moved.or(() -> cleared).<Recording>map(trials -> switch (recording) {
+      case SpikeRecording spikes -> new SpikeRecording(spikes.units(), trials, spikes.times(), spikes.offsets(), spikes.observed());
+      case BinnedRecording binned -> binned.with(trials);
+    }).orElse(recording);
+  }
+
+  private SpikeRecording withinTrials(SpikeRecording spikes) {
+    Optional<ObservedTimes> support = settings.keepSilence() ? Optional.empty() : TrialSupport.of(spikes);
+    if (support.isEmpty() || !reachesBeyond(spikes.observedOnly(support.get()), spikes)) {
+      return spikes;
+    }
+    notes.accept(
+        "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
+            + "that cover it. If the silence is real: --keep-silence");
+    return spikes.observedOnly(support.get());
+  }
+
+  /** Whether a window, or the smoothing around it, has time that only the second recording calls observed. */
+  private boolean reachesBeyond(SpikeRecording narrow, SpikeRecording wide) {
+    double reachS = settings.smoothing().reach(settings.binWidthS()) * settings.binWidthS();
+    double[] zeroS = wide.trials().event(event);
+    double[] stopS = wide.trials().event(Trials.STOP);
+    return IntStream.range(0, zeroS.length).filter(trial -> Double.isFinite(zeroS[trial])).anyMatch(trial -> {
+      double fromS = zeroS[trial] + settings.window().map(Window::fromS).orElse(0.0) - reachS;
+      double toS = settings.window().map(window -> zeroS[trial] + window.toS()).orElse(stopS[trial]) + reachS;
+      return IntStream.range(0, wide.units().rows())
+          .anyMatch(unit -> wide.observed().contains(unit, fromS, toS) && !narrow.observed().contains(unit, fromS, toS));
+    });
+  }
+
+  private Recording binnedIfRounded(SpikeRecording spikes) {
+    Optional<SpikeGrid> grid = SpikeGrid.of(spikes).filter(found -> !found.divides(COUPLING_BIN_S) || !found.divides(settings.binWidthS()));
+    grid.ifPresent(
+        found -> notes.accept("rounded-times: all spike times lie on a grid of " + found.stepText() + " ms, so they are taken as bins"));
+    return grid.<Recording>map(found -> found.binned(spikes, MARGIN_S)).orElse(spikes);
+  }
+
+  /**
+   * A time axis that begins before 0 counts from an event. If the trials have times on another clock, it is the event that comes so long
+   * after their beginning, or else the one that they are aligned to.
+   */
+  private BinnedRecording anchored(BinnedRecording binned) {
+    double[] starts = binned.trials().event(Trials.START);
+    if (binned.hasOneClock() || binned.firstS() >= 0 || Arrays.stream(starts).allMatch(start -> start == 0)) {
+      return binned;
+    }
+    String zero = binned.trials().table().columns().stream().filter(column -> {
+      double[] times = binned.trials().event(column);
+      return IntStream.range(0, times.length).allMatch(trial -> Math.abs(times[trial] - starts[trial] + binned.firstS()) < SAME_S);
+    }).findFirst().orElse(event);
+    notes.accept("the time axis begins before 0, and is taken to count from " + zero);
+    return binned.trials().table().has(zero) ? binned.withZero(zero) : binned;
+  }
+}

@@ -1,0 +1,157 @@
+package io.entrain.session;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.linalg.Quantiles;
+import io.entrain.session.PlausibilityChecks.Finding;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** Finds results that no recording could have, and names the likely cause with the option that settles it. */
+public final class Misreading {
+  /** Median interval between spikes above which times are probably not in seconds. */
+  private static final double LONG_INTERVAL_S = 10;
+  /** Median interval above which whole numbers are probably samples, not milliseconds. */
+  private static final double SAMPLES_INTERVAL = 3000;
+  private static final double HOUR_S = 3600;
+  /** No neuron fires faster than this for long, Hz. */
+  private static final double HIGHEST_HZ = 500;
+  /** Smoothed counts that would mean more than this are probably rates, Hz. */
+  private static final double HIGHEST_SMOOTHED_HZ = 100;
+  /** Rates whose mean and peak are both lower are probably numbers of spikes, Hz. */
+  private static final double LOWEST_MEAN_HZ = 2;
+  private static final double LOWEST_PEAK_HZ = 10;
+  /** With fewer spikes, a rate means little. */
+  private static final int MANY_SPIKES = 100;
+  private static final double LONGEST_BIN_S = 1;
+  private static final double SHORTEST_TRIAL_S = 0.02;
+
+  private Misreading() {}
+
+  /** What the values of bins were taken for, where neither the file nor the user says it. */
+  public enum Assumed {
+    NOTHING, COUNTS, RATES
+  }
+
+  /**
+   * The first sign that a recording was misread; empty if there is none.
+   *
+   * @param unitGiven whether the user said in which unit the times of the activity are
+   */
+  public static Optional<Finding> of(Recording recording, boolean unitGiven, Assumed values) {
+    Optional<Finding> ofActivity = switch (recording) {
+      case SpikeRecording spikes -> unitGiven ? Optional.empty() : timeUnit(spikes).or(() -> highRate(spikes));
+      case BinnedRecording binned -> unitGiven ? values(binned, values) : timeUnit(binned).or(() -> values(binned, values));
+    };
+    return ofActivity.or(() -> shortTrials(recording.trials()));
+  }
+
+  /** The finding that the times are probably not in seconds; empty if they may be. */
+  private static Optional<Finding> timeUnit(Recording recording) {
+    if (!(recording instanceof SpikeRecording spikes)) {
+      double binWidthS = ((BinnedRecording) recording).binWidthS();
+      return finding(
+          binWidthS > LONGEST_BIN_S, "time-unit",
+          "the bins would be %.4g s long; if their times are milliseconds, say so with --time-unit ms, or else with --time-unit s",
+          binWidthS);
+    }
+    double interval = medianInterval(spikes);
+    boolean whole = Arrays.stream(spikes.times()).limit(1000).allMatch(time -> time == Math.rint(time));
+    boolean samples = whole && interval > SAMPLES_INTERVAL;
+    boolean trialsInSeconds = !samples && medianLengthS(spikes.trials()) < 1000 * SHORTEST_TRIAL_S;
+    return finding(
+        interval > LONG_INTERVAL_S, "time-unit",
+        "the median interval between spikes of a unit is %.4g s, and the recording lasts %.4g hours; these look like %s; "
+            + "say which unit it is with %s, or with --time-unit s if the times are correct",
+        interval, (spikes.lastS() - spikes.firstS()) / HOUR_S, samples ? "samples" : "milliseconds",
+        samples ? "--sampling-rate" : trialsInSeconds ? "--time-unit ms --event-time-unit s" : "--time-unit ms");
+  }
+
+  private static Optional<Finding> highRate(SpikeRecording spikes) {
+    double hz = meanHz(spikes);
+    return finding(
+        hz > HIGHEST_HZ, "high-rates",
+        "the mean rate of a unit would be %.0f Hz, because the times are read as seconds; say which unit it is with --time-unit or "
+            + "--sampling-rate",
+        hz);
+  }
+
+  private static Optional<Finding> values(BinnedRecording binned, Assumed assumed) {
+    float[] counts = binned.counts();
+    DoubleSummaryStatistics all =
+        IntStream.range(0, counts.length).mapToDouble(i -> counts[i]).filter(count -> !Double.isNaN(count)).summaryStatistics();
+    double hz = all.getAverage() / binned.binWidthS();
+    String binMs = AttributeTable.cell(1000 * binned.binWidthS());
+    if (assumed == Assumed.RATES && hz <= HIGHEST_HZ) {
+      return finding(
+          hz > 0 && !areEvents(binned) && hz < LOWEST_MEAN_HZ && all.getMax() / binned.binWidthS() < LOWEST_PEAK_HZ, "low-rates",
+          "read as rates in Hz, the mean rate of a unit would be %.2g Hz; as numbers of spikes in bins of %s ms, it is %.3g Hz; say which "
+              + "they are with --values counts, rates or deconvolved",
+          hz, binMs, hz / binned.binWidthS());
+    }
+    boolean smoothed = IntStream.range(0, counts.length).anyMatch(i -> counts[i] % 1 > 0);
+    return finding(
+        assumed != Assumed.NOTHING && hz > (smoothed ? HIGHEST_SMOOTHED_HZ : HIGHEST_HZ), "high-rates",
+        "the mean rate of a unit would be %.0f Hz, because the activity is read as %s in bins of %s ms; say what it is with --values, or "
+            + "how long the bins are with --source-bin",
+        hz, assumed == Assumed.RATES ? "rates in Hz" : "numbers of spikes", binMs);
+  }
+
+  /** Whether rates are rare peaks of more than 1 that are no whole numbers, as in deconvolved traces; numbers of spikes are not. */
+  private static boolean areEvents(BinnedRecording binned) {
+    float[] counts = binned.counts();
+    Supplier<DoubleStream> peaks =
+        () -> IntStream.range(0, counts.length).mapToDouble(i -> counts[i] / binned.binWidthS()).filter(hz -> hz > 0);
+    return 4 * peaks.get().count() < counts.length && peaks.get().average().orElse(0) > 1
+        && peaks.get().anyMatch(hz -> Math.abs(hz - Math.rint(hz)) > 1e-3);
+  }
+
+  private static Optional<Finding> shortTrials(Trials trials) {
+    double lengthS = medianLengthS(trials);
+    return finding(
+        trials.secondsPerUnit() < 1 && lengthS > 0 && lengthS < SHORTEST_TRIAL_S, "event-time-unit",
+        "the trials would last %.2g ms; if their times are in seconds, say so with --event-time-unit s", 1000 * lengthS);
+  }
+
+  private static double medianLengthS(Trials trials) {
+    double[] starts = trials.event(Trials.START);
+    double[] stops = trials.event(Trials.STOP);
+    return Quantiles.of(IntStream.range(0, starts.length).mapToDouble(trial -> stops[trial] - starts[trial]).toArray()).median();
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotations of Error Prone are no dependency
+  private static Optional<Finding> finding(boolean found, String check, String format, Object... values) {
+    return found ? Optional.of(new Finding(check, String.format(Locale.ROOT, format, values))) : Optional.empty();
+  }
+
+  /** The median over units of their mean rate, Hz; NaN if there are few spikes. */
+  private static double meanHz(SpikeRecording spikes) {
+    double[] rates = IntStream.range(0, spikes.units().rows()).filter(unit -> spikes.spikes(unit) >= MANY_SPIKES).mapToDouble(unit -> {
+      double first = spikes.times()[spikes.offsets()[unit]];
+      double last = spikes.times()[spikes.offsets()[unit + 1] - 1];
+      return spikes.spikes(unit) / (last - first);
+    }).toArray();
+    return Quantiles.of(rates).median();
+  }
+
+  /** The median over units of the median interval between spikes, s; NaN if no unit has two spikes. */
+  private static double medianInterval(SpikeRecording spikes) {
+    double[] medians = IntStream.range(0, spikes.units().rows())
+        .filter(unit -> spikes.spikes(unit) > 1)
+        .mapToDouble(unit -> {
+          int first = spikes.offsets()[unit];
+          int count = Math.min(spikes.spikes(unit), 1000);
+          double[] times = spikes.times();
+          double[] intervals = IntStream.range(first + 1, first + count)
+              .filter(i -> spikes.observed().contains(unit, times[i - 1], times[i])).mapToDouble(i -> times[i] - times[i - 1]).toArray();
+          return Quantiles.of(intervals).median();
+        })
+        .filter(Double::isFinite)
+        .toArray();
+    return Quantiles.of(medians).median();
+  }
+}

@@ -1,0 +1,67 @@
+package io.entrain.session.format;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.session.Meaning;
+import io.entrain.session.Misreading.Assumed;
+import io.entrain.session.Recording;
+import io.entrain.session.Segments;
+import io.entrain.session.Trials;
+import io.entrain.session.format.ReadingOptions.Values;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads an array of binned activity with what its file says of its axes, times, units and trials. */
+record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<PynappleFile> pynapple, ReadingOptions options, ReadingLog log) {
+  private static final Set<String> HERTZ = Set.of("hz", "spikes/s", "1/s", "sp/s");
+  private static final Set<String> SPIKES = Set.of("spikes", "spike", "counts", "count", "spikes/bin");
+
+  /** Reads a list with a matrix for each trial, whose first axis is time. Other arrays of the same structure describe the trials. */
+  Recording ofTrials(List<NumberGrid> matrices) throws IOException {
+    AttributeTable named = descriptions.trials();
+    AttributeTable others = descriptions.unnamed(array.group(), matrices.size(), Role.TRIAL_COLUMN);
+    AttributeTable trials = named.rows() == matrices.size() ? others.with(named) : others;
+    return recording(BinnedTable.ofTrials(array.name(), matrices), trials, Segments.from(0), options.withAxes("trial,time,unit"));
+  }
+
+  /** Reads an array with two or three axes. {@code arrays}: all of the file. */
+  Recording ofTable(double[] values, List<NamedArray> arrays) throws IOException {
+    BinnedTable table = new BinnedTable(array.name(), array.shape(), values);
+    ReadingOptions named = TimeAxis.named(array.file().dimensions(array.name()), options);
+    int trials = descriptions.rows(Descriptions.TRIAL);
+    Optional<StoredTimeAxis> stored = StoredTimeAxis.find(array, TimeAxis.positions(table, named)[1], arrays)
+        .filter(time -> array.shape().length == 2 || time.axis() != 0 || time.array().length() != trials);
+    ReadingOptions ordered = stored.isPresent() && named.axes().isEmpty() ? TimeAxis.withTime(table, stored.get(), named) : named;
+    ReadingOptions known = TimeAxis.of(table, trials, descriptions.rows(Descriptions.UNIT), ordered, log);
+    int axis = TimeAxis.positions(table, known)[1];
+    Optional<BinTimes> times = Optional.empty();
+    if (stored.isPresent() && stored.get().axis() == axis) {
+      double originS = pynapple.isPresent() ? pynapple.get().timeSupport()[0][0] : 0;
+      times = stored.get().read(Math.toIntExact(array.shape()[axis]), originS, known, log);
+    }
+    return recording(
+        table, descriptions.trials(), times.map(BinTimes::segments).orElse(Segments.from(0)),
+        times.map(found -> known.withBin(found.binWidthS())).orElse(known));
+  }
+
+  private Recording recording(BinnedTable table, AttributeTable trials, Segments segments, ReadingOptions known) throws IOException {
+    AttributeTable described = AreaColumn.added(descriptions.units(table.units(known), false));
+    AttributeTable units = pynapple.isPresent() ? pynapple.get().named(described, log) : described;
+    return table.recording(units, Trials.of(trials, options.trialUnit()), segments, withValues(known), log);
+  }
+
+  /** The options with what the unit or the name of the array says of its values. */
+  private ReadingOptions withValues(ReadingOptions known) {
+    Optional<String> unit = array.file().unit(array.name()).map(text -> text.toLowerCase(Locale.ROOT));
+    if (known.values().isPresent() || unit.filter(SPIKES::contains).isPresent()) {
+      return known.withValues(Values.COUNTS);
+    } else if (!unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0)) {
+      return known;
+    }
+    log.note(array.name() + " is taken as rates in Hz; --values says otherwise");
+    log.assume(unit.isPresent() ? Assumed.NOTHING : Assumed.RATES);
+    return known.withValues(Values.RATES);
+  }
+}
