@@ -39,6 +39,10 @@ jobs:
       - name: Check the change
         if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: .ci/run
+      - uses: mamba-org/setup-micromamba@v2
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
       - name: Run all tests
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: .ci/run --all
