@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -215,7 +214,7 @@ public final class Hdf5File implements AutoCloseable {
     return LibraryCall.read(path, "dataset " + name, () -> texts(name, header(name)));
   }
 
-  private List<String> texts(String name, DatasetHeader header) throws IOException {
+  List<String> texts(String name, DatasetHeader header) throws IOException {
     if (!TextElements.are(header.type())) {
       throw new DataFileException(path, "dataset " + name, "must contain plain numbers or texts; save each column as a separate dataset");
     }
@@ -305,48 +304,12 @@ public final class Hdf5File implements AutoCloseable {
    * @throws DataFileException if one of them is not numeric
    */
   public List<Referenced> references(String name) {
-    return LibraryCall.read(path, "dataset " + name, () -> {
-      ByteBuffer addresses = allBytes(name, header(name));
-      List<Referenced> found = new ArrayList<>();
-      while (addresses.hasRemaining()) {
-        long address = addresses.getLong();
-        DatasetHeader header = DatasetHeader.read(storage(), address);
-        String element = name + ", element " + (found.size() + 1);
-        NumberFormat format =
-            header.format().orElseThrow(() -> new DataFileException(path, "dataset " + element, "must contain numbers"));
-        Node node = file.getNodeByAddress(address);
-        Attribute type = node.getAttribute("MATLAB_class");
-        String matlabClass = type == null ? "" : strings("attribute MATLAB_class", type.getData()).getFirst();
-        boolean empty = node.getAttribute("MATLAB_empty") != null;
-        found.add(new Referenced(new NumericDataset(this, element, header, format), matlabClass, empty));
-      }
-      return found;
-    });
+    return LibraryCall.read(path, "dataset " + name, () -> new ObjectReferences(this, file, objects).datasets(name));
   }
 
   /** A text attribute of each object that the references of a dataset point to, or a dataset of that name in it; otherwise empty texts. */
   public List<String> attributesOfReferenced(String name, String attribute) {
-    return LibraryCall.read(path, "dataset " + name, () -> {
-      ByteBuffer addresses = allBytes(name, header(name));
-      List<String> texts = new ArrayList<>();
-      while (addresses.hasRemaining()) {
-        texts.add(described(addresses.getLong(), attribute));
-      }
-      return texts;
-    });
-  }
-
-  private String described(long address, String attribute) throws IOException {
-    Attribute found = file.getNodeByAddress(address).getAttribute(attribute);
-    if (found != null) {
-      String[] texts = TextElements.are(found.getDataType()) && !found.isEmpty()
-          ? elements(attribute).read(found.getDataType(), found.getBuffer().duplicate().rewind().order(ByteOrder.LITTLE_ENDIAN))
-          : new String[0];
-      return texts.length > 0 ? texts[0] : "";
-    }
-    OptionalLong dataset = objects.in(address, attribute);
-    List<String> texts = dataset.isEmpty() ? List.of() : texts(attribute, DatasetHeader.read(storage(), dataset.getAsLong()));
-    return texts.isEmpty() ? "" : texts.getFirst();
+    return LibraryCall.read(path, "dataset " + name, () -> new ObjectReferences(this, file, objects).texts(name, attribute));
   }
 
   /** The texts of the dataset that an attribute refers to; empty if there is no such attribute. */
@@ -450,11 +413,11 @@ public final class Hdf5File implements AutoCloseable {
     return LibraryCall.read(path, "HDF5 file", channel::size);
   }
 
-  private HdfBackingStorage storage() {
+  HdfBackingStorage storage() {
     return file.getHdfBackingStorage();
   }
 
-  private DatasetHeader header(String name) throws IOException {
+  DatasetHeader header(String name) throws IOException {
     OptionalLong address = objects.find(name);
     if (address.isEmpty() || !objects.isDataset(address.getAsLong())) {
       throw new DataFileException(path, "no dataset " + name, "the file has " + datasetList());
@@ -488,7 +451,7 @@ public final class Hdf5File implements AutoCloseable {
     });
   }
 
-  private List<String> strings(String what, Object value) {
+  List<String> strings(String what, Object value) {
     return switch (value) {
       case String text -> List.of(text);
       case String[] texts when texts.length > 0 -> List.of(texts);

@@ -3,6 +3,7 @@ package io.entrain.hdf5;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +22,7 @@ final class ObjectMessages {
   static final int LAYOUT = 0x08;
   static final int FILTERS = 0x0B;
   static final int SYMBOL_TABLE = 0x11;
+  private static final int ATTRIBUTE = 0x0C;
   private static final int CONTINUATION = 0x10;
 
   private static final int SHARED = 1 << 1;
@@ -37,6 +39,9 @@ final class ObjectMessages {
       return data.duplicate().order(ByteOrder.LITTLE_ENDIAN);
     }
   }
+
+  /** The datatype message and the data of an attribute. */
+  record Attribute(ByteBuffer datatype, ByteBuffer data) {}
 
   private record Block(long address, long length) {}
 
@@ -78,8 +83,37 @@ final class ObjectMessages {
     return messages.stream().filter(message -> message.type == type).map(Message::bytes).toList();
   }
 
+  /** The address of the object that contains a shared message of this one, such as its committed datatype; 0 if it is not shared. */
+  long sharedFrom(int type) throws IOException {
+    Optional<Message> shared = messages.stream().filter(message -> message.type == type && message.shared).findFirst();
+    return shared.isEmpty() ? 0 : owner(shared.get());
+  }
+
+  /** An attribute in the header, as JLD2 writes them. Unlike jHDF, this reads those with a committed datatype. */
+  Optional<Attribute> attribute(String name) throws IOException {
+    for (ByteBuffer message : all(ATTRIBUTE)) {
+      int version = message.get();
+      boolean shared = (message.get() & 1) != 0;
+      int nameBytes = Short.toUnsignedInt(message.getShort());
+      int typeBytes = Short.toUnsignedInt(message.getShort());
+      int spaceBytes = Short.toUnsignedInt(message.getShort());
+      int at = message.position() + (version == 3 ? 1 : 0);
+      if (version > 1 && StandardCharsets.UTF_8.decode(message.slice(at, nameBytes - 1)).toString().equals(name)) {
+        Message datatype = new Message(DATATYPE, shared, message.slice(at + nameBytes, typeBytes));
+        ByteBuffer data = message.position(at + nameBytes + typeBytes + spaceBytes).slice().order(ByteOrder.LITTLE_ENDIAN);
+        return Optional.of(new Attribute(shared ? readShared(datatype) : datatype.bytes(), data));
+      }
+    }
+    return Optional.empty();
+  }
+
   private ByteBuffer readShared(Message message) throws IOException {
-    ByteBuffer reference = message.bytes();
+    return of(file, owner(message)).find(message.type)
+        .orElseThrow(() -> UnreadableException.damaged("its metadata refers to an object that lacks it"));
+  }
+
+  private long owner(Message shared) throws IOException {
+    ByteBuffer reference = shared.bytes();
     int version = reference.get();
     int place = reference.get();
     if (version == 1) {
@@ -87,8 +121,7 @@ final class ObjectMessages {
     } else if (place == IN_MESSAGE_TABLE) {
       throw UnreadableException.unsupported("has its metadata in a table of shared messages");
     }
-    return of(file, file.address(reference)).find(message.type)
-        .orElseThrow(() -> UnreadableException.damaged("its metadata refers to an object that lacks it"));
+    return file.address(reference);
   }
 
   private void readVersion1(long address) throws IOException {

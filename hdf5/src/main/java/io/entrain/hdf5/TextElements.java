@@ -9,6 +9,7 @@ import io.jhdf.object.datatype.StringData.PaddingType;
 import io.jhdf.object.datatype.VariableLength;
 import io.jhdf.storage.HdfBackingStorage;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -48,20 +49,25 @@ record TextElements(HdfBackingStorage file, Map<Long, GlobalHeap> heaps, Consume
     return texts;
   }
 
-  /** The text of variable length that an element points to: it has a length, the address of a heap, and a number there. */
+  /** The text of variable length that an element points to. */
   private byte[] stored(ByteBuffer element) throws UnreadableException {
+    int length = element.getInt(0);
+    ByteBuffer data = heapObject(element);
+    if (length < 0 || (length > data.remaining() && data.hasRemaining())) {
+      throw UnreadableException.damaged("a text has " + length + " bytes");
+    }
+    byte[] text = new byte[Math.min(length, data.remaining())];
+    data.get(text);
+    return text;
+  }
+
+  /** The data that an element of variable length points to: it has a length, the address of a heap, and a number there. */
+  ByteBuffer heapObject(ByteBuffer element) {
     int length = element.getInt();
     long address = file.getSizeOfOffsets() == 8 ? element.getLong() : Integer.toUnsignedLong(element.getInt());
     int index = element.getInt();
-    if (length == 0 || address == 0) {
-      return new byte[0];
-    }
-    ByteBuffer data = heaps.computeIfAbsent(address, at -> new GlobalHeap(file, at)).getObjectData(index);
-    if (length < 0 || length > data.remaining()) {
-      throw UnreadableException.damaged("a text has " + length + " bytes");
-    }
-    byte[] text = new byte[length];
-    data.get(text);
-    return text;
+    return length == 0 || address == 0
+        ? ByteBuffer.allocate(0)
+        : heaps.computeIfAbsent(address, at -> new GlobalHeap(file, at)).getObjectData(index).order(ByteOrder.LITTLE_ENDIAN);
   }
 }
