@@ -122,7 +122,7 @@ def main() -> None:
 
     save_both(folder, "X_stim", random.normal(0, 0.3, (TASKS, N, STIMULUS_STEPS)))
     save_both(folder, "utarg", 0.5 * np.sin(random.uniform(0, 6, (TASKS, N, 1)) + np.arange(ROWS)))
-    save_both(folder, "rateX", random.uniform(0, 50, (LX, TRAINED_STEPS)))
+    save_both(folder, "rateX", random.uniform(0, 0.005, (LX, TRAINED_STEPS)))  # probabilities per step: 0 to 50 Hz
 
 
 if __name__ == "__main__":

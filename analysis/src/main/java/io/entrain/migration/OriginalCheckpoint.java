@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,7 +45,7 @@ record OriginalCheckpoint(int loop, String name) {
   }
 
   /** All checkpoints, ascending. */
-  private static List<OriginalCheckpoint> list(Path directory) {
+  static List<OriginalCheckpoint> list(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> FILE.matcher(file.getFileName().toString()))
           .filter(Matcher::matches)
@@ -54,6 +55,11 @@ record OriginalCheckpoint(int loop, String name) {
     } catch (IOException e) {
       throw new DataFileException(directory, "cannot be read", IoFailures.reason(e), e);
     }
+  }
+
+  /** Number of loops that were complete when it was saved; empty for the best checkpoint, which does not end a call of train. */
+  OptionalInt completedLoops() {
+    return name.contains("-") ? OptionalInt.empty() : OptionalInt.of(name.endsWith("i") ? loop - 1 : loop);
   }
 
   /** End of the names of its files. */

@@ -2,10 +2,9 @@ package io.entrain.migration;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Precision;
-import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.hdf5.JuliaValue;
 import io.entrain.hdf5.NumericDataset;
-import io.entrain.hdf5.Shapes;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -49,7 +48,11 @@ final class OriginalTables {
     double[][] fromFeedForward = new double[neurons][feedForward];
     if (feedForward > 0) {
       try (Hdf5File file = Hdf5File.open(path("wpWeightX" + checkpoint))) {
-        double[] weights = table(file, "wpWeightX", feedForward, neurons).doubles();
+        JuliaValue table = JuliaValue.of(file, "wpWeightX");
+        if (!Arrays.equals(table.shape(), new long[] {feedForward, neurons})) {
+          throw table.refuse("must have " + feedForward + " x " + neurons + " numbers");
+        }
+        double[] weights = Arrays.stream(table.numbers().doubles()).map(table.unit()::toMilliseconds).toArray();
         for (int neuron = 0; neuron < neurons; neuron++) {
           for (int source = 0; source < feedForward; source++) {
             fromFeedForward[neuron][source] = weights[source * neurons + neuron];
@@ -114,56 +117,53 @@ final class OriginalTables {
 
   /** The stimulus of each task. */
   List<NeuronTable> stimulus() {
-    return series("X_stim", config.time().stimulusRows(), "(stim_off - stim_on) / dt", neurons);
+    return series("X_stim", config.time().stimulusRows(), "(stim_off - stim_on) / dt", neurons, 1);
   }
 
   /** The targets of each task. */
   List<NeuronTable> targets() {
-    return series("utarg", config.time().targetRows(), "train_duration / learn_every", neurons);
+    return series("utarg", config.time().targetRows(), "train_duration / learn_every", neurons, 1);
   }
 
-  /** The rates of the feed-forward neurons, Hz. */
+  /** The rates of the feed-forward neurons, Hz. The file has the probability of a spike in one step. */
   List<NeuronTable> feedForwardRates() {
-    return series("rateX", config.time().feedForwardRows(), "train_duration / dt", feedForward);
+    return series("rateX", config.time().feedForwardRows(), "train_duration / dt", feedForward, 1000 / config.time().dtMs());
   }
 
   /** Reads tables that Julia stores neuron by neuron; one for each task, unless there are only two dimensions. */
-  private List<NeuronTable> series(String name, int rows, String formula, int columns) {
+  private List<NeuronTable> series(String name, int rows, String formula, int columns, double factor) {
     try (Hdf5File file = Hdf5File.open(path(name))) {
-      NumericDataset dataset = NeuronRows.numbers(file, name);
+      JuliaValue stored = JuliaValue.of(file, name);
+      NumericDataset dataset = stored.numbers();
       long[] shape = dataset.shape();
       int last = shape.length - 1;
       if (last < 1 || last > 2 || shape[last] != rows || shape[last - 1] != columns || dataset.length() == 0) {
-        String needed = "must have " + rows + " values (" + formula + ") for each of " + columns + " neurons";
-        throw new DataFileException(file.path(), "dataset " + name + " (" + Shapes.describe(shape) + ")", needed);
+        throw stored.refuse("must have " + rows + " values (" + formula + ") for each of " + columns + " neurons");
       }
+      dataset.requirePlausible(dataset.length());
       List<NeuronTable> tables = new ArrayList<>();
       for (int task = 0; task < (last == 1 ? 1 : shape[0]); task++) {
-        tables.add(table(dataset, (long) task * columns * rows, rows, columns));
+        tables.add(table(stored, (long) task * columns * rows, rows, columns, factor));
       }
       return tables;
     }
   }
 
-  private NeuronTable table(NumericDataset dataset, long from, int rows, int columns) {
+  private NeuronTable table(JuliaValue stored, long from, int rows, int columns, double factor) {
+    NumericDataset dataset = stored.numbers();
+    double scale = stored.unit().toMilliseconds(factor);
     NeuronTable table = new NeuronTable(new NeuronRange(0, columns), new RealArray[rows]);
     Arrays.setAll(table.rows(), _ -> RealArray.allocate(precision, columns));
     double[] series = new double[rows];
     for (int column = 0; column < columns; column++) {
       dataset.read(from + (long) column * rows, series, 0, rows);
       for (int row = 0; row < rows; row++) {
-        table.rows()[row].set(column, series[row]);
+        if (!Double.isFinite(series[row])) {
+          throw stored.refuse("neuron " + (column + 1) + " has the value " + series[row] + ": must be a finite number");
+        }
+        table.rows()[row].set(column, scale * series[row]);
       }
     }
     return table;
-  }
-
-  private static NumericDataset table(Hdf5File file, String name, long first, long last) {
-    NumericDataset dataset = NeuronRows.numbers(file, name);
-    if (!Arrays.equals(dataset.shape(), new long[] {first, last})) {
-      String what = "dataset " + name + " (" + Shapes.describe(dataset.shape()) + ")";
-      throw new DataFileException(file.path(), what, "must have " + first + " x " + last + " numbers");
-    }
-    return dataset;
   }
 }

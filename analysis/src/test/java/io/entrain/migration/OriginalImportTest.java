@@ -2,6 +2,7 @@ package io.entrain.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
@@ -19,6 +20,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ class OriginalImportTest {
   Path folder;
   private final List<String> notes = new ArrayList<>();
 
-  private static Path original(String name) {
+  static Path original(String name) {
     try {
       return Path.of(Objects.requireNonNull(OriginalImportTest.class.getResource("/trainspikingnet/" + name)).toURI());
     } catch (URISyntaxException e) {
@@ -40,7 +42,7 @@ class OriginalImportTest {
 
   private Path imported(Path source, String name) {
     Path target = folder.resolve(name);
-    assertThat(new OriginalImport(source, target, 1, notes::add).run(null)).isEqualTo(3);
+    assertThat(new OriginalImport(source, target, 1, notes::add).run(OriginalImport.Options.DEFAULT).loop()).isEqualTo(3);
     return target;
   }
 
@@ -88,9 +90,20 @@ class OriginalImportTest {
   }
 
   @Test
+  void shouldConvertProbabilitiesPerStepToRates() {
+    Path target = imported(original("exported"), "data");
+
+    try (Hdf5File before = Hdf5File.open(original("exported/rateX.jld2")); Hdf5File after = Hdf5File.open(target.resolve("rateX.h5"))) {
+      double probability = Arrays.stream(before.doubles("rateX")).average().orElseThrow();
+      assertThat(Arrays.stream(after.doubles("rateX")).average().orElseThrow()).isCloseTo(probability / 0.1e-3, within(1e-3))
+          .isBetween(20.0, 30.0);
+    }
+  }
+
+  @Test
   void shouldNameParametersThatHaveNoCounterpart() {
     imported(original("exported"), "data");
-    assertThat(notes).containsExactly("lucky_number = 7: was not translated");
+    assertThat(notes).contains("lucky_number = 7: was not translated").noneMatch(note -> note.startsWith("g ="));
   }
 
   @Test
@@ -115,7 +128,7 @@ class OriginalImportTest {
   @Test
   void shouldSayWhatToDoWithoutParameters() {
     assertThatThrownBy(() -> imported(original("arrays"), "data")).isInstanceOf(ConfigException.class)
-        .hasMessageContaining("there is no param.txt").hasMessageContaining("tools/export-jld2.jl");
+        .hasMessageContaining("there is no param.jld2").hasMessageContaining("write entrain.conf");
   }
 
   @Test
@@ -137,6 +150,7 @@ class OriginalImportTest {
   @Test
   void shouldListTheCheckpointsIfAnotherIsAskedFor() {
     OriginalImport given = new OriginalImport(original("exported"), folder.resolve("data"), 1, notes::add);
-    assertThatThrownBy(() -> given.run("5")).isInstanceOf(ConfigException.class).hasMessageEndingWith("no checkpoint 5; there are 3");
+    assertThatThrownBy(() -> given.run(new OriginalImport.Options("5", List.of(), false))).isInstanceOf(ConfigException.class)
+        .hasMessageEndingWith("no checkpoint 5; there are 3");
   }
 }

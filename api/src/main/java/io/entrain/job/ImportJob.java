@@ -1,29 +1,55 @@
 package io.entrain.job;
 
+import io.entrain.config.LearningRule;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.migration.OriginalDirectory;
 import io.entrain.migration.OriginalImport;
+import io.entrain.migration.OriginalVersion;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Imports a data directory of TrainSpikingNet.jl. */
 public final class ImportJob {
-  /** {@code checkpoint}: as in the names of the original's files, such as {@code 37i}; null: the latest. */
-  public record Request(Path source, Path directory, @Nullable String checkpoint) {}
+  /**
+   * What to import.
+   *
+   * @param checkpoint as in the names of the original's files, such as {@code 37i}; null: the latest
+   * @param settings parameters that take the place of translated ones
+   * @param lowerTargets whether targets are lowered, as for a new network, so that long training does not degrade
+   */
+  public record Request(Path source, Path directory, @Nullable String checkpoint, GivenSettings settings, boolean lowerTargets) {}
 
-  /** {@code loop}: that of the imported checkpoint; 0: the network is untrained. */
-  public record Result(int loop, List<Warning> warnings) {}
+  /**
+   * What was imported.
+   *
+   * @param loop that of the imported checkpoint; 0: the network is untrained
+   * @param initialised false if there were only parameters, so that the directory must still be initialised
+   * @param original the version that wrote the directory; null if this is unknown
+   * @param learning the learning rule with which training continues
+   */
+  public record Result(int loop, boolean initialised, @Nullable OriginalVersion original, LearningRule learning, List<Warning> warnings) {}
 
   private ImportJob() {}
 
   public static Result run(Request request, JobContext context) {
     Reporter reporter = new Reporter(context);
     Path directory = request.directory();
-    int loop = new OriginalImport(request.source(), directory, context.parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
-        .run(request.checkpoint());
-    ProvenanceFile.replace(Provenance.of(null, null, null).created(ConfigLoader.load(directory).experiment().seed()), directory);
-    return new Result(loop, reporter.warnings());
+    OriginalImport.Imported imported =
+        new OriginalImport(request.source(), directory, context.parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
+            .run(new OriginalImport.Options(request.checkpoint(), request.settings().lines(), request.lowerTargets()));
+    if (imported.initialised()) {
+      ProvenanceFile.replace(Provenance.of(null, null, null).created(ConfigLoader.load(directory).experiment().seed()), directory);
+    }
+    return new Result(imported.loop(), imported.initialised(), imported.version(), imported.learning(), reporter.warnings());
+  }
+
+  /** The directory of TrainSpikingNet.jl that a path is or belongs to; empty if it is something else. */
+  public static Optional<Path> sourceAt(Path path) {
+    return OriginalDirectory.isAt(path) ? Optional.of(OriginalDirectory.of(path)) : Optional.empty();
   }
 }

@@ -8,6 +8,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.hdf5.FileContent;
+import io.entrain.migration.OriginalDirectory;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.session.SpikeRecording;
@@ -40,6 +41,9 @@ public final class InspectJob {
   /** A data directory, with the size of each file in bytes. */
   public record DataDirectory(SortedMap<String, Long> files) implements Content {}
 
+  /** A directory of TrainSpikingNet.jl. */
+  public record Importable(Path directory, OriginalDirectory original) implements Content {}
+
   /** A file that Entrain wrote. {@code session}: its description, if it is a converted recording. */
   public record EntrainFile(FileContent datasets, Optional<Session> session) implements Content {}
 
@@ -66,6 +70,9 @@ public final class InspectJob {
   private static Content content(Path path, ReadingHints hints, Reporter reporter) {
     if (Files.exists(path.resolve(ConfigLoader.FILE_NAME))) {
       return directory(path);
+    }
+    if (OriginalDirectory.isAt(path)) {
+      return new Importable(OriginalDirectory.of(path), OriginalDirectory.read(path));
     }
     Optional<FileContent> datasets = FileContent.ofEntrain(path);
     if (datasets.isPresent()) {

@@ -54,7 +54,7 @@ class RequestsTest {
         new AnalyseJob.Request(List.of(DIRECTORY), 20, "area", null),
         new ReportJob.Request(DIRECTORY, null, FILE),
         new ExportJob.Request(DIRECTORY, ExportFormat.parse("brian2"), 1, 0, null, null),
-        new ImportJob.Request(FILE, DIRECTORY, "37i"));
+        new ImportJob.Request(FILE, DIRECTORY, "37i", SETTINGS, true));
   }
 
   @ParameterizedTest

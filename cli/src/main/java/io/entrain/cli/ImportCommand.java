@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = "Import a data directory of TrainSpikingNet.jl, to continue its training.",
     footer = {
-      "  julia tools/export-jld2.jl old-data exported     save the objects of Julia as plain arrays",
-      "  entrain import exported my-data",
+      "  entrain import old-data my-data",
       "  entrain train my-data -n 100 -r latest",
+      "Julia is not needed, and SRC is not changed. From a lone param.jl, the plain assignments are taken.",
       "If the new directory has an entrain.conf, its parameters are used instead of the original ones."
     })
 final class ImportCommand extends BaseCommand {
@@ -26,7 +26,10 @@ final class ImportCommand extends BaseCommand {
   @Mixin
   private SharedOptions.Output output;
 
-  @Parameters(index = "0", paramLabel = "SRC", description = "Data directory of TrainSpikingNet.jl with plain arrays.")
+  @Mixin
+  private SharedOptions.Settings settings;
+
+  @Parameters(index = "0", paramLabel = "SRC", description = "Data directory of TrainSpikingNet.jl, or its param.jl.")
   private Path source;
 
   @Parameters(index = "1", paramLabel = "DIR", description = "Data directory to create.")
@@ -38,18 +41,33 @@ final class ImportCommand extends BaseCommand {
       description = "Checkpoint to import, as in the names of its files: 100 or 37i; 0: only the initial weights (default: the latest).")
   private @Nullable String checkpoint;
 
+  @Option(
+      names = "--lower-targets",
+      description = "Lower each target by a constant, as for a new network, so that long training does not degrade.")
+  private boolean lowerTargets;
+
   @Override
   public Integer call() {
     Screen screen = screen(output.json());
-    int loop;
+    ImportJob.Result result;
     try (JobConsole console = new JobConsole(screen)) {
-      ImportJob.Result result = ImportJob.run(new ImportJob.Request(source, directory, checkpoint), console.context(threads.given()));
+      ImportJob.Request request = new ImportJob.Request(source, directory, checkpoint, settings.given(), lowerTargets);
+      result = ImportJob.run(request, console.context(threads.given()));
       screen.result(result);
-      loop = result.loop();
     }
-    String options = loop == 0 ? " -n 100" : " -n 100 -r latest";
-    screen.line("imported " + (loop == 0 ? "the untrained network" : "the network of loop " + loop) + " to " + directory);
-    screen.line("to train it: " + Screen.program() + " train " + SafeText.shellWord(directory) + options);
+    if (result.original() != null) {
+      screen
+          .line("written by " + result.original().description() + "; learning = " + result.original().learning() + " has its weight step");
+    }
+    int loop = result.loop();
+    String named = SafeText.shellWord(directory);
+    if (result.initialised()) {
+      screen.line("imported " + (loop == 0 ? "the untrained network" : "the network of loop " + loop) + " to " + directory);
+      screen.line("to train it: " + Screen.program() + " train " + named + (loop == 0 ? " -n 100" : " -n 100 -r latest"));
+    } else {
+      screen.line("imported the parameters to " + directory + "; there was no network yet");
+      screen.line("to create it: " + Screen.program() + " init " + named);
+    }
     return ExitCode.OK;
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.RecordingSource;
+import io.entrain.files.Json;
 import io.entrain.hdf5.FileContent;
 import io.entrain.job.InspectJob;
 import io.entrain.recording.ConvertedRecording.Session;
@@ -24,6 +25,8 @@ final class InspectJson {
   static ObjectNode of(InspectJob.Result result) {
     ObjectNode json = switch (result.content()) {
       case InspectJob.DataDirectory _ -> JsonNodeFactory.instance.objectNode().put("format", "data directory");
+      case InspectJob.Importable importable ->
+          Json.of(importable.original()).put("format", "data directory of TrainSpikingNet.jl");
       case InspectJob.EntrainFile(FileContent content, Optional<Session> session) -> {
         ObjectNode file = datasets("file of Entrain", content);
         for (Stimulation each : session.map(Session::stimulations).orElse(List.of())) {

@@ -6,6 +6,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.files.SafeText;
 import io.entrain.hdf5.FileContent;
 import io.entrain.job.InspectJob;
+import io.entrain.migration.OriginalDirectory;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;
 import io.entrain.session.BinnedRecording;
@@ -42,6 +43,12 @@ final class InspectOutput extends JobConsole {
         TextTable table = new TextTable("file", "size");
         files.forEach((name, bytes) -> table.add(name, size(bytes)));
         table.lines().forEach(screen::line);
+      }
+      case InspectJob.Importable(Path directory, OriginalDirectory original) -> {
+        screen.line("data directory of " + original.version().description());
+        String checkpoints = original.checkpoints().isEmpty() ? "none" : SafeText.printable(String.join(", ", original.checkpoints()));
+        screen.line(original.initialised() ? "checkpoints: " + checkpoints : "it has parameters, but no network yet");
+        screen.line("to use it: " + OriginalUsage.importCommand(directory));
       }
       case InspectJob.EntrainFile(FileContent datasets, Optional<Session> session) -> {
         screen.line("file of Entrain");

@@ -7,7 +7,7 @@ public enum LearningRule {
    * plastic synapses.
    */
   BALANCED,
-  /** As TrainSpikingNet.jl: a larger weight step, and generated targets around the mean current of the network. */
+  /** As the master branch of TrainSpikingNet.jl: a larger weight step, and generated targets around the mean current of the network. */
   ORIGINAL;
 
   /** Whether a network with static synapses gets generated targets for which it fires, on average, as often as without plastic ones. */
