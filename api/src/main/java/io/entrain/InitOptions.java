@@ -5,6 +5,7 @@ import io.entrain.network.EdgeList;
 import io.entrain.provenance.InitSources;
 import io.entrain.session.format.EdgeFile;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ public final class InitOptions {
   private @Nullable EdgeList staticSynapses;
   private @Nullable String excitatoryNeurons;
   private @Nullable String permittedSynapses;
+  private @Nullable String chosenTasks;
 
   private InitOptions(Kind kind, Path... files) {
     this.kind = kind;
@@ -140,6 +142,12 @@ public final class InitOptions {
     return this;
   }
 
+  /** Learns only these tasks of the files, in this order, counted from 0. */
+  public InitOptions selectTasks(int... indices) {
+    chosenTasks = Arrays.stream(indices).mapToObj(task -> String.valueOf(task + 1)).collect(Collectors.joining(","));
+    return this;
+  }
+
   /** Options that do not apply to this kind of targets are ignored. Synapses are saved, so that the directory can record their source. */
   InitSources sources(Path directory) {
     boolean recorded = kind != Kind.GENERATED;
@@ -149,7 +157,7 @@ public final class InitOptions {
         null,
         null, keepExternalInput && kind == Kind.RATES, tasks == 0 ? null : tasks, null,
         plasticSynapses == null ? null : EdgeFile.save(plasticSynapses, directory),
-        staticSynapses == null ? null : EdgeFile.save(staticSynapses, directory), excitatoryNeurons, permittedSynapses);
+        staticSynapses == null ? null : EdgeFile.save(staticSynapses, directory), excitatoryNeurons, permittedSynapses, chosenTasks);
   }
 
   private static List<String> names(List<Path> paths) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param feedforwardRates files with the rates of the feed-forward neurons, likewise; each may end with a dataset, as in {@code a.h5:/name}
  * @param fold fold of a converted recording that is held out, from 1
  * @param stimulusLimit size of the largest stimulus that is stored, GB
+ * @param itasks the tasks of the files that are learned, in order, from 1 and separated by commas
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record InitSources(
@@ -47,7 +48,8 @@ public record InitSources(
     @Nullable Path wiring,
     @Nullable Path staticWiring,
     @Nullable String excitatory,
-    @Nullable String connect) {
+    @Nullable String connect,
+    @Nullable String itasks) {
   /** The plugins that the parameters name generate everything. */
   public static final InitSources GENERATED = generated(null);
 
@@ -65,14 +67,14 @@ public record InitSources(
   /** The plugins generate this number of tasks; null: one. */
   public static InitSources generated(@Nullable Integer tasks) {
     return new InitSources(
-        List.of(), List.of(), List.of(), null, null, null, null, null, null, null, null, false, tasks, null, null, null, null, null);
+        List.of(), List.of(), List.of(), null, null, null, null, null, null, null, null, false, tasks, null, null, null, null, null, null);
   }
 
   /** Firing rates from a file, and nothing else but perhaps a held-out fold and a condition on the excitatory neurons. */
   public static InitSources ofRates(Path file, @Nullable Integer fold, @Nullable String excitatory) {
     return new InitSources(
         List.of(), List.of(file.toString()), List.of(), null, null, null, null, fold, null, null, null, false, null, null, null, null,
-        excitatory, null);
+        excitatory, null, null);
   }
 
   /**
@@ -133,7 +135,7 @@ public record InitSources(
         neuronMap == null ? null : rename.apply(neuronMap), fold, trainOnly, holdOutNeurons,
         sigma != null && DatasetReference.isMeantBy(sigma) ? rename.apply(sigma) : sigma, keepExternalInput, tasks, stimulusLimit,
         wiring == null ? null : change.apply(base.resolve(wiring)), staticWiring == null ? null : change.apply(base.resolve(staticWiring)),
-        excitatory, connect);
+        excitatory, connect, itasks);
   }
 
   boolean allFilesExist() {

@@ -40,7 +40,7 @@ final class SourceResolver {
   static InitOptions resolve(InitSources sources) {
     SourceResolver resolver = new SourceResolver(sources);
     return new InitOptions(
-        Objects.requireNonNullElse(sources.tasks(), 0), resolver.targets(), resolver.feedForwardRates(), 1,
+        Objects.requireNonNullElse(sources.tasks(), resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
         (long) Objects.requireNonNullElse(sources.stimulusLimit(), InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
         new NeuronChoice(Optional.ofNullable(sources.trainOnly()), Optional.ofNullable(sources.holdOutNeurons())),
         new WiringOptions(
@@ -86,7 +86,27 @@ final class SourceResolver {
         Optional.ofNullable(sources.fold()).map(ConvertedRecording::fold).or(() -> Optional.ofNullable(sources.dataset())),
         Optional.ofNullable(sources.timeAxis()).map(SourceResolver::timeAxis),
         Optional.ofNullable(sources.rows()).map(SourceResolver::rows),
-        Optional.ofNullable(sources.neuronMap()).map(DatasetReference::parse));
+        Optional.ofNullable(sources.neuronMap()).map(DatasetReference::parse),
+        chosenTasks());
+  }
+
+  /** The tasks to learn, from 0; empty: all. Without files, only their number counts. */
+  private List<Integer> chosenTasks() {
+    String text = sources.itasks();
+    if (text == null) {
+      return List.of();
+    }
+    List<String> numbers = List.of(text.split(",", -1));
+    refuse(
+        "`itasks` " + text, !numbers.stream().allMatch(number -> number.matches("[1-9]\\d{0,8}")),
+        "must be tasks counted from 1, such as 3,1");
+    refuse(
+        "`itasks`", !sources.feedforwardRates().isEmpty(),
+        "cannot be combined with `feedforward_rates`; give a file for each task instead");
+    refuse(
+        "`itasks`", sources.targetFiles().stream().anyMatch(file -> ConvertedRecording.session(file).isPresent()),
+        "does not apply to a converted recording; choose its conditions when you convert it, with `keep_trials`");
+    return numbers.stream().map(number -> Integer.parseInt(number) - 1).toList();
   }
 
   private static List<String> names(String option, List<String> given) {

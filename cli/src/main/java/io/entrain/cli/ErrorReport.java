@@ -47,13 +47,18 @@ final class ErrorReport {
     Throwable reason = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
     return switch (reason) {
       case ConfigException _, com.typesafe.config.ConfigException _, DataFileException _, FigureException _, PathRefusedException _ ->
-          report(err, String.valueOf(reason.getMessage()), badInput);
+          report(err, withAdvice(line, reason), badInput);
       case InvalidPathException name -> report(err, FileNames.refusal(name), ExitCode.BAD_INPUT);
-      case ControlException control -> report(err, control.getMessage(), code(control));
+      case ControlException control -> report(err, withAdvice(line, control), code(control));
       case UncheckedIOException io -> report(err, ioMessage(Objects.requireNonNull(io.getCause())), ExitCode.BAD_INPUT);
       case DivergenceException _, DeviceFailedException _ -> report(err, String.valueOf(reason.getMessage()), ExitCode.FAILED);
       default -> report(err, "unexpected error: " + reason + "; run the command with --debug for details", ExitCode.FAILED);
     };
+  }
+
+  private static String withAdvice(CommandLine line, Throwable reason) {
+    String message = String.valueOf(reason.getMessage());
+    return OriginalUsage.advice(line, message).orElse(message);
   }
 
   private static int code(ControlException e) {

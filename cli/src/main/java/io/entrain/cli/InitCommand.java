@@ -63,7 +63,7 @@ final class InitCommand extends BaseCommand {
     InitSources given = new InitSources(
         sources.targets, sources.rates, sources.feedForwardRates, sources.dataset, sources.timeAxis, sources.rows, sources.neuronMap,
         sources.fold, sources.trainOnly, sources.heldOut, sources.sigma, sources.keepExternalInput, sources.tasks, sources.stimulusLimit,
-        sources.wiring, sources.staticWiring, sources.excitatory, sources.connect);
+        sources.wiring, sources.staticWiring, sources.excitatory, sources.connect, sources.itasks);
     InitJob.Request request = new InitJob.Request(directory, given, settings.given(), Inputs.parse(inputs), bin);
     try (JobConsole console = new JobConsole(screen(output.json()))) {
       console.printResult(InitJob.run(request, console.context(threads.given())));

@@ -56,7 +56,7 @@ public final class Main {
       return ExitCode.BAD_INPUT;
     }
     try {
-      return checkOutput(line, line.execute(args));
+      return checkOutput(line, line.execute(OriginalUsage.withOwnOptions(args)));
     } catch (Error e) {
       return ErrorReport.failure(e, line);
     }

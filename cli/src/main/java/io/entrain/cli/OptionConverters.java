@@ -5,9 +5,12 @@ import io.entrain.config.ConfigException;
 import io.entrain.job.ConvertJob;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -104,7 +107,7 @@ final class OptionConverters {
   }
 
   /**
-   * Neurons as written on the command line, counted from 1: {@code 1:16}, {@code 1,5,9:12}.
+   * Neurons as written on the command line, counted from 1: {@code 1:16}, {@code 1,5,9:12}, or as in Julia, {@code [1,5,9]}, {@code 1:2:9}.
    *
    * @param zeroBased the same neurons, counted from 0, in the given order; null: all neurons
    */
@@ -124,18 +127,32 @@ final class OptionConverters {
       }
     }
 
+    /** Converts tasks, which are written like neurons, to a list with commas. */
+    static final class Tasks implements ITypeConverter<String> {
+      @Override
+      public String convert(String text) {
+        try {
+          int[] tasks = Objects.requireNonNull(new Converter().convert(text).zeroBased);
+          return Arrays.stream(tasks).mapToObj(task -> String.valueOf(task + 1)).collect(Collectors.joining(","));
+        } catch (TypeConversionException _) {
+          throw new TypeConversionException("'" + text + "' must be tasks counted from 1, such as 1:2 or 3,1");
+        }
+      }
+    }
+
     static final class Converter implements ITypeConverter<Neurons> {
       @Override
       public Neurons convert(String text) {
         List<Integer> indices = new ArrayList<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : text.strip().replaceFirst("^\\[(.*)\\]$", "$1").split("[,;]", -1)) {
           String[] ends = part.split(":", -1);
           int first = index(text, ends[0]);
-          int last = ends.length == 1 ? first : index(text, ends[1]);
-          if (ends.length > 2 || last < first || last - first >= MAX_LENGTH - indices.size()) {
+          int last = index(text, ends[ends.length - 1]);
+          int step = ends.length == 3 ? index(text, ends[1]) : 1;
+          if (ends.length > 3 || last < first || last - first >= MAX_LENGTH - indices.size()) {
             throw wrong(text);
           }
-          for (int index = first; index <= last; index++) {
+          for (int index = first; index <= last; index += step) {
             indices.add(index - 1);
           }
         }

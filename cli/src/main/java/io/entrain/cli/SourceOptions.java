@@ -94,6 +94,14 @@ final class SourceOptions {
   Integer tasks;
 
   @Option(
+      names = "--itasks",
+      paramLabel = "I",
+      converter = OptionConverters.Neurons.Tasks.class,
+      description = "Learn only these tasks of the target files, in this order, counted from 1, such as 1:2 or 3,1 (default: all).")
+  @Nullable
+  String itasks;
+
+  @Option(
       names = "--stimulus-limit",
       paramLabel = "GB",
       converter = OptionConverters.NotNegative.class,

@@ -22,7 +22,7 @@ class DocumentedOptionsTest {
   private static final Pattern CODE = Pattern.compile("`(--[^`]+)`");
   private static final Pattern COMMAND =
       Pattern.compile("(?:entrain |`)(" + String.join("|", COMMANDS.keySet()) + ")(?=[ `\\n])([^`\\n#|]*)");
-  private static final Pattern OPTION = Pattern.compile("(?<=^|\\s)--?[a-z][a-z-]*");
+  private static final Pattern OPTION = Pattern.compile("(?<=^|\\s)--?[a-z][a-z_-]*");
 
   private static Set<String> options(String text) {
     Set<String> options = new TreeSet<>();
@@ -44,7 +44,11 @@ class DocumentedOptionsTest {
     String text = Files.readString(Path.of("..").resolve(document));
     Set<String> all =
         COMMANDS.values().stream().flatMap(command -> command.getCommandSpec().optionsMap().keySet().stream()).collect(Collectors.toSet());
-    CODE.matcher(text).results().forEach(code -> assertThat(options(code.group(1))).as(code.group()).isSubsetOf(all));
+    CODE.matcher(text).results().forEach(
+        code -> assertThat(options(code.group(1)))
+            .map(option -> OriginalUsage.withOwnOptions(new String[] {"train", option})[1])
+            .as(code.group())
+            .isSubsetOf(all));
     COMMAND.matcher(text).results().forEach(
         command -> assertThat(options(command.group(2)))
             .as(command.group())

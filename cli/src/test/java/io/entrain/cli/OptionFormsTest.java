@@ -23,10 +23,11 @@ class OptionFormsTest {
   void shouldCountNeuronsFrom1() {
     assertThat(neurons.convert("1:4").zeroBased()).containsExactly(0, 1, 2, 3);
     assertThat(neurons.convert("9,1,5:6").zeroBased()).containsExactly(8, 0, 4, 5);
+    assertThat(neurons.convert("1:2:6").zeroBased()).containsExactly(0, 2, 4);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0", "-1", "a", "1,", "3:1", "1:2:3", "1:", "1:2000000000", "99999999999"})
+  @ValueSource(strings = {"", "0", "-1", "a", "1,", "3:1", "1:0:3", "1:2:3:4", "1:", "1:2000000000", "99999999999"})
   void shouldRefuseInvalidListsOfNeurons(String text) {
     assertThatThrownBy(() -> neurons.convert(text)).isInstanceOf(TypeConversionException.class).hasMessageContaining("counted from 1");
   }

@@ -40,7 +40,14 @@ public final class RecordedTableReader {
     RowRange range = RowRange.of(source.rows(), rowsNeeded);
     NeuronMap map = source.neuronMap().map(dataset -> NeuronMap.read(dataset, neurons)).orElseGet(() -> NeuronMap.identity(neurons));
     List<TableFile> files = source.files().stream().map(path -> new TableFile(path, source.dataset())).toList();
-    return new RecordedTableReader(TableKind.of(source.activity()), files, source.timeAxis(), range, map).read();
+    RecordedTables all = new RecordedTableReader(TableKind.of(source.activity()), files, source.timeAxis(), range, map).read();
+    for (int task : source.tasks()) {
+      if (task >= all.tasks()) {
+        throw new ConfigException("`itasks`: there is no task %d; the files have %d".formatted(task + 1, all.tasks()));
+      }
+    }
+    double[][] chosen = source.tasks().stream().map(task -> all.tables()[task]).toArray(double[][]::new);
+    return chosen.length == 0 ? all : new RecordedTables(all.rows(), all.columns(), chosen, all.columnOfNeuron(), all.notes());
   }
 
   /** As {@link #read(TargetSource, int, int)}, for the rates of {@code neurons} feed-forward neurons. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param rows the rows to use; empty: the files must have exactly the number of rows needed
  * @param neuronMap dataset with the target column of each neuron, counted from 0; -1: not trained. Empty: neuron i has column i, and there
  *     must be as many columns as neurons
+ * @param tasks the tasks of the files to learn, in order, counted from 0; empty: all
  */
 public record TargetSource(
     Activity activity,
@@ -21,9 +22,11 @@ public record TargetSource(
     Optional<String> dataset,
     Optional<TimeAxis> timeAxis,
     Optional<Rows> rows,
-    Optional<DatasetReference> neuronMap) {
+    Optional<DatasetReference> neuronMap,
+    List<Integer> tasks) {
   public TargetSource {
     files = List.copyOf(files);
+    tasks = List.copyOf(tasks);
   }
 
   /** Files that contain one table each, or one with all tasks, with a column for every neuron and exactly the rows needed. */
@@ -31,13 +34,20 @@ public record TargetSource(
     this(activity, List.of(files), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
+  /** All tasks of the files. */
+  public TargetSource(
+      Activity activity, List<Path> files, Optional<String> dataset, Optional<TimeAxis> timeAxis, Optional<Rows> rows,
+      Optional<DatasetReference> neuronMap) {
+    this(activity, files, dataset, timeAxis, rows, neuronMap, List.of());
+  }
+
   /** The same source, with another dataset of its files. */
   public TargetSource from(String name) {
-    return new TargetSource(activity, files, Optional.of(name), timeAxis, rows, neuronMap);
+    return new TargetSource(activity, files, Optional.of(name), timeAxis, rows, neuronMap, tasks);
   }
 
   public TargetSource along(TimeAxis axis) {
-    return new TargetSource(activity, files, dataset, Optional.of(axis), rows, neuronMap);
+    return new TargetSource(activity, files, dataset, Optional.of(axis), rows, neuronMap, tasks);
   }
 
   /** What was recorded. */

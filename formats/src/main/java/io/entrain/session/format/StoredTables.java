@@ -3,6 +3,7 @@ package io.entrain.session.format;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.hdf5.JuliaValue;
 import io.entrain.hdf5.NumericDataset;
 import io.entrain.session.BinnedRecording;
 import java.io.EOFException;
@@ -12,7 +13,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The arrays of a file of any format, for tables of rates or currents without trials and units. Axes are in the order in which they are
@@ -60,7 +63,8 @@ public final class StoredTables implements AutoCloseable {
   public static StoredTables open(Path path) {
     try {
       if (!Files.isRegularFile(path) || Hdf5File.isHdf5(path)) {
-        return new StoredTables(path, new Hdf5Tables(Hdf5File.open(path)));
+        Hdf5File file = Hdf5File.open(path);
+        return new StoredTables(path, path.toString().endsWith(".jld2") ? new JuliaTables(new Hdf5Tables(file)) : new Hdf5Tables(file));
       } else if (path.toString().matches("(?i).*\\.npy")) {
         return new StoredTables(path, new ArrayTables(new NumpyFile(path, NumpyArray.read(path))));
       } else if (ArrayFiles.recognises(path)) {
@@ -155,6 +159,40 @@ public final class StoredTables implements AutoCloseable {
     @Override
     public void close() {
       file.close();
+    }
+  }
+
+  /** Arrays of a JLD2 file, whose numbers may have a unit. These are converted to SI units. */
+  private record JuliaTables(Hdf5Tables plain) implements Tables {
+    private Optional<JuliaValue> quantity(String name) {
+      try {
+        return Optional.of(JuliaValue.of(plain.file(), name)).filter(JuliaValue::isQuantity);
+      } catch (DataFileException _) {
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public List<String> names() {
+      return Stream.concat(plain.names().stream(), plain.file().datasets().stream().filter(name -> quantity(name).isPresent())).distinct()
+          .toList();
+    }
+
+    @Override
+    public long[] shape(String name) {
+      return quantity(name).map(JuliaValue::shape).orElseGet(() -> plain.shape(name));
+    }
+
+    @Override
+    public Table table(String name) {
+      return quantity(name)
+          .<Table>map(value -> new LoadedTable(value.shape(), Arrays.stream(value.numbers().doubles()).map(value.unit()::toSi).toArray()))
+          .orElseGet(() -> plain.table(name));
+    }
+
+    @Override
+    public void close() {
+      plain.close();
     }
   }
 
