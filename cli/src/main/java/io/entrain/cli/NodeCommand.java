@@ -69,6 +69,13 @@ final class NodeCommand extends BaseCommand {
   private @Nullable Path root;
 
   @Option(
+      names = "--queue",
+      paramLabel = "DIR",
+      description = "Directory in which the cluster keeps its queue; shared by all nodes. Clusters with the same root need different ones "
+          + "(default: the root).")
+  private @Nullable Path queue;
+
+  @Option(
       names = "--host",
       paramLabel = "HOST",
       description = "Address at which other nodes and clients reach this node (default: 127.0.0.1).")
@@ -191,6 +198,7 @@ final class NodeCommand extends BaseCommand {
     put(given, "name", name);
     put(given, "roles", roles);
     put(given, "root", root);
+    put(given, "queue", queue);
     put(given, "host", host);
     put(given, "port", port);
     put(given, "api-port", apiPort);

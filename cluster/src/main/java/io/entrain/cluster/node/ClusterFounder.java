@@ -36,7 +36,7 @@ final class ClusterFounder {
     others = join.stream().filter(node -> !node.equals(self)).toList();
     first = join.getFirst().equals(self);
     aloneAfterNanos = settings.membership().aloneAfter().toNanos();
-    sign = new ClusterSign(settings.runs().root(), start);
+    sign = new ClusterSign(settings.runs().queue(), start);
   }
 
   enum Tick {

@@ -41,7 +41,7 @@ record NodeComponents(
   SchedulerSettings scheduling(Member self, DownedNodes downed) {
     NodeSettings.Runs runs = settings.runs();
     return new SchedulerSettings(
-        runs.root(), MemberName.of(self), runs.retries(), runs.placement(), runs.ended(), runs.notification(),
+        runs.root(), runs.queue(), MemberName.of(self), runs.retries(), runs.placement(), runs.ended(), runs.notification(),
         settings.simulation().plugins(), downed::contains);
   }
 

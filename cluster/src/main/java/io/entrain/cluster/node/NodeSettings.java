@@ -8,6 +8,7 @@ import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.config.ConfigException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -91,12 +92,13 @@ public record NodeSettings(
    * Which runs the node leads, and how.
    *
    * @param root directory that contains all runs
+   * @param queue directory in which the folder {@code .entrain} has the queue and the members of this cluster
    * @param ended number of ended runs to keep in the list
    * @param notification command for the shell that is run when a run ends or waits; empty: none
    * @param placement when runs are placed on nodes
    * @param retries how lost nodes are handled
    */
-  public record Runs(Path root, int ended, String notification, PlacementSettings placement, RetryPolicy retries) {}
+  public record Runs(Path root, Path queue, int ended, String notification, PlacementSettings placement, RetryPolicy retries) {}
 
   private static final String BLOCK = "entrain.node";
   private static final Duration MAX_DURATION = Duration.ofDays(100); // Akka's timers end at 248
@@ -163,8 +165,14 @@ public record NodeSettings(
   }
 
   private static Runs runs(Config node) {
+    Path root = Path.of(node.getString("root")).toAbsolutePath().normalize();
+    Optional<Path> queue = path(node, "queue").map(given -> given.toAbsolutePath().normalize());
+    if (queue.isPresent() && !Files.isDirectory(queue.get())) {
+      throw refuse("queue", queue.get(), "must be an existing directory");
+    }
     return new Runs(
-        Path.of(node.getString("root")).toAbsolutePath().normalize(),
+        root,
+        queue.orElse(root),
         atLeast(node, "ended-runs", 0),
         node.getString("notify"),
         new PlacementSettings(

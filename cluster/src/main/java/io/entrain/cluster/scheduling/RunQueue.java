@@ -52,7 +52,7 @@ final class RunQueue {
   RunQueue(SchedulerSettings settings) {
     this.settings = settings;
     roots = ConfinedRoots.of("root", List.of(settings.root()));
-    registry = new RunRegistry(roots.roots().getFirst(), ThreadLocalRandom.current());
+    registry = new RunRegistry(roots.roots().getFirst(), settings.queue(), ThreadLocalRandom.current());
     registry.index().removeLeftovers();
   }
 

@@ -56,7 +56,7 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     queue = new RunQueue(settings);
     events = new EventFeed(
         timers, EventLog.begin(InstantSource.system(), queue.directories()), new Notifier(settings.notification(), settings.root())::on);
-    OperationFile file = new OperationFile(settings.root());
+    OperationFile file = new OperationFile(settings.queue());
     operations =
         new OperationLog(Long.toString(System.currentTimeMillis(), Character.MAX_RADIX), OPERATIONS, file.load(OPERATIONS), file::append);
     requests = new RunRequestHandler(queue, events, operations);

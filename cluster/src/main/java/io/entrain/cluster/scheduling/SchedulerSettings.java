@@ -10,6 +10,7 @@ import java.util.function.Predicate;
  * Settings of the scheduler.
  *
  * @param root root directory of all runs; all nodes must see it
+ * @param queue directory with the index of runs and the operations; all nodes must see it
  * @param retries when to try again after failures
  * @param placement when and on how many nodes a run is placed
  * @param endedRuns number of ended runs that are kept in the index
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
  */
 public record SchedulerSettings(
     Path root,
+    Path queue,
     String node,
     RetryPolicy retries,
     PlacementSettings placement,

@@ -23,7 +23,7 @@ final class QueuedRuns {
 
   static RunQueue queue(Path root) {
     PlacementSettings placement = new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofSeconds(1), 0);
-    return new RunQueue(new SchedulerSettings(root, "here", RetryPolicy.DEFAULT, placement, 10, "", Optional.empty(), _ -> false));
+    return new RunQueue(new SchedulerSettings(root, root, "here", RetryPolicy.DEFAULT, placement, 10, "", Optional.empty(), _ -> false));
   }
 
   /** Submits a run with a new, empty data directory. */

@@ -47,8 +47,13 @@ public final class RunRegistry {
    * @param random used to create run ids
    */
   public RunRegistry(Path root, RandomGenerator random) {
+    this(root, root, random);
+  }
+
+  /** {@code queue}: the directory that has the index, in place of the root. */
+  public RunRegistry(Path root, Path queue, RandomGenerator random) {
     this.root = root;
-    this.index = new RunIndex(root, random);
+    this.index = new RunIndex(queue, random);
   }
 
   /**
