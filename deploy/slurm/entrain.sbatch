@@ -5,15 +5,15 @@
 #
 # With GPUs, for example two on each host: add --gpus-per-node=2.
 #
-# Five minutes before the time limit, Slurm sends SIGTERM. All nodes then save and end, and the job is queued again. It continues from its
-# checkpoint, with the same result as without interruption. On preemption, Slurm sends SIGTERM at once, and kills the job after the GraceTime
-# of its partition or QOS. This is 0 unless the administrators have set it; what was trained since the last checkpoint is then repeated.
+# Five minutes before the time limit, Slurm sends SIGUSR1. All nodes then save and end, and the job is queued again. It continues from its
+# checkpoint, with the same result as without interruption. After scancel and on preemption, Slurm sends SIGTERM, and the nodes save and end
+# if KillWait or GraceTime allows it. Slurm itself queues a preempted job again.
 #SBATCH --job-name=entrain
 #SBATCH --ntasks-per-node=1
 #SBATCH --exclusive
 #SBATCH --requeue
 #SBATCH --open-mode=append
-#SBATCH --signal=B:TERM@300
+#SBATCH --signal=B:USR1@300
 set -euo pipefail
 
 if [ $# -ne 2 ]; then
@@ -30,18 +30,31 @@ mapfile -t hosts < <(scontrol show hostnames "$SLURM_JOB_NODELIST")
 join=$(printf ",%s:$base" "${hosts[@]}")
 join=${join:1}
 
-# Token and certificates for this job, readable only by their owner.
+# The job's cluster keeps its queue in the data directory, apart from other jobs. The queue of an earlier job there is removed.
 root=$(dirname "$directory")
-credentials=$root/.entrain-job-$SLURM_JOB_ID
-if [ ! -d "$credentials" ]; then
-  mkdir -m 0700 "$credentials"
-  (umask 077 && head -c 32 /dev/urandom | base64 | tr '+/' '-_' | tr -d '=' >"$credentials/token")
-  names=()
-  for host in "${hosts[@]}"; do
-    names+=(--node "$host")
-  done
-  "$entrain" certs "$credentials/certs" "${names[@]}"
+owner=$directory/.entrain/slurm-job
+earlier=$(cat "$owner" 2>/dev/null || true)
+if [ -n "$earlier" ] && [ "$earlier" != "$SLURM_JOB_ID" ]; then
+  if [ -n "$(squeue --noheader --jobs "$earlier" 2>/dev/null)" ]; then
+    echo "$directory: job $earlier trains this directory; wait for it, or end it with scancel $earlier" >&2
+    exit 2
+  fi
+  rm -rf "$directory/.entrain/runs"
 fi
+mkdir -p "$directory/.entrain"
+echo "$SLURM_JOB_ID" >"$owner"
+
+# Token and certificates, readable only by their owner. They are made at each start, because a requeued job may get other hosts.
+credentials=$root/.entrain-job-$SLURM_JOB_ID
+rm -rf "$credentials"
+mkdir -m 0700 "$credentials"
+trap 'rm -rf "$credentials"' EXIT
+(umask 077 && head -c 32 /dev/urandom | base64 | tr '+/' '-_' | tr -d '=' >"$credentials/token")
+names=()
+for host in "${hosts[@]}"; do
+  names+=(--node "$host")
+done
+"$entrain" certs "$credentials/certs" "${names[@]}"
 
 # One node on each host, with three quarters of the job's memory there.
 if [ -n "${SLURM_MEM_PER_NODE:-}" ]; then
@@ -49,7 +62,7 @@ if [ -n "${SLURM_MEM_PER_NODE:-}" ]; then
 fi
 # shellcheck disable=SC2016
 srun --kill-on-bad-exit=0 bash -c 'exec "$0" node --name "$SLURMD_NODENAME" --host "$SLURMD_NODENAME" --gpus "${SLURM_GPUS_ON_NODE:-0}" "$@" --tls "'"$credentials"'/certs/$SLURMD_NODENAME"' \
-  "$entrain" --root "$root" --token "$credentials/token" --join "$join" --min-nodes "${#hosts[@]}" \
+  "$entrain" --root "$root" --queue "$directory" --token "$credentials/token" --join "$join" --min-nodes "${#hosts[@]}" \
   --port "$base" --api-port $((base + 1)) --data-port $((base + 2)) --grace 240s &
 nodes=$!
 
@@ -58,15 +71,9 @@ stop_nodes() {
   scancel --signal=TERM "$SLURM_JOB_ID.0" 2>/dev/null || true
 }
 
-preempted=0
-# Called by the trap.
-# shellcheck disable=SC2317
-on_end() {
-  preempted=1
-  stop_nodes
-}
-# Some sites configure other signals than TERM.
-trap on_end TERM HUP USR1 USR2 XCPU
+ending=
+trap 'ending=${ending:-requeue}; stop_nodes' USR1 USR2 XCPU
+trap 'ending=cancel; stop_nodes' TERM HUP
 
 # Repeated, because a signal interrupts 'wait'.
 await_nodes() {
@@ -77,21 +84,22 @@ await_nodes() {
 
 addresses=$(printf ",https://%s:$((base + 1))" "${hosts[@]}")
 client=(--address "${addresses:1}" --token "$credentials/token" --ca "$credentials/certs/ca/ca.pem")
-until "$entrain" nodes "${client[@]}" >/dev/null 2>&1 || ! kill -0 "$nodes" 2>/dev/null; do
-  sleep 2
+until "$entrain" nodes "${client[@]}" >/dev/null 2>&1 || [ -n "$ending" ] || ! kill -0 "$nodes" 2>/dev/null; do
+  sleep 2 || true
 done
 
 # A restarted job uses the same key, so the run continues.
-"$entrain" submit "$(basename "$directory")" -n "$loops" --key "slurm-$SLURM_JOB_ID" --wait "${client[@]}" &
-submit=$!
 status=0
-wait "$submit" || status=$?
-if [ "$preempted" = 1 ]; then
+if [ -z "$ending" ]; then
+  "$entrain" submit "$(basename "$directory")" -n "$loops" --key "slurm-$SLURM_JOB_ID" --wait "${client[@]}" &
+  submit=$!
+  wait "$submit" || status=$?
   kill "$submit" 2>/dev/null || true
-  await_nodes
-  scontrol requeue "$SLURM_JOB_ID"
-  exit 0
 fi
 stop_nodes
 await_nodes
-exit "$status"
+case $ending in
+  requeue) scontrol requeue "$SLURM_JOB_ID" ;;
+  cancel) exit 143 ;;
+  *) exit "$status" ;;
+esac
