@@ -1,5 +1,7 @@
-# A cluster of three nodes. Create certificates, token and secrets first:
+# A cluster of three nodes. Build the image (deploy/Containerfile), and load it into the cluster, as with 'kind load docker-image entrain';
+# or push it to your registry, and write its name after both keys "image". Then create certificates, token and secrets:
 #   entrain certs certs --node entrain-0.entrain,dns:localhost --node entrain-1.entrain --node entrain-2.entrain
+#   (umask 077 && head -c 32 /dev/urandom | base64 | tr '+/' '-_' | tr -d '=' > token)
 #   kubectl create secret generic entrain-token --from-file=token
 #   for i in 0 1 2; do kubectl create secret generic entrain-tls-$i --from-file=certs/entrain-$i.entrain; done
 #   kubectl apply -f deploy/k8s/entrain.yaml
@@ -53,6 +55,12 @@ spec:
     spec:
       # Must be longer than --grace, which must be longer than a loop and a checkpoint.
       terminationGracePeriodSeconds: 180
+      # The loss of one machine should not stop all nodes.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: entrain}}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -62,6 +70,7 @@ spec:
         # Copies the credentials of each pod, because mounted secrets are readable by the group, which nodes refuse.
         - name: credentials
           image: entrain
+          imagePullPolicy: IfNotPresent
           command:
             - sh
             - -c
@@ -79,6 +88,7 @@ spec:
       containers:
         - name: node
           image: entrain
+          imagePullPolicy: IfNotPresent
           command: [bash, /opt/entrain/deploy/k8s/run-node.sh, /tmp/drained, entrain]
           args:
             - node
