@@ -70,7 +70,12 @@ public final class Devices {
       String name = LibUtils.createLibraryFileName(LibUtils.createPlatformLibraryName("JCudaDriver-" + JCudaVersion.get()));
       List<Device> devices = new ArrayList<>();
       if (NativeLibrary.exists("/lib/" + name) && !Boolean.getBoolean(DIRECT_PROPERTY)) {
-        NativeLibrary.load("/lib/" + name, () -> devices.addAll(list(new JCudaLibrary())));
+        try {
+          NativeLibrary.load("/lib/" + name, () -> devices.addAll(list(new JCudaLibrary())));
+        } catch (LinkageError e) {
+          // JCuda's library for Windows needs functions that drivers before CUDA 12 lack.
+          devices.addAll(list(inPlaceOfJCuda(e)));
+        }
       } else {
         devices.addAll(list(new ForeignLibrary()));
       }
@@ -81,6 +86,15 @@ public final class Devices {
       return new Devices(List.of(), Optional.of(NOT_PERMITTED));
     } catch (LinkageError e) {
       return new Devices(List.of(), Optional.of(describe(String.valueOf(e.getMessage()))));
+    }
+  }
+
+  /** If the driver itself cannot be loaded, the error of JCuda is thrown, because only it has the reason. */
+  private static DriverLibrary inPlaceOfJCuda(LinkageError error) {
+    try {
+      return new ForeignLibrary();
+    } catch (GpuException _) {
+      throw error;
     }
   }
 
