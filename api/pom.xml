@@ -93,6 +93,7 @@
               <doclint>all,-missing</doclint>
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalOptions>--add-modules jdk.management --add-reads io.entrain=jdk.management</additionalOptions>
               <quiet>true</quiet>
             </configuration>
             <executions>

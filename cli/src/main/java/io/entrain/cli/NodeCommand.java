@@ -7,6 +7,7 @@ import io.entrain.cluster.node.EntrainNode;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.config.ConfigException;
+import io.entrain.job.SlowProcessor;
 import io.entrain.provenance.Release;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -171,7 +172,9 @@ final class NodeCommand extends BaseCommand {
     TerminationSignals.EndSignal.listen();
     Config given = options().withFallback(ConfigFactory.systemProperties()).withFallback(file());
     Logging.begin(logFile(given));
-    return RunningNode.until(given, screen());
+    Screen screen = screen();
+    SlowProcessor.warning().ifPresent(warning -> screen.notice(warning + ". This node would hold up all others"));
+    return RunningNode.until(given, screen);
   }
 
   private static @Nullable Path logFile(Config given) {
