@@ -6,8 +6,10 @@ import io.entrain.client.EventFollower;
 import io.entrain.client.RunChoice;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.Addresses;
+import io.entrain.config.ConfigException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +76,11 @@ abstract class ClientCommand extends BaseCommand {
 
   /** File with the token of the cluster. {@code option}: the file that the user has named. */
   static Path token(CommandSpec spec, @Nullable Path option) {
-    return given(spec, option, TOKEN_VARIABLE).orElseGet(AccessToken::defaultLocation);
+    Path file = given(spec, option, TOKEN_VARIABLE).orElseGet(AccessToken::defaultLocation);
+    if (AccessToken.hasTheFormOfAToken(file.toString()) && !Files.exists(file)) {
+      throw new ConfigException((option == null ? TOKEN_VARIABLE : "--token") + ": is a token, but must name the file that has it");
+    }
+    return file;
   }
 
   private static Optional<Path> given(CommandSpec spec, @Nullable Path option, String variable) {

@@ -93,7 +93,7 @@ final class SharedOptions {
     }
 
     @Option(
-        names = "--output",
+        names = {"-o", "--output"},
         paramLabel = "FORMAT",
         defaultValue = "text",
         description = "Output format: text or json, with one object a line (default: ${DEFAULT-VALUE}).")

@@ -38,6 +38,7 @@ public final class ControlClient {
   private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORISED = 401;
+  private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int SERVER_ERROR = 500;
@@ -163,7 +164,7 @@ public final class ControlClient {
     }
     String detail = detail(answer);
     throw switch (status) {
-      case UNAUTHORISED -> new ControlException(Kind.NOT_AUTHORISED, detail);
+      case UNAUTHORISED, FORBIDDEN -> new ControlException(Kind.NOT_AUTHORISED, detail);
       case NOT_FOUND, CONFLICT -> new ControlException(Kind.REFUSED, detail);
       default -> new ControlException(status >= BAD_REQUEST ? Kind.BAD_INPUT : Kind.REFUSED, detail);
     };

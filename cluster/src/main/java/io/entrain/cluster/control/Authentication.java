@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds out who sends a request: programs present a token, and browsers a cookie that scripts cannot read. */
 final class Authentication {
   private static final String BEARER = "bearer ";
+  private static final String WRONG_TOKEN =
+      "the token is wrong: must be the token of the cluster, or that of a person with access; it may have been removed";
   private static final String COOKIE = "entrain-session-";
 
   private final AccessList access;
@@ -60,7 +62,7 @@ final class Authentication {
     return Optional.of(credentials)
         .filter(_ -> bearer)
         .flatMap(text -> find(text.substring(BEARER.length()).strip()))
-        .orElseThrow(() -> unauthorised("the token is wrong: must be the token of the cluster", ", error=\"invalid_token\""));
+        .orElseThrow(() -> unauthorised(WRONG_TOKEN, ", error=\"invalid_token\""));
   }
 
   private Optional<Caller> find(String token) {

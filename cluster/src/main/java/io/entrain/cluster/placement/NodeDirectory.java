@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -130,7 +131,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
       case ListNodes(List<NodeShare> shares, ActorRef<ControlProtocol.Reply> replyTo) ->
           replyTo.tell(new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
       case Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) when allocation.nodes().get(node) == null ->
-          replyTo.tell(new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, "there is no node " + node));
+          replyTo.tell(new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(node)));
       case Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) -> {
         replyTo.tell(new ControlProtocol.Draining(node));
         perform(allocation.drain(node));
@@ -226,5 +227,10 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
       case Effect.RebalanceLater() -> timers.startSingleTimer(Timer.REBALANCE, settings.rebalanceAfter());
       case Effect.Dismiss(var managers) -> managers.forEach(manager -> manager.tell(new ShardProtocol.Leave("drained")));
     }
+  }
+
+  private String unknown(String node) {
+    return "there is no node " + node + "; there are "
+        + allocation.nodes().known().stream().map(known -> known.facts().name()).sorted().collect(Collectors.joining(", "));
   }
 }

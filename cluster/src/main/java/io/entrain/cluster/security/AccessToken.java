@@ -71,6 +71,11 @@ public final class AccessToken {
     return read(file);
   }
 
+  /** Whether a text could be a token, so that it must not be shown. */
+  public static boolean hasTheFormOfAToken(String text) {
+    return text.matches("[\\w-]{" + CHARACTERS + "}");
+  }
+
   /**
    * Reads the token.
    *
