@@ -5,8 +5,10 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.experiment.ConnectionRule;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.SafeText;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -23,6 +25,8 @@ final class ChoosableNeurons {
   private static final String FEED_FORWARD = "feedforward";
 
   private static final Pattern LIST = Pattern.compile("\\d{1,9}(:\\d{1,9})?(,\\d{1,9}(:\\d{1,9})?)*");
+
+  private static final int MAX_LISTED = 12;
 
   private final AttributeTable table;
   private final PopulationConfig population;
@@ -68,7 +72,7 @@ final class ChoosableNeurons {
       IntStream.range(0, end).filter(neuron -> matches[neuron]).forEach(chosen::set);
     }
     if (chosen.isEmpty()) {
-      throw new ConfigException(option + " " + condition + ": holds for no neuron");
+      throw new ConfigException(option + " " + condition + ": holds for no neuron" + valuesOfColumns(condition));
     }
     return chosen;
   }
@@ -87,6 +91,19 @@ final class ChoosableNeurons {
     ConnectionRule rule = ConnectionRule.of(option, table, condition);
     int end = names(condition, "from." + FEED_FORWARD) ? table.rows() : population.neurons();
     return (from, to) -> from < end && rule.permits(from, rule.group(to));
+  }
+
+  /** The values of the columns of texts that a condition names. */
+  private String valuesOfColumns(String condition) {
+    StringBuilder text = new StringBuilder();
+    for (String column : table.columns()) {
+      if (names(condition, column) && !table.isBoolean(column)) {
+        List<String> values = IntStream.range(0, table.rows()).filter(row -> Double.isNaN(table.number(column, row)))
+            .mapToObj(row -> table.text(column, row)).filter(value -> !value.isEmpty()).distinct().toList();
+        text.append(values.isEmpty() ? "" : "; " + column + " has the values " + SafeText.list(values, MAX_LISTED, SafeText::quoted));
+      }
+    }
+    return text.toString();
   }
 
   private static boolean names(String condition, String column) {

@@ -20,6 +20,7 @@ import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.training.TestOptions;
 import io.entrain.training.TrainOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -131,6 +132,11 @@ public final class FitJob {
   }
 
   public static Result run(Request request, JobContext context) {
+    if (Files.isRegularFile(request.directory()) && !Files.isRegularFile(request.recording())) {
+      throw new ConfigException(
+          "%s: is a file; the data directory comes first, and the recording second: %s %1$s"
+              .formatted(request.directory(), request.recording()));
+    }
     return new FitJob(request, new Reporter(context)).run();
   }
 

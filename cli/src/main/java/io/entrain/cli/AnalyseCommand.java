@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Analyses trained networks. */
 @Command(
     name = "analyse",
+    aliases = "analyze",
     description = {
       "Show what a trained network has learned and how it works.",
       "Writes figures and tables to the data directory.",

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 
 class HelpTest {
   private static Stream<String> commands() {
-    return EntrainCommand.line(Map.of()).getSubcommands().keySet().stream().filter(name -> !name.equals("help"));
+    return EntrainCommand.line(Map.of()).getSubcommands().values().stream().map(CommandLine::getCommandName).distinct()
+        .filter(name -> !name.equals("help"));
   }
 
   @ParameterizedTest
