@@ -46,6 +46,8 @@ class BuildWithEngine(build_py):
         for name in ("bin", "lib"):
             (folder / name).mkdir(parents=True)
         shutil.copy2(script, folder / "bin")
+        for name in ("LICENSE", "NOTICE"):
+            shutil.copy2(ROOT / name, folder.parent)
         for file in [options, *libraries]:
             shutil.copy2(file, folder / "lib")
         if (ROOT / "runtime").is_dir():  # in an archive with Java inside

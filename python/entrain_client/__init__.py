@@ -2,7 +2,7 @@
 
     import entrain_client as entrain
 
-    recording = entrain.convert("session.nwb", "session.h5", align="cue", window="-0.5s:2s", by="side", folds=5)
+    recording = entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     network = entrain.fit("my-network", recording)
     print(network.comparison)
     network.plot()
@@ -12,14 +12,17 @@ Neurons, tasks and trials are counted from 0, as everywhere in Python. Loops and
 """
 
 from .cluster import Cluster, Run, connect
-from .command import EntrainError
-from .experiment import Experiment, open, perturb  # noqa: A004 (this module is used as entrain.open)
+from .command import EntrainError, EntrainWarning
+from .experiment import Experiment, import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
 from .results import PerturbationResults, TestResults
 from .synapses import Synapses
+from .training import Training
+
+__version__ = "0.4.0"
 
 __all__ = [
-    "Cluster", "Comparison", "EntrainError", "Experiment", "FittedNetwork", "PerturbationResults", "Record", "Recording", "Run", "Synapses",
-    "TestResults", "compare", "connect", "convert", "fit", "inspect", "open", "perturb",
+    "Cluster", "Comparison", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults", "Record", "Recording",
+    "Run", "Synapses", "TestResults", "Training", "compare", "connect", "convert", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

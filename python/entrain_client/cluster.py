@@ -62,14 +62,28 @@ class Cluster:
         """The nodes of the cluster."""
         return self.request("GET", "nodes")["nodes"]
 
-    def submit(self, directory: Union[str, Path], loops: int, key: Optional[str] = None, **settings: object) -> "Run":
+    def submit(
+        self,
+        directory: Union[str, Path],
+        loops: Optional[int] = None,
+        key: Optional[str] = None,
+        *,
+        until: Optional[int] = None,
+        priority: Optional[int] = None,
+        **settings: object,
+    ) -> "Run":
         """Submits a run and returns it.
 
         ``directory``: data directory, relative to the root of the cluster. ``key``: submissions with the same key create only one run.
+        ``until``, in place of ``loops``: train up to this loop, from the latest checkpoint. Runs with a higher ``priority`` go first.
         ``settings``: as in the control API, such as ``checkpoint_loops=10`` or ``restore="latest"``.
         """
-        settings = {"loops": loops, **settings}
-        body = {"directory": str(directory), "settings": settings}
+        if (loops is None) == (until is None):
+            raise EntrainError("submit: needs either loops or until")
+        settings = {"loops": loops, **settings} if until is None else {"loops": until, "total": True, **settings}
+        body: "dict[str, object]" = {"directory": str(directory), "settings": settings}
+        if priority is not None:
+            body["priority"] = priority
         return Run(self, self.request("POST", "runs", body, key)["id"])
 
     def run(self, name: str) -> "Run":
@@ -182,6 +196,10 @@ class Run:
                 f"run {self.name} has {'failed' if status['state'] == 'failed' else 'lost its directory'}: {status['reason']}"
             )
         return status
+
+    def prioritise(self, priority: int) -> Record:
+        """Changes the priority of a queued run, and returns its state."""
+        return self._cluster.request("POST", f"{self._path}/priority", {"priority": priority})
 
     def pause(self) -> Record:
         """Pauses after the current loop, with a checkpoint."""

@@ -1,5 +1,6 @@
 """Runs the ``entrain`` command and reads its results."""
 
+import inspect
 import json
 import os
 import re
@@ -7,6 +8,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import warnings
 from contextlib import closing
 from pathlib import Path
 from typing import Generator, List, Mapping, Sequence, Set
@@ -22,6 +24,18 @@ _WARNING = re.compile("(?m)^WARNING: Using incubator modules.*\n?")
 
 class EntrainError(Exception):
     """Entrain has refused something or has failed. The message is that of the command or of the cluster."""
+
+
+class EntrainWarning(UserWarning):
+    """Something that must be known before a result is used."""
+
+
+def warn(message: str) -> None:
+    """Issues an :class:`EntrainWarning` for the line that has called this package."""
+    level, frame = 1, inspect.currentframe()
+    while frame is not None and frame.f_globals.get("__package__") == __package__:
+        level, frame = level + 1, frame.f_back
+    warnings.warn(message, EntrainWarning, stacklevel=level)
 
 
 def find() -> str:
@@ -114,8 +128,8 @@ def lines(*words: object) -> Generator[Record, None, None]:
             text = _WARNING.sub("", messages.read()).strip()
         if code != 0:
             raise _error(words, code, text)
-        if text:
-            print(text, file=sys.stderr)
+        for message in filter(None, map(str.strip, re.split("(?m)^entrain: ", text))):
+            warn(message)
 
 
 def follow(*words: object) -> List[Record]:

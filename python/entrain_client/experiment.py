@@ -2,29 +2,31 @@
 
 import csv
 import json
+import numbers
 import os
-import re
 import tempfile
+import weakref
 from pathlib import Path
-from typing import Any, Generator, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
-from . import checkpoints, command
+from . import alignment, arguments, checkpoints, command
+from .arguments import Neurons, Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .synapses import Synapses
-
-# A condition, or the numbers of neurons.
-Neurons = Union[str, Iterable[int], None]
+from .tables import read_cells, read_table  # noqa: F401 (programs import read_cells from here)
+from .training import Training
 
 # Recorded activity: an array, a file, or several files.
 Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
 
 _PARAMETERS = "entrain.conf"
+_SHORTEST_PERTURBATION_MS = 3
 _WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
 
 
@@ -33,18 +35,33 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> "Ex
 
     ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
     of the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
-    creates one with default parameters if there is none.
+    creates one with default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
     """
     directory = Path(directory)
     if parameters:
         _write_parameters(directory / _PARAMETERS, parameters)
+    elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):
+        from .recordings import FittedNetwork  # that module imports this one
+
+        return FittedNetwork.open(directory)
+    return Experiment(directory)
+
+
+def import_run(
+    source: "Union[str, os.PathLike[str]]",
+    directory: "Union[str, os.PathLike[str]]",
+    restore: Union[int, str, None] = None,
+    **options: object,
+) -> "Experiment":
+    """Imports a data directory of TrainSpikingNet.jl. ``restore``: its checkpoint. Other options are those of ``entrain import``."""
+    command.run("import", os.fspath(source), os.fspath(directory), *command.options({"restore": restore, **options}))
     return Experiment(directory)
 
 
 def perturb(directory: "Union[str, os.PathLike[str]]", trials: Optional[int] = None, **options: Any) -> PerturbationResults:
     """Tests what a change to some neurons or synapses does; see :meth:`Experiment.perturb`.
 
-    >>> entrain.perturb("my-network", 40, silence="area == 'ALM'", during=(0, 500)).plot()
+    >>> entrain.perturb("my-network", 40, silence="area == 'ALM'", during_s=(0, 0.5)).plot()
     """
     return Experiment(directory).perturb(trials, **options)
 
@@ -67,6 +84,23 @@ class Experiment:
 
     def __init__(self, directory: "Union[str, os.PathLike[str]]") -> None:
         self.directory = Path(directory)
+        self._training: "Optional[weakref.ref[Training]]" = None
+        self._failures: List[EntrainError] = []
+
+    def _ready(self) -> Path:
+        """The directory, after a training that nobody iterates has run. Raises the error of such a training."""
+        training = None if self._training is None else self._training()
+        if training is not None:
+            training.wait_unless_begun()
+        if self._failures:
+            raise self._failures.pop()
+        return self.directory
+
+    def _neurons(self, name: str, given: Neurons) -> Optional[str]:
+        if given is None or isinstance(given, str):
+            return given
+        with h5py.File(self._file("wpIndexIn.h5", "run init() first"), "r") as file:
+            return arguments.neurons(name, given, len(file["wpIndexIn/offsets"]) - 1)
 
     def __repr__(self) -> str:
         return f"experiment in {self.directory}"
@@ -79,14 +113,18 @@ class Experiment:
         (shown,) = command.run("param", self.directory)
         return Record((name, parameter["value"]) for name, parameter in shown.items())
 
-    def init(self, rates: Activity = None, targets: Activity = None, **options: object) -> Record:
+    def init(
+        self, rates: Activity = None, targets: Activity = None, *, bin: Optional[Time] = None, **options: object  # noqa: A002
+    ) -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
         ``rates`` (Hz) or ``targets`` (currents) are recorded activity to learn: files, or arrays with the shape (time, neurons) or (tasks,
-        time, neurons), with one row for each ``learn_every``. Other options are those of ``entrain init``, such as ``tasks=2``.
+        time, neurons), with one row for each ``learn_every``. ``bin``: the time between rows of rates, for which a new network then gets
+        its parameters. Other options are those of ``entrain init``, such as ``tasks=2``.
 
         An array is saved in the data directory, so that :meth:`sweep` can use it.
         """
+        options["bin"] = arguments.time(bin)
         with tempfile.TemporaryDirectory() as temporary:
             # A directory without parameter file must be empty.
             folder = self.directory if (self.directory / _PARAMETERS).exists() else Path(temporary)
@@ -95,21 +133,23 @@ class Experiment:
                     options["time_axis"] = "first"
                     given = _save(folder / f"given-{name}.h5", given)
                 options[name] = given
-            (report,) = command.run("init", self.directory, *command.options(options))
+            (report,) = command.run("init", self._ready(), *command.options(options))
         return report
 
-    def train(self, loops: int = 1, restore: Optional[Checkpoint] = None, **options: object) -> Generator[Record, None, None]:
-        """Trains the network. Yields the result of each loop: ``for loop in net.train(100): print(loop.correlation)``.
+    def train(self, loops: int = 1, restore: Optional[Checkpoint] = None, **options: object) -> Training:
+        """Trains the network: ``net.train(100)``, or to see each loop, ``for loop in net.train(100): print(loop.correlation)``.
 
         Leaving the iteration early, or interrupting it, stops training after the current loop. A checkpoint is saved in any case.
         ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights. Other options
         are those of ``entrain train``, such as ``save_best=True``.
         """
         words = command.options({"nloops": loops, "restore": restore, **options})
-        return command.lines("train", self.directory, *words)
+        training = Training(command.lines("train", self._ready(), *words), loops, self._failures.append)
+        self._training = weakref.ref(training)
+        return training
 
     def test(
-        self, trials: Optional[int] = None, neurons: Optional[Iterable[int]] = None, **options: Any
+        self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any
     ) -> Union[TestResults, PerturbationResults]:
         """Simulates trials without learning (by default, one of each task) and returns the results.
 
@@ -118,9 +158,9 @@ class Experiment:
         """
         if options.keys() & {"silence", "drive", "cut", "shift", "strength", "mix"}:
             return self.perturb(trials, **options)
-        chosen = None if neurons is None else _numbers(neurons)
+        chosen = self._neurons("neurons", neurons)
         words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
-        command.run("test", self.directory, *words)
+        command.run("test", self._ready(), *words)
         return self.results()
 
     def perturb(
@@ -129,31 +169,42 @@ class Experiment:
         silence: Neurons = None,
         drive: Optional[Tuple[Neurons, float]] = None,
         cut: Optional[str] = None,
-        during: Optional[Tuple[float, float]] = None,
+        during: Optional[Tuple[Union[float, str], Union[float, str]]] = None,
         shift: Optional[Tuple[str, float]] = None,
         strength: Optional[Tuple[str, float]] = None,
         mix: Optional[Mapping[str, float]] = None,
+        *,
+        during_s: Optional[Tuple[float, float]] = None,
         **options: Any,
     ) -> PerturbationResults:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
 
         ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that
-        have no effect. Neurons are a condition such as ``"area == 'ALM'"`` or ``"10%"``, or an array of their numbers; synapses are a
-        condition such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during``: begin and end of the perturbation, ms after the end of
-        the stimulus; by default, it lasts for the whole trial.
+        have no effect. Neurons are a condition such as ``"area == 'ALM'"`` or ``"10%"``, their numbers, or a Boolean mask; synapses are a
+        condition such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds
+        after the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during`` is the same in ms
+        after the end of the stimulus, or as texts such as ``"go+100ms"``.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
         others. Other options are those of ``entrain test``, such as ``controls=20``.
         """
+        aligned = alignment.of(self._ready())
+        if during_s is not None:
+            if during is not None:
+                raise EntrainError("during and during_s: only one of them can be given")
+            during = (aligned.milliseconds(during_s[0]), aligned.milliseconds(during_s[1]))
+        elif during is not None:
+            _warn_of_seconds(*during)
         begin, end = (None, None) if during is None else during
-        driven = None if drive is None else f"{_chosen(drive[0])}: {drive[1]}"
-        given = {"ntrials": trials, "silence": _chosen(silence), "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}
+        driven = None if drive is None else f"{self._neurons('drive', drive[0])}: {drive[1]}"
+        silenced = self._neurons("silence", silence)
+        given = {"ntrials": trials, "silence": silenced, "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}
         given["shift"] = None if shift is None else f"{shift[0]}: {shift[1]}"
         given["strength"] = None if strength is None else f"{strength[0]}: {100 * strength[1]}%"
         given["mix"] = None if mix is None else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items())
-        shown = command.run("test", self.directory, *command.options({**given, **options}))
-        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects)
+        shown = command.run("test", self._ready(), *command.options({**given, **options}))
+        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned)
 
     def sweep(
         self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object
@@ -170,7 +221,7 @@ class Experiment:
         words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "set": values})
         networks: List[Record] = []
         try:
-            networks.extend(command.lines("sweep", self.directory, *words))
+            networks.extend(command.lines("sweep", self._ready(), *words))
         except EntrainError:
             if not networks:  # otherwise, some networks have failed
                 raise
@@ -185,7 +236,7 @@ class Experiment:
         ``analysis.neurons.excitation`` is the column ``excitation`` of ``analysis-neurons.csv``; the other tables are ``weights``,
         ``similarity``, ``eigenvalues`` and ``currents``. The record also has ``warnings``. Other options are those of ``entrain analyse``.
         """
-        (result,) = command.run("analyse", self.directory, *command.options({"ntrials": trials, **options}))
+        (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
         names = ("neurons", "weights", "similarity", "eigenvalues", "currents")
         return Record({name: read_table(self.directory / f"analysis-{name}.csv") for name in names}, warnings=result.warnings)
 
@@ -194,14 +245,19 @@ class Experiment:
 
         Returns the path of a script that runs it. Other options are those of ``entrain export``.
         """
-        (exported,) = command.run("export", self.directory, *command.options({"to": to, **options}))
+        (exported,) = command.run("export", self._ready(), *command.options({"to": to, **options}))
         return Path(exported.script)
+
+    def report(self, **options: object) -> Path:
+        """Writes all results to one HTML page, and returns its path. Options are those of ``entrain report``."""
+        (written,) = command.run("report", self._ready(), *command.options(options))
+        return Path(written.file)
 
     # --- files ---
 
     def results(self) -> TestResults:
         """Results of the last test."""
-        return TestResults(self._file("test.h5", "run test() first"))
+        return TestResults(self._file("test.h5", "run test() first"), alignment.of(self.directory))
 
     def learning_curve(self) -> Record:
         """The learning curve: a record with an array for each column of ``learning-curve.csv``."""
@@ -215,7 +271,7 @@ class Experiment:
         ``checkpoint``: ``"latest"`` (the initial weights if there is none), ``"best"``, a loop, or 0 for the initial weights. By default,
         it is the one that ``fit`` has selected, unless the network was trained since; otherwise the latest.
         """
-        manifest = None if checkpoint == 0 else checkpoints.find(self.directory, checkpoint)
+        manifest = None if checkpoint == 0 else checkpoints.find(self._ready(), checkpoint)
         synapses = self._synapses("wpIndexIn", "wpWeightIn")
         if manifest is not None:
             synapses.data = checkpoints.weights(self.directory, manifest)
@@ -227,7 +283,7 @@ class Experiment:
 
     def covariance(self, neuron: int, checkpoint: Optional[Checkpoint] = None) -> np.ndarray:
         """The covariance P of a neuron, a matrix over its plastic inputs in the order of :meth:`plastic_synapses`."""
-        manifest = checkpoints.find(self.directory, checkpoint)
+        manifest = checkpoints.find(self._ready(), checkpoint)
         if manifest is None:
             raise EntrainError(f"{self.directory}: there is no checkpoint; run train() first")
         return checkpoints.covariance(self.directory, manifest, neuron)
@@ -258,19 +314,16 @@ class Experiment:
             return Synapses(offsets, indices, stored[weights + "/values"][:], max(neurons, int(indices.max(initial=-1)) + 1))
 
     def _file(self, name: str, advice: str) -> Path:
-        file = self.directory / name
+        file = self._ready() / name
         if not file.exists():
             raise EntrainError(f"{file}: there is no such file; {advice}")
         return file
 
 
-def _chosen(neurons: Neurons) -> Optional[str]:
-    return neurons if neurons is None or isinstance(neurons, str) else _numbers(neurons)
-
-
-def _numbers(neurons: Iterable[int]) -> str:
-    """Neurons as on the command line, where they count from 1."""
-    return ",".join(str(neuron + 1) for neuron in neurons)
+def _warn_of_seconds(begin: object, end: object) -> None:
+    """No perturbation is meant to last for less than the time constant of a synapse."""
+    if isinstance(begin, numbers.Real) and isinstance(end, numbers.Real) and float(end) - float(begin) < _SHORTEST_PERTURBATION_MS:
+        command.warn(f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end})")
 
 
 def _values(given: object) -> str:
@@ -295,27 +348,6 @@ def _save(file: Path, table: np.ndarray) -> Path:
     with h5py.File(file, "w") as target:
         target["table"] = table
     return file
-
-
-def read_table(path: Path) -> Record:
-    """Reads a CSV file: a record with an array for each column, of numbers if all its cells are numbers or empty."""
-    with path.open(encoding="utf-8", newline="") as file:
-        header, *rows = ([_unescaped(cell) for cell in row] for row in csv.reader(file))
-    return Record((name, read_cells([row[i] for row in rows])) for i, name in enumerate(header))
-
-
-def _unescaped(cell: str) -> str:
-    """A text without the apostrophe that keeps spreadsheets from running it as a formula."""
-    return cell[1:] if re.match(r"'+\s*[=+\-@].", cell, re.DOTALL) else cell
-
-
-def read_cells(cells: "Iterable[str]") -> np.ndarray:
-    """An array of numbers if all cells are numbers or empty, otherwise of texts."""
-    cells = list(cells)
-    try:
-        return np.array([float(cell) if cell else np.nan for cell in cells])
-    except ValueError:
-        return np.array(cells)
 
 
 def _column(name: str, texts: Iterable[str]) -> np.ndarray:

@@ -1,6 +1,6 @@
 """Figures of arrays. Needs Matplotlib."""
 
-from typing import Collection, Sequence
+from typing import Any, Collection, Sequence, Tuple
 
 import numpy as np
 
@@ -11,14 +11,22 @@ except ImportError as missing:
     raise ImportError("figures need Matplotlib: pip install matplotlib") from missing
 
 
+def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tuple[Figure, np.ndarray]:
+    """The given axes in rows and columns, or those of a new figure."""
+    if given is None:
+        return plt.subplots(rows, columns, figsize=size, sharex=True, sharey="row", squeeze=False, layout="constrained")
+    axes = np.asarray(given, dtype=object)
+    if axes.size != rows * columns:
+        raise ValueError(f"ax: has {axes.size} axes: must have {rows * columns}, as from plt.subplots({rows}, {columns})")
+    return axes.flat[0].figure, axes.reshape(rows, columns)
+
+
 def neurons(
     chosen: Collection[int], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
-    recorded: bool,
+    recorded: bool, event: str, ax: Any,
 ) -> Figure:
     """Currents and rates of neurons beside their targets. ``currents`` is (trials, time, neurons), the others are (time, neurons)."""
-    figure, axes = plt.subplots(
-        2, len(chosen), figsize=(2.8 * len(chosen), 4.6), sharex=True, sharey="row", squeeze=False, layout="constrained"
-    )
+    figure, axes = _axes(ax, 2, len(chosen), (2.8 * len(chosen), 4.6))
     for m, (neuron, current, rate) in enumerate(zip(chosen, *axes)):
         trials = currents[:, :, m]
         mean, spread = trials.mean(axis=0), trials.std(axis=0)
@@ -29,7 +37,7 @@ def neurons(
         rate.plot(times, model_hz[:, m], color="tab:blue", label="model")
         label = "recorded" if recorded else "predicted from target"
         rate.plot(times, target_hz[:, m], color="black", linewidth=1, label=label)
-        rate.set_xlabel("time after the stimulus (ms)")
+        rate.set_xlabel(f"time after {event} (s)")
     axes[0, 0].set_ylabel("synaptic current (threshold)")
     axes[1, 0].set_ylabel("firing rate (Hz)")
     axes[0, 0].legend(fontsize="small")
@@ -37,41 +45,46 @@ def neurons(
     return figure
 
 
-def raster(spikes: Sequence[np.ndarray]) -> Figure:
+def raster(spikes: Sequence[np.ndarray], event: str, ax: Any) -> Figure:
     """Spikes of all tested neurons in one trial."""
-    figure, axes = plt.subplots(figsize=(7, 4), layout="constrained")
+    figure, ((axes,),) = _axes(ax, 1, 1, (7, 4))
     axes.eventplot(spikes, lineoffsets=np.arange(len(spikes)), linelengths=0.8, color="black")
-    axes.axvline(0, color="tab:red", linewidth=1, label="end of the stimulus")
-    axes.set_xlabel("time after the stimulus (ms)")
+    axes.axvline(0, color="tab:red", linewidth=1, label="time 0")
+    axes.set_xlabel(f"time after {event} (s)")
     axes.set_ylabel("tested neuron")
     axes.legend(loc="upper left", fontsize="small")
     return figure
 
 
-def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str]) -> Figure:
+def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str], ax: Any) -> Figure:
     """A heat map for each task, with the neurons sorted by the time of their peak in the first one."""
     order = np.argsort(tasks[0].argmax(axis=0), kind="stable")
     width = times_s[1] - times_s[0] if len(times_s) > 1 else 1
     extent = (times_s[0], times_s[-1] + width, len(order), 0)
-    figure, axes = plt.subplots(1, len(tasks), figsize=(1 + 3.5 * len(tasks), 3.5), sharey=True, squeeze=False, layout="constrained")
+    figure, axes = _axes(ax, 1, len(tasks), (1 + 3.5 * len(tasks), 3.5))
     for axis, rates, name in zip(axes[0], tasks, names):
         image = axis.imshow(rates[:, order].T, aspect="auto", extent=extent, vmin=0, vmax=np.percentile(tasks, 99), cmap="magma")
-        axis.set(title=name, xlabel="time after the event (s)")
+        axis.set(title=_literal(name), xlabel="time after the event (s)")
     axes[0, 0].set_ylabel("neuron")
     figure.colorbar(image, ax=axes, label="firing rate (Hz)")
     return figure
 
 
-def effect(times_ms: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray) -> Figure:
+def effect(
+    times_s: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray, names: Sequence[str], event: str, ax: Any
+) -> Figure:
     """The mean rate of the other neurons with and without the perturbation, for each task."""
-    tasks = len(rates_hz)
-    figure, axes = plt.subplots(1, tasks, figsize=(1 + 3.5 * tasks, 3.2), sharey=True, squeeze=False, layout="constrained")
-    rows = zip(axes[0], rates_hz, changes_hz, errors_hz)
-    for task, (axis, rate, change, error) in enumerate(rows, start=1):
-        axis.plot(times_ms, rate, color="black", label="without")
-        axis.plot(times_ms, rate + change, color="tab:red", label="with the perturbation")
-        axis.fill_between(times_ms, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
-        axis.set(title=f"task {task}", xlabel="time after the stimulus (ms)")
+    figure, axes = _axes(ax, 1, len(names), (1 + 3.5 * len(names), 3.2))
+    for axis, name, rate, change, error in zip(axes[0], names, rates_hz, changes_hz, errors_hz):
+        axis.plot(times_s, rate, color="black", label="without")
+        axis.plot(times_s, rate + change, color="tab:red", label="with the perturbation")
+        axis.fill_between(times_s, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
+        axis.set(title=_literal(name), xlabel=f"time after {event} (s)")
     axes[0, 0].set_ylabel("mean rate of the other neurons (Hz)")
     axes[0, 0].legend(fontsize="small")
     return figure
+
+
+def _literal(text: str) -> str:
+    """Matplotlib would take the text between two dollar signs for a formula."""
+    return text.replace("$", r"\$")

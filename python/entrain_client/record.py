@@ -1,9 +1,9 @@
 """Results that Entrain gives as JSON objects."""
 
-from typing import Any, List
+from typing import Any, Dict, List
 
 
-class Record(dict):
+class Record(Dict[str, Any]):
     """A dictionary whose entries can also be read as attributes: ``loop.correlation`` is ``loop["correlation"]``."""
 
     def __getattr__(self, name: str) -> Any:
@@ -11,6 +11,12 @@ class Record(dict):
             return self[name]
         except KeyError:
             raise AttributeError(f"there is no {name!r}; there are {', '.join(map(str, self))}") from None
+
+    def to_pandas(self) -> Any:
+        """A DataFrame, if this is a table with an array for each column. Needs pandas."""
+        import pandas
+
+        return pandas.DataFrame(dict(self))
 
     def __dir__(self) -> List[str]:
         return [*super().__dir__(), *self]

@@ -1,11 +1,12 @@
 """Results of test trials."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Collection, Optional, Sequence, Union
+from typing import TYPE_CHECKING, Any, Collection, Optional, Sequence, Union
 
 import h5py
 import numpy as np
 
+from .alignment import Alignment
 from .command import EntrainError
 from .record import Record
 
@@ -20,11 +21,14 @@ class TestResults:
     trials, time, M) and ``targets`` (tasks, time, M): synaptic currents in units of the threshold. ``rates_hz`` (tasks, time, M): recorded
     rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (tasks, N): correlation
     of the current of every neuron of the network with its target, in single trials and for the mean over trials.
+
+    ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
+    conditions. ``unit_ids`` (M): the ids of the tested neurons in the recording.
     """
 
     __test__ = False  # pytest would take this class for a test
 
-    def __init__(self, file: Union[str, Path]) -> None:
+    def __init__(self, file: Union[str, Path], alignment: Alignment = Alignment()) -> None:
         with h5py.File(file, "r") as source:
             self.neurons = source["ineurons"][:]
             self.currents = source["u_rollave"][:]
@@ -40,6 +44,10 @@ class TestResults:
             self.learn_every_ms = float(source.attrs["learn_every_ms"])
         self.tasks, self.trials = self.currents.shape[:2]
         self.times_ms = self.learn_every_ms * np.arange(1, self.targets.shape[1] + 1)
+        self.times_s = alignment.seconds(self.times_ms - self.learn_every_ms)
+        self.task_names = alignment.task_names(self.tasks)
+        self.unit_ids: np.ndarray = alignment.unit_ids(self.correlation_mean.shape[1])[self.neurons]
+        self._alignment = alignment
 
     def __repr__(self) -> str:
         return f"{self.trials} trials of {self.tasks} tasks, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
@@ -58,6 +66,10 @@ class TestResults:
         row = (task * self.trials + trial) * len(self.neurons) + self.position(neuron)
         return self._steps[self._offsets[row] : self._offsets[row + 1]] * self._dt_ms - self._stim_off_ms
 
+    def spikes_s(self, trial: int, neuron: int, task: int = 0) -> np.ndarray:
+        """As :meth:`spikes`, in seconds after the alignment event."""
+        return self._alignment.seconds(self.spikes(trial, neuron, task))
+
     def psth(self, neuron: int, task: int = 0) -> np.ndarray:
         """Peri-stimulus time histogram of a neuron in Hz, one value for each element of ``times_ms``, the end of its bin."""
         learn_every = round(self.learn_every_ms / self._dt_ms)
@@ -73,21 +85,30 @@ class TestResults:
         """The histograms of all tested neurons, (time, M)."""
         return np.stack([self.psth(neuron, task) for neuron in self.neurons], axis=1)
 
-    def plot(self, neurons: Optional[Collection[int]] = None, task: int = 0) -> "Figure":
-        """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure."""
+    def to_pandas(self) -> Any:
+        """A DataFrame with a row for each task, time and tested neuron: the PSTH ``model_hz`` and ``target_hz``. Needs pandas."""
+        model_hz = np.stack([self.psths(task) for task in range(self.tasks)])
+        return _long_table(self.task_names, self.times_s, self.neurons, self.unit_ids, model_hz=model_hz, target_hz=self.rates_hz)
+
+    def plot(self, neurons: Optional[Collection[int]] = None, task: int = 0, ax: Any = None) -> "Figure":
+        """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure.
+
+        ``ax``: axes to draw on, two for each neuron: first those for currents, then those for rates.
+        """
         from . import figures
 
         chosen = self.neurons[:4] if neurons is None else neurons
         columns = [self.position(neuron) for neuron in chosen]
         model_hz = np.stack([self.psth(neuron, task) for neuron in chosen], axis=1)
         currents, targets, target_hz = (table[task][..., columns] for table in (self.currents, self.targets, self.rates_hz))
-        return figures.neurons(chosen, self.times_ms, currents, targets, model_hz, target_hz, self.recorded)
+        centres_s = self.times_s + self.learn_every_ms / 2000
+        return figures.neurons(chosen, centres_s, currents, targets, model_hz, target_hz, self.recorded, self._alignment.event, ax)
 
-    def plot_raster(self, trial: int = 0, task: int = 0) -> "Figure":
+    def plot_raster(self, trial: int = 0, task: int = 0, ax: Any = None) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""
         from . import figures
 
-        return figures.raster([self.spikes(trial, neuron, task) for neuron in self.neurons])
+        return figures.raster([self.spikes_s(trial, neuron, task) for neuron in self.neurons], self._alignment.event, ax)
 
 
 class PerturbationResults:
@@ -110,10 +131,15 @@ class PerturbationResults:
     ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval ``low_hz``
     to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an ``explanation``.
 
+    ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
+    conditions. ``unit_ids``: the id of each neuron of the network in the recording.
+
     ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
     """
 
-    def __init__(self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = ()) -> None:
+    def __init__(
+        self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = (), alignment: Alignment = Alignment()
+    ) -> None:
         self.warnings = list(warnings)
         self.verdicts = list(verdicts)
         with h5py.File(file, "r") as source:
@@ -141,14 +167,34 @@ class PerturbationResults:
             self.nearer_other_alone: np.ndarray = source["nearer_other_alone"][:]
             self.nearer_other_changed: np.ndarray = source["nearer_other_changed"][:]
         self.times_ms: np.ndarray = (self.edges_ms[1:] + self.edges_ms[:-1]) / 2
+        self.times_s = alignment.seconds(self.edges_ms[:-1])
+        self.task_names = alignment.task_names(len(self.rates_hz))
+        self.unit_ids = alignment.unit_ids(self.rates_hz.shape[2])
         self.name = Path(file).stem
+        self._alignment = alignment
 
     def __repr__(self) -> str:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
         return f"{self.perturbation}: {neurons}{self.pairs} pairs of trials"
 
-    def plot(self) -> "Figure":
-        """Draws the mean rate of the other neurons with and without the perturbation. Needs Matplotlib; returns its figure."""
+    def to_pandas(self) -> Any:
+        """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas."""
+        columns = {"rate_hz": self.rates_hz, "change_hz": self.change_hz, "change_error_hz": self.change_error_hz}
+        return _long_table(self.task_names, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, **columns)
+
+    def plot(self, ax: Any = None) -> "Figure":
+        """Draws the mean rate of the other neurons with and without the perturbation. Needs Matplotlib; returns its figure.
+
+        ``ax``: axes to draw on, one for each task.
+        """
         from . import figures
 
-        return figures.effect(self.times_ms, self.mean_rate_hz, self.mean_change_hz, self.mean_change_error_hz)
+        curves = (self.mean_rate_hz, self.mean_change_hz, self.mean_change_error_hz)
+        return figures.effect(self._alignment.seconds(self.times_ms), *curves, self.task_names, self._alignment.event, ax)
+
+
+def _long_table(tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, **columns: np.ndarray) -> Any:
+    """A DataFrame of arrays with the axes (tasks, time, neurons)."""
+    task, time, neuron = np.indices((len(tasks), len(times_s), len(neurons))).reshape(3, -1)
+    labels = Record(task=np.array(tasks)[task], time_s=times_s[time], neuron=neurons[neuron], unit_id=ids[neuron])
+    return Record(labels, **{name: values.ravel() for name, values in columns.items()}).to_pandas()

@@ -3,12 +3,15 @@
 import csv
 import os
 from pathlib import Path
-from typing import Any, Iterable, Mapping, Sequence, Union
+from typing import Any, Iterable, Mapping, Optional, Sequence, Union
 
 import h5py
 import numpy as np
 
-# A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; a TsGroup of pynapple; an NWBFile.
+from .command import EntrainError
+
+# A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity; a
+# DataFrame; a TsGroup or TsdFrame of pynapple; an NWBFile.
 Session = Union[str, "os.PathLike[str]", Mapping[Any, Any], Sequence[Any], Any]
 
 # A file; or a table with a row for each trial: a mapping of columns, a DataFrame, or an IntervalSet of pynapple.
@@ -17,17 +20,41 @@ Trials = Union[str, "os.PathLike[str]", Mapping[str, Any], Any]
 _PYNAPPLE_NAMES = {"start": "start_time", "end": "stop_time"}
 
 
-def session_file(session: Session, folder: Path) -> Path:
-    """The file of a session, which is saved in ``folder`` if it is in memory."""
+def session_file(session: Session, folder: Path, binned: bool = False, units: Optional[Mapping[str, Any]] = None) -> Path:
+    """The file of a session, which is saved in ``folder`` if it is in memory.
+
+    ``binned``: whether the session is known to be binned activity. ``units``: columns that describe the units.
+    """
+    file = folder / "session.h5"
     if isinstance(session, (str, os.PathLike)):
-        return Path(session)
-    if hasattr(session, "session_start_time"):
-        return _nwb_file(session, folder / "session.nwb")
-    units = dict(session.items()) if hasattr(session, "items") else dict(enumerate(session))
-    file = _save_units(units, folder / "session.h5")
-    if hasattr(session, "time_support"):
-        _add_pynapple_attributes(session, file)
+        file = Path(session)
+    elif hasattr(session, "session_start_time"):
+        file = _nwb_file(session, folder / "session.nwb")
+    elif hasattr(session, "to_csv") and getattr(session, "ndim", 0) == 2:
+        file = _save_table(session, folder / "session.csv")
+    elif hasattr(session, "time_support") and hasattr(session, "d"):
+        _save_frame(session, file)
+    elif not hasattr(session, "items") and (binned or _is_binned(session)):
+        with h5py.File(file, "w") as target:
+            target["activity"] = np.asarray(session, dtype=float)
+    else:
+        _save_units(dict(session.items()) if hasattr(session, "items") else dict(enumerate(session)), file)
+        if hasattr(session, "time_support"):
+            with h5py.File(file, "a") as target:
+                target["obs_intervals"] = np.column_stack([session.time_support.start, session.time_support.end])
+    if file != folder / "session.h5":
+        if units is not None:
+            raise EntrainError("units: applies to spike times and arrays in memory; files and DataFrames describe their units themselves")
+        return file
+    _describe_units({**_metadata(session), **({} if units is None else dict(units.items()))}, file)
     return file
+
+
+def _is_binned(session: Any) -> bool:
+    """Whether it is an array, but not one with a row of ascending spike times for each unit."""
+    if not isinstance(session, np.ndarray) or session.dtype == object or session.ndim < 2:
+        return False
+    return session.ndim > 2 or session.dtype == bool or bool((np.diff(session.astype(float), axis=1) < 0).any())
 
 
 def trials_file(trials: Trials, folder: Path) -> str:
@@ -70,13 +97,38 @@ def _save_units(units: Mapping[Any, Any], file: Path) -> Path:
     return file
 
 
-def _add_pynapple_attributes(group: Any, file: Path) -> None:
-    """Adds when the units of a TsGroup were observed, and their metadata."""
+def _save_table(table: Any, file: Path) -> Path:
+    """Saves a DataFrame. Its index is a column if it has a name, or if it has times."""
+    named = any(name is not None for name in table.index.names)
+    table.to_csv(file, index=named or table.index.dtype.kind == "f", index_label=None if named else "time")
+    return file
+
+
+def _metadata(session: Any) -> Mapping[str, Any]:
+    """The metadata of pynapple, without the rate, which the command computes in the windows of the trials."""
+    return {name: session.get_info(name) for name in getattr(session, "metadata_columns", ()) if name not in ("id", "rate")}
+
+
+def _save_frame(frame: Any, file: Path) -> None:
+    """Saves binned activity of pynapple with the names that its own files have."""
+    with h5py.File(file, "w") as target:
+        target["t"], target["d"] = np.asarray(frame.t), np.asarray(frame.d, dtype=float)
+        target["start"], target["end"] = np.asarray(frame.time_support.start), np.asarray(frame.time_support.end)
+        target["type"] = _column(["TsdFrame"])
+        if hasattr(frame, "columns"):
+            target["columns"] = _column(frame.columns)
+
+
+def _describe_units(columns: Mapping[str, Any], file: Path) -> None:
     with h5py.File(file, "a") as target:
-        target["obs_intervals"] = np.column_stack([group.time_support.start, group.time_support.end])
-        for name in getattr(group, "metadata_columns", ()):
-            if name not in ("id", "rate"):  # the command computes the rate in the windows of the trials
-                target[f"units/{name}"] = _column(group.get_info(name))
+        count = len(target["units/id"]) if "spike_times" in target else None
+        for name, values in columns.items():
+            if count is not None and len(values) != count:
+                raise EntrainError(f"units: column {name} has {len(values)} values: must have one for each of the {count} units")
+            if name == "id" and "spike_times" in target:  # the spikes refer to the ids that are there
+                name = "given_id"
+            target.pop(f"units/{name}", None)
+            target[f"units/{name}"] = _column(values)
 
 
 def _column(values: Iterable[Any]) -> Any:

@@ -94,13 +94,19 @@ class ExperimentTest(unittest.TestCase):
             self.results.plot()
 
     def test_shows_what_silenced_neurons_change(self) -> None:
-        effect = self.net.test(3, silence=range(32), during=(20, 60))
+        effect = self.net.test(3, silence=np.arange(64) < 32, during=(20, 60))
         assert isinstance(effect, entrain.PerturbationResults)
         self.assertEqual((effect.neurons.tolist(), effect.change_hz.shape), (list(range(32)), (1, 3, 64)))
         np.testing.assert_allclose(effect.change_hz[0, 1, :32], -effect.rates_hz[0, 1, :32], atol=1e-9)
         np.testing.assert_array_equal(effect.change_hz[0, 0], 0)  # before
         self.assertGreater(np.abs(effect.change_hz[0, 1, 32:]).sum(), 0)
         self.assertEqual((effect.other_task.tolist(), effect.position.shape), ([-1], (1, 2, 3)))  # there is one task
+
+    def test_takes_masks_and_warns_of_seconds_in_place_of_ms(self) -> None:
+        with self.assertWarnsRegex(entrain.EntrainWarning, r"is in ms.*during_s=\(0.1, 0.4\)") as caught:
+            with self.assertRaisesRegex(entrain.EntrainError, "must have an entry for each of the 64 neurons"):
+                self.net.perturb(1, silence=[True, False], during=(0.1, 0.4))
+        self.assertEqual(caught.filename, __file__)
 
     def test_changes_nothing_with_a_current_of_zero(self) -> None:
         self.assertEqual(np.abs(self.net.perturb(2, drive=("not excitatory", 0)).change_hz).sum(), 0)
@@ -112,7 +118,15 @@ class ExperimentTest(unittest.TestCase):
             if loop.loop == 2:
                 break
         last = int(net.learning_curve().loop[-1])
-        self.assertEqual([loop.loop for loop in net.train(1, restore="latest")], [last + 1])
+        net.train(1, restore="latest")  # not iterated
+        self.assertEqual(entrain.open(net.directory).learning_curve().loop[-1], last + 1)
+
+    def test_raises_the_error_of_a_training_that_was_not_iterated(self) -> None:
+        net = entrain.open(self.net.directory)
+        with self.assertWarnsRegex(entrain.EntrainWarning, "has failed"):
+            net.train(1, restore=999)
+        with self.assertRaisesRegex(entrain.EntrainError, "no checkpoint of loop 999"):
+            net.learning_curve()
 
     def test_raises_the_message_of_the_command(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "^.*no checkpoint of loop 9: there are those of loops"):

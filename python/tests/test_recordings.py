@@ -6,6 +6,7 @@ import tempfile
 import types
 import unittest
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
 import numpy as np
@@ -36,8 +37,8 @@ class RecordingsTest(unittest.TestCase):
         self.addCleanup(temporary.cleanup)
         self.folder = Path(temporary.name)
 
-    def convert(self, spikes: object, **options: object) -> entrain.Recording:
-        return entrain.convert(spikes, self.folder / "session.h5", trials=TABLE, window="0s:0.5s", smooth="none", **options)
+    def convert(self, spikes: object, window: Any = "0s:0.5s", **options: Any) -> entrain.Recording:
+        return entrain.convert(spikes, self.folder / "session.h5", trials=TABLE, window=window, smooth="none", **options)
 
     def test_converts_spikes_in_memory(self) -> None:
         recording = self.convert(session(), by="side")
@@ -65,6 +66,13 @@ class RecordingsTest(unittest.TestCase):
         self.assertEqual(np.flatnonzero(np.isnan(recording.trials.task)).tolist(), list(range(5, 15)))
         self.assertEqual(recording.neurons.area[0], "=M1")
 
+    def test_reads_an_array_as_counts_in_bins(self) -> None:
+        counts = np.random.default_rng(1).poisson([0.1, 0.2, 0.3], (100 * TRIALS, 3))
+        recording = self.convert(counts, source_bin=0.01, units={"area": ["A", "A", "B"]})
+        expected_hz = 100 * counts.reshape(TRIALS, 100, 3)[:, :50].mean(axis=(0, 1))
+        np.testing.assert_allclose(recording.rates_hz[0].mean(axis=0), expected_hz, rtol=1e-5)
+        self.assertEqual(recording.neurons.area.tolist(), ["A", "A", "B"])
+
     def test_reads_texts_that_were_kept_from_becoming_formulas(self) -> None:
         (self.folder / "table.csv").write_text("area\n'=2+2\n'M1\n")
         self.assertEqual(read_table(self.folder / "table.csv").area.tolist(), ["=2+2", "'M1"])
@@ -79,14 +87,24 @@ class RecordingsTest(unittest.TestCase):
         self.assertEqual(session_file(nwb, self.folder), Path("/data/session.nwb"))
 
     def test_fits_a_network_and_perturbs_it(self) -> None:
-        recording = self.convert(session(), folds=5)
-        network = entrain.fit(self.folder / "network", recording, nloops=3, set="seed = 1")
+        recording = self.convert(session(), window=(0.1, 0.5), folds=5)
+        fitted = entrain.fit(self.folder / "network", recording, nloops=3, set="seed = 1")
+        network = entrain.open(fitted.directory)
+        assert isinstance(network, entrain.FittedNetwork)
+        for name in ("verdict", "warnings", "checkpoint_loop", "held_out_fold"):
+            self.assertEqual(getattr(network, name), getattr(fitted, name))
+        np.testing.assert_allclose(network.results().times_s[::2], recording.times_s)
         self.assertEqual(network.results().targets.shape[1], network.targets().shape[1])
         assert network.comparison is not None
         self.assertEqual(len(network.comparison.neurons.explained), 10)
         self.assertLess(network.comparison.explained, 200)
-        effect = entrain.perturb(network.directory, 2, silence=[0])
-        self.assertEqual(effect.neurons.tolist(), [0])
+        effect = entrain.perturb(network.directory, 2, silence=recording.neurons.id == 104, during_s=(0.2, 0.4))
+        self.assertEqual((effect.neurons.tolist(), effect.unit_ids[4]), ([4], 104))
+        self.assertLessEqual({0.2, 0.4}, set(effect.times_s))
+        silent = (effect.times_s >= 0.2) & (effect.times_s < 0.4)
+        self.assertGreater(effect.rates_hz[0, silent, 4].sum(), 0)
+        np.testing.assert_allclose(effect.change_hz[0, silent, 4], -effect.rates_hz[0, silent, 4], atol=1e-9)
+        np.testing.assert_array_equal(effect.change_hz[0, effect.times_s < 0.2], 0)
         # These neurons fire independently.
         self.assertEqual({(each.verdict, each.reason) for each in effect.verdicts}, {("doubted", "undetermined_weights")})
 

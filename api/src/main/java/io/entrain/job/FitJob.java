@@ -10,6 +10,8 @@ import io.entrain.conversion.RecordedNetwork;
 import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
@@ -119,6 +121,11 @@ public final class FitJob {
       boolean misaligned,
       List<Path> files) {}
 
+  /** What the other files of a fit do not say, for programs that open the directory later. */
+  private record Summary(int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, List<Warning> warnings) {}
+
+  private static final String SUMMARY = "fit.json";
+
   private final Request request;
   private final Reporter reporter;
   private final Session session;
@@ -150,6 +157,10 @@ public final class FitJob {
         TrainJob.run(new TrainJob.Request(directory.path(), trainOptions(conditions.size()), true), conditions, reporter.context());
     reporter.report(training);
     Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, heldOutFold)) : Optional.empty();
+    evaluation.ifPresent(scored -> {
+      Summary summary = new Summary(1, scored.loop(), scored.verdict().orElse(null), reporter.warnings());
+      AtomicFile.writeText(directory.path().resolve(SUMMARY), Json.of(summary).toPrettyString() + "\n");
+    });
     return new Result(evaluation, reporter.warnings());
   }
 

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -19,6 +21,8 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Lists what scripts, Python programs and clients can use: one line for each class, function, option, request or field. */
 final class PublicInterfaces {
   private static final Path PYTHON = Path.of("../python/entrain_client");
+  private static final Pattern PYTHON_REEXPORT = Pattern.compile("(?m)^from \\.(\\w+) import (.*?) +# noqa: F401");
+  private static final Pattern INNERMOST_BRACKETS = Pattern.compile("\\[[^\\[\\]]*]");
   private static final Pattern PYTHON_CLASS = Pattern.compile("class (\\w+).*");
   private static final Pattern PYTHON_FUNCTION = Pattern.compile("(    )?def (__init__|[a-z]\\w*)\\((.*)");
   private static final Pattern PYTHON_ATTRIBUTES = Pattern.compile(" {8,}(self\\.[a-z][^=(:]*)(:[^=]*)?=.*");
@@ -46,23 +50,37 @@ final class PublicInterfaces {
     SortedSet<String> lines = new TreeSet<>();
     for (String file : Directories.names(PYTHON)) {
       if (file.endsWith(".py") && imports.contains("from ." + file.replace(".py", " "))) {
-        String name = file.substring(0, file.length() - ".py".length());
-        String text = Files.readString(PYTHON.resolve(file)).replaceAll("\\(\n +", "(").replaceAll(",\n +", ", ");
-        String owner = name;
-        for (String line : text.lines().toList()) {
-          Matcher type = PYTHON_CLASS.matcher(line);
-          Matcher function = PYTHON_FUNCTION.matcher(line);
-          Matcher attributes = PYTHON_ATTRIBUTES.matcher(line);
-          if (type.matches()) {
-            owner = name + "." + type.group(1);
-            lines.add(owner);
-          } else if (function.matches()) {
-            addPython((function.group(1) == null ? name : owner) + "." + function.group(2), function.group(3), lines);
-          } else if (attributes.matches()) {
-            for (String attribute : attributes.group(1).split(", *")) {
-              lines.add(owner + attribute.strip().substring("self".length()));
-            }
-          }
+        String module = file.substring(0, file.length() - ".py".length());
+        lines.addAll(definitions(module, module));
+        for (MatchResult moved : PYTHON_REEXPORT.matcher(Files.readString(PYTHON.resolve(file))).results().toList()) {
+          List<String> names = List.of(moved.group(2).split(", "));
+          definitions(moved.group(1), module).stream().filter(line -> names.contains(line.split("[. ]")[1])).forEach(lines::add);
+        }
+      }
+    }
+    return lines;
+  }
+
+  /** The classes, functions, parameters and attributes that a module defines, as members of the module {@code name}. */
+  private static SortedSet<String> definitions(String module, String name) throws IOException {
+    SortedSet<String> lines = new TreeSet<>();
+    String text = Files.readString(PYTHON.resolve(module + ".py"))
+        .replaceAll(" +# noqa.*", "")
+        .replaceAll("\\(\n +", "(")
+        .replaceAll(",\n +", ", ");
+    String owner = name;
+    for (String line : text.lines().toList()) {
+      Matcher type = PYTHON_CLASS.matcher(line);
+      Matcher function = PYTHON_FUNCTION.matcher(line);
+      Matcher attributes = PYTHON_ATTRIBUTES.matcher(line);
+      if (type.matches()) {
+        owner = name + "." + type.group(1);
+        lines.add(owner);
+      } else if (function.matches()) {
+        addPython((function.group(1) == null ? name : owner) + "." + function.group(2), function.group(3), lines);
+      } else if (attributes.matches()) {
+        for (String attribute : attributes.group(1).split(", *")) {
+          lines.add(owner + attribute.strip().substring("self".length()));
         }
       }
     }
@@ -71,7 +89,10 @@ final class PublicInterfaces {
 
   private static void addPython(String function, String rest, SortedSet<String> lines) {
     lines.add(function);
-    String parameters = rest.replaceAll("\\)( ->.*)?:.*$", "").replaceAll("\\[[^]]*]|\\([^)]*\\)|\"[^\"]*\"", "");
+    String parameters = rest.replaceAll("\\)( ->.*)?:.*$", "").replaceAll("\"[^\"]*\"|\\([^)]*\\)", "");
+    while (INNERMOST_BRACKETS.matcher(parameters).find()) {
+      parameters = INNERMOST_BRACKETS.matcher(parameters).replaceAll("");
+    }
     int position = 0;
     for (String parameter : parameters.split(", *")) {
       String name = parameter.replaceAll("[:=].*", "").strip();

@@ -1,0 +1,44 @@
+"""Reads the tables that Entrain writes."""
+
+import csv
+import re
+from pathlib import Path
+from typing import Iterable
+
+import numpy as np
+
+from .record import Record
+
+
+def read_table(path: Path, whole_numbers: bool = False) -> Record:
+    """Reads a CSV file: a record with an array for each column, of numbers if all its cells are numbers or empty.
+
+    ``whole_numbers``: whether columns of whole numbers become integers, which keep all their digits.
+    """
+    with path.open(encoding="utf-8", newline="") as file:
+        header, *rows = ([_unescaped(cell) for cell in row] for row in csv.reader(file))
+    read = read_ids if whole_numbers else read_cells
+    return Record((name, read([row[i] for row in rows])) for i, name in enumerate(header))
+
+
+def _unescaped(cell: str) -> str:
+    """A text without the apostrophe that keeps spreadsheets from running it as a formula."""
+    return cell[1:] if re.match(r"'+\s*[=+\-@].", cell, re.DOTALL) else cell
+
+
+def read_cells(cells: "Iterable[str]") -> np.ndarray:
+    """An array of numbers if all cells are numbers or empty, otherwise of texts."""
+    cells = list(cells)
+    try:
+        return np.array([float(cell) if cell else np.nan for cell in cells])
+    except ValueError:
+        return np.array(cells)
+
+
+def read_ids(cells: "Iterable[str]") -> np.ndarray:
+    """As ``read_cells``, but whole numbers keep all their digits."""
+    cells = list(cells)
+    try:
+        return np.array([int(cell) for cell in cells], dtype=np.int64)
+    except (ValueError, OverflowError):
+        return read_cells(cells)
