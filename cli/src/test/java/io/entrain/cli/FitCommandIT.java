@@ -167,7 +167,7 @@ class FitCommandIT {
     Files.write(recording, file.array());
     Path converted = temporary.resolve("session.h5");
     CommandRun.of("convert", recording, converted, "--source-bin", "50ms", "--values", "deconvolved", "--mean-rate", 5, "--folds", 2);
-    CommandRun run = CommandRun.of("fit", temporary.resolve("network"), converted, "-n", 2);
+    CommandRun run = CommandRun.of("fit", temporary.resolve("network"), converted, "-n", 2, "--set", "seed = 1");
     assertThat(run.code()).as(run.err()).isZero();
     return run;
   }
@@ -175,7 +175,7 @@ class FitCommandIT {
   @Test
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
-        .contains("held out (4)", "The network explains", "What limits the result").doesNotContain("NaN");
+        .contains("held out (4)", "The network explains", "the mean of the fitted trials explains").doesNotContain("NaN");
   }
 
   @Test
