@@ -5,16 +5,21 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
  * Copies the jars of a class path to a folder, without compression. The archive with all of them then gets a third smaller, because it is
- * compressed as a whole. The entries keep their contents, order and times. Runs on the JDK of Maven, which may be JDK 17. Arguments: the
- * folder and the class path.
+ * compressed as a whole. The entries keep their contents, order and times, but native libraries for systems that Entrain does not support
+ * are left out. Runs on the JDK of Maven, which may be JDK 17. Arguments: the folder and the class path.
  */
 final class StoreLibraries {
+  /** Native libraries for AIX, Solaris, Android, mainframes, and x86 and PowerPC with 32 bits. */
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile("(?i).*/(aix|sunos|android|([^/]*-)?(s390x|ppc|x86|i386)/).*\\.(so|a|dll)");
+
   private StoreLibraries() {}
 
   public static void main(String[] args) throws IOException {
@@ -31,6 +36,9 @@ final class StoreLibraries {
     try (ZipFile from = new ZipFile(jar.toFile());
         ZipOutputStream to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
       for (ZipEntry entry : Collections.list(from.entries())) {
+        if (UNSUPPORTED.matcher(entry.getName()).matches()) {
+          continue;
+        }
         ZipEntry stored = new ZipEntry(entry);
         stored.setMethod(ZipEntry.STORED);
         stored.setCompressedSize(entry.getSize());
