@@ -54,7 +54,7 @@ final class PublicInterfaces {
         lines.addAll(definitions(module, module));
         for (MatchResult moved : PYTHON_REEXPORT.matcher(Files.readString(PYTHON.resolve(file))).results().toList()) {
           List<String> names = List.of(moved.group(2).split(", "));
-          definitions(moved.group(1), module).stream().filter(line -> names.contains(line.split("[. ]")[1])).forEach(lines::add);
+          lines.addAll(definitions(moved.group(1), module).stream().filter(line -> names.contains(line.split("[. ]")[1])).toList());
         }
       }
     }
