@@ -577,7 +577,7 @@
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                     <bannedDependencies>
-                      <message>Other versions of Akka have another licence; see docs/adr/0008.</message>
+                      <message>Other versions of Akka have another licence; see docs/explanation/adr/0008.</message>
                       <excludes>
                         <exclude>com.typesafe.akka</exclude>
                       </excludes>

@@ -1,4 +1,4 @@
-"""The teachers of docs/validation.md. In all, a cue tells one of two sides."""
+"""The teachers of docs/explanation/validation.md. In all, a cue tells one of two sides."""
 
 from typing import Callable
 

@@ -1,4 +1,4 @@
-"""Fits networks to simulated teachers, predicts perturbations of them, and writes the tables of docs/validation.md.
+"""Fits networks to simulated teachers, predicts perturbations of them, and writes the tables of docs/explanation/validation.md.
 
 Needs gcc, NumPy and h5py, and about 35 minutes of processor time. Results stay in the folder, so that the same call continues.
 """
@@ -100,7 +100,7 @@ def main() -> None:
     parser.add_argument("--seeds", type=int, nargs="+", default=[11, 12, 13], help="of the teachers (default: %(default)s)")
     parser.add_argument("--teachers", nargs="+", choices=TEACHERS, default=list(TEACHERS), metavar="NAME", help="default: all")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
-    parser.add_argument("--page", type=Path, default=ROOT / "docs/validation.md", help="the page whose tables are replaced")
+    parser.add_argument("--page", type=Path, default=ROOT / "docs/explanation/validation.md", help="the page whose tables are replaced")
     parser.add_argument("--processes", type=int, default=os.cpu_count(), help="default: one for each processor")
     options = parser.parse_args()
     runs = [(teacher, seed, 0) for teacher in options.teachers for seed in options.seeds]

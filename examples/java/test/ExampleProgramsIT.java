@@ -44,14 +44,15 @@ class ExampleProgramsIT {
     try (Stream<Path> files = Files.list(Path.of("src"))) {
       code = files.flatMap(ExampleProgramsIT::lines).toList();
     }
-    List<MatchResult> blocks = JAVA_BLOCK.matcher(Files.readString(Path.of("../../docs/java.md"))).results().toList();
+    List<MatchResult> blocks = JAVA_BLOCK.matcher(Files.readString(Path.of("../../docs/reference/java.md"))).results().toList();
     assertThat(blocks).isNotEmpty();
     blocks.forEach(block -> assertThat(code).containsSubsequence(block.group(1).lines().map(String::strip).toList()));
   }
 
   @Test
   void shouldShowTheDependencyOfTheMavenProject() throws IOException {
-    String shown = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(Path.of("../../docs/java.md"))).results()
+    String page = Files.readString(Path.of("../../docs/reference/java.md"));
+    String shown = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL).matcher(page).results()
         .map(block -> block.group(1)).findFirst().orElseThrow();
     assertThat(Files.readAllLines(Path.of("../maven/pom.xml")).stream().map(String::strip))
         .containsSubsequence(shown.lines().map(String::strip).toList());

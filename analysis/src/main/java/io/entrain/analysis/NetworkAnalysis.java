@@ -3,7 +3,7 @@ package io.entrain.analysis;
 import java.util.List;
 
 /**
- * What a trained network has learned and how it works. docs/model.md defines all numbers and says what they do not show.
+ * What a trained network has learned and how it works. docs/reference/model.md defines all numbers and says what they do not show.
  *
  * @param loop the loop after which the network was analysed; 0: before training
  * @param fromExcitatory weights from excitatory neurons against the similarity of targets

@@ -1,4 +1,4 @@
-/** Internal. Numbers that describe what a trained network has learned and how it works. docs/model.md defines them. */
+/** Internal. Numbers that describe what a trained network has learned and how it works. docs/reference/model.md defines them. */
 @NullMarked
 package io.entrain.analysis;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Writes a network as an archive of arrays for NumPy. docs/export.md lists the arrays. */
+/** Writes a network as an archive of arrays for NumPy. docs/how-to/export.md lists the arrays. */
 final class NetworkArchive {
   static final String FILE = "network.npz";
 

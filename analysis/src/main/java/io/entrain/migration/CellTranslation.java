@@ -33,8 +33,8 @@ final class CellTranslation {
     }
     Matcher model = MODEL.matcher(parameters.text(FILE));
     if (!model.matches()) {
-      translation
-          .stop(parameters.describe(FILE) + ": is your own cell model, which must be written in Java (docs/plugins.md)", REPLACEMENT);
+      translation.stop(
+          parameters.describe(FILE) + ": is your own cell model, which must be written in Java (docs/how-to/plugins.md)", REPLACEMENT);
       return;
     }
     String name = model.group(2).toLowerCase(Locale.ROOT);

@@ -200,7 +200,7 @@ public final class OriginalImport {
     } else if (staticSynapses != null) {
       notes.accept(
           "with the targets that TrainSpikingNet.jl generates, networks get worse after some hundred loops; `lower_targets` prevents this"
-              + " (docs/trainspikingnet.md)");
+              + " (docs/how-to/trainspikingnet.md)");
     }
     directory.files().replace(files -> {
       if (staticSynapses != null) {

@@ -139,7 +139,7 @@ final class ParameterTranslation {
     if (RANDOM.matcher(order(parameters)).matches()) {
       translation.set("choose_task", "random");
     } else if (has(ORDER) && !isInTurn(parameters)) {
-      translation.stop(parameters.describe(ORDER) + ": is your own order of tasks (docs/plugins.md)", "choose_task = in_turn");
+      translation.stop(parameters.describe(ORDER) + ": is your own order of tasks (docs/how-to/plugins.md)", "choose_task = in_turn");
     }
   }
 
@@ -162,7 +162,7 @@ final class ParameterTranslation {
         }
       } else if (has(file)) {
         translation.stop(
-            parameters.describe(file) + ": is your own generator, and has not run yet (docs/plugins.md)",
+            parameters.describe(file) + ": is your own generator, and has not run yet (docs/how-to/plugins.md)",
             generator.block + ".plugin = Mine.java");
       }
     }

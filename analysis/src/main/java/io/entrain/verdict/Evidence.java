@@ -4,8 +4,8 @@ import io.entrain.perturbation.Estimate;
 import java.util.Optional;
 
 /**
- * What a network predicts for a group of neurons, what undisturbed trials say of it, and the rules that decide. docs/validation.md shows
- * how they fare.
+ * What a network predicts for a group of neurons, what undisturbed trials say of it, and the rules that decide.
+ * docs/explanation/validation.md shows how they fare.
  *
  * @param rateHz the rate of the group without the perturbation
  * @param predictedHz the change that the network predicts

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Checks the options that the documents name, in text and in examples. */
@@ -33,15 +35,18 @@ class DocumentedOptionsTest {
     return options;
   }
 
+  /** All pages except the records of decisions, which name options of other programs. */
+  static List<Path> documents() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+      Stream<Path> pages = files.filter(file -> file.toString().endsWith(".md") && !file.getParent().endsWith("adr"));
+      return Stream.concat(Stream.of(Path.of("../README.md"), Path.of("../deploy/README.md")), pages).toList();
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "README.md", "deploy/README.md", "docs/analysis.md", "docs/cluster.md", "docs/connectomes.md", "docs/control-api.md",
-        "docs/export.md", "docs/files.md", "docs/gpus.md", "docs/model.md", "docs/perturbations.md", "docs/recordings.md",
-        "docs/sinusoids.md", "docs/sizes.md", "docs/sweeps.md", "docs/trainspikingnet.md", "docs/troubleshooting.md", "docs/tutorial.md"
-      })
-  void shouldNameOnlyExistingOptions(String document) throws IOException {
-    String text = Files.readString(Path.of("..").resolve(document));
+  @MethodSource("documents")
+  void shouldNameOnlyExistingOptions(Path document) throws IOException {
+    String text = Files.readString(document);
     Set<String> all =
         COMMANDS.values().stream().flatMap(command -> command.getCommandSpec().optionsMap().keySet().stream()).collect(Collectors.toSet());
     CODE.matcher(text).results().forEach(

@@ -1,6 +1,6 @@
 package io.entrain.config;
 
-/** How a network learns, and from which targets. docs/model.md gives the reasons. */
+/** How a network learns, and from which targets. docs/reference/model.md gives the reasons. */
 public enum LearningRule {
   /**
    * The weight step of recursive least squares, and targets for which the network has to fire, on average, as often as it does without

@@ -183,54 +183,54 @@ class DocumentedCommandsIT {
     String system = new String(new ProcessBuilder("uname", "-sm").start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     Files.copy(Archives.WITH_JAVA, downloads.resolve("entrain-" + system.strip().replace(' ', '-') + ".tar.gz"));
     shareJvm = false;
-    check(QUICK_START, "README.md", "docs/install.md");
+    check(QUICK_START, "README.md", "docs/tutorials/install.md");
   }
 
   /** The later pages use the network that the reader of the first one has trained. */
   @Test
   void shouldRunSingleStepsAndThenTheCommandsForTheirNetwork() throws IOException, InterruptedException {
     python = FULL_SIZE ? Interpreter.with("brian2", "h5py") : python;
-    check("", "docs/sinusoids.md", "docs/sizes.md", "docs/analysis.md", "docs/export.md");
+    check("", "docs/tutorials/sinusoids.md", "docs/how-to/sizes.md", "docs/how-to/analysis.md", "docs/how-to/export.md");
   }
 
   @Test
   void shouldRunTheCommandsOfTheTutorial() throws IOException {
-    check("", "docs/tutorial.md");
+    check("", "docs/tutorials/two-areas.md");
   }
 
   @Test
   @Tag("slow")
   void shouldRunTheCommandsForRecordingsAndPerturbations() throws IOException, InterruptedException {
     record();
-    MarkdownCode table = blocks("docs/perturbations.md").filter(block -> block.language().equals("csv")).findFirst().orElseThrow();
+    MarkdownCode table = blocks("docs/how-to/perturbations.md").filter(block -> block.language().equals("csv")).findFirst().orElseThrow();
     Files.writeString(folder.resolve("stimulations.csv"), table.text());
     if (!ALM.isEmpty()) {
       for (String file : List.of("movingrate_Pyr1Hz_lickleft.jld", "movingrate_Pyr1Hz_lickright.jld")) {
         Files.createSymbolicLink(folder.resolve(file), Path.of(ALM, file).toAbsolutePath());
       }
     }
-    check("", "docs/recordings.md", "docs/perturbations.md");
+    check("", "docs/how-to/recordings.md", "docs/how-to/perturbations.md");
   }
 
   @Test
   void shouldRunTheCommandsForConnectomes() throws IOException {
-    check(QUICK_START, "docs/connectomes.md");
+    check(QUICK_START, "docs/how-to/connectomes.md");
   }
 
   @Test
   void shouldRunTheCommandsForSweeps() throws IOException {
-    check("", blocks("docs/sweeps.md").filter(block -> !needsCluster(block)).toList());
+    check("", blocks("docs/how-to/sweeps.md").filter(block -> !needsCluster(block)).toList());
   }
 
   @Test
   void shouldRunTheCommandsForClusters() throws IOException {
-    Stream<MarkdownCode> sweep = blocks("docs/sweeps.md").filter(DocumentedCommandsIT::needsCluster);
-    check(QUICK_START, Stream.concat(blocks("docs/cluster.md", "docs/control-api.md"), sweep).toList());
+    Stream<MarkdownCode> sweep = blocks("docs/how-to/sweeps.md").filter(DocumentedCommandsIT::needsCluster);
+    check(QUICK_START, Stream.concat(blocks("docs/how-to/cluster.md", "docs/reference/control-api.md"), sweep).toList());
   }
 
   @Test
   void shouldRunTheCommandsForPlugins() throws IOException {
-    check(QUICK_START, "docs/plugins.md");
+    check(QUICK_START, "docs/how-to/plugins.md");
   }
 
   private static boolean needsCluster(MarkdownCode block) {

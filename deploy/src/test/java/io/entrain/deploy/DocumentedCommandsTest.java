@@ -33,7 +33,7 @@ class DocumentedCommandsTest {
   void shouldHaveCommandsOnlyInDocumentsThatAreTested() throws IOException {
     Set<String> tested =
         Set.of(
-            "README.md", "tutorial.md", "cluster.md", "control-api.md", "plugins.md", "sizes.md", "recordings.md", "connectomes.md",
+            "README.md", "two-areas.md", "cluster.md", "control-api.md", "plugins.md", "sizes.md", "recordings.md", "connectomes.md",
             "analysis.md", "export.md", "sweeps.md", "perturbations.md", "sinusoids.md", "install.md");
     for (Path document : documents()) {
       if (!tested.contains(document.getFileName().toString())) {
@@ -61,7 +61,7 @@ class DocumentedCommandsTest {
   }
 
   private static List<Path> documents() throws IOException {
-    try (Stream<Path> pages = Files.list(SOURCES.resolve("docs"))) {
+    try (Stream<Path> pages = Files.walk(SOURCES.resolve("docs"))) {
       return Stream.concat(Stream.of(SOURCES.resolve("README.md")), pages.filter(page -> page.toString().endsWith(".md"))).toList();
     }
   }

@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The allowed dependencies of all packages. Their order is that of the table in docs/architecture.md. */
+/** The allowed dependencies of all packages. Their order is that of the table in docs/explanation/architecture.md. */
 @AnalyzeClasses(packages = "io.entrain", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   /** Packages of the module engine. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the names of classes and packages in the documents for developers. */
 class DocumentedNamesTest {
   private static final Path ROOT = Path.of("../..");
-  private static final String ARCHITECTURE = "docs/architecture.md";
+  private static final String ARCHITECTURE = "docs/explanation/architecture.md";
   private static final List<String> MODULES =
       List.of("config", "hdf5", "engine", "formats", "training", "analysis", "api", "cluster", "gpu-worker", "cli");
   private static final Pattern PACKAGE = Pattern.compile("`(io\\.entrain[a-z.0-9]*)`");

@@ -32,8 +32,8 @@ class ReleaseVersionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"pom.xml, <version>", "docs/java.md, <version>", "python/pyproject.toml, '^version = \"'", "CITATION.cff, '^version: '",
-    "python/entrain_client/__init__.py, '^__version__ = \"'"})
+  @CsvSource({"pom.xml, <version>", "docs/reference/java.md, <version>", "python/pyproject.toml, '^version = \"'",
+    "CITATION.cff, '^version: '", "python/entrain_client/__init__.py, '^__version__ = \"'"})
   void shouldHaveTheNewestVersionOfTheChangelog(String file, String key) throws IOException {
     assertThat(find(file, key + VERSION).getFirst()).isEqualTo(versions().getFirst());
   }

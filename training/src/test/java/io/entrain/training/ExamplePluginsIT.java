@@ -100,7 +100,7 @@ class ExamplePluginsIT {
 
   @Test
   void shouldShowTheStimulusInTheDocumentationAsItIs() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/plugins.md"))).contains(Files.readString(EXAMPLES.resolve("PulseStimulus.java")));
+    assertThat(Files.readString(Path.of("../docs/how-to/plugins.md"))).contains(Files.readString(EXAMPLES.resolve("PulseStimulus.java")));
   }
 
   @Test
