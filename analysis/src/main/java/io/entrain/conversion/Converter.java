@@ -58,13 +58,18 @@ final class Converter {
    * @throws ConfigException if the settings do not fit the recording, or nothing is left
    */
   static Conversion convert(Recording recording, ConversionSettings settings, String provenance, ProgressListener progress) {
-    return new Converter(withTrials(recording), settings).convert(provenance, progress);
+    return new Converter(withTrials(recording, settings), settings).convert(provenance, progress);
   }
 
   /** A recording without trials counts as one trial. */
-  private static Recording withTrials(Recording recording) {
+  private static Recording withTrials(Recording recording, ConversionSettings settings) {
     if (recording.trials().count() > 0) {
       return recording;
+    }
+    List<String> columns = List.of(Trials.START, Trials.STOP);
+    if (!columns.contains(settings.alignment()) || !columns.containsAll(settings.conditions())) {
+      String option = columns.contains(settings.alignment()) ? "--by" : "--align " + settings.alignment();
+      throw new ConfigException(option + ": the recording has no trials; give a table of them with --trials FILE");
     }
     double start = recording instanceof BinnedRecording ? recording.firstS() : 0;
     AttributeTable trial =

@@ -46,6 +46,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
               .formatted(request.fold(), request.recording(), folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
     }
     if (!hasParameters()) {
+      request.settings().requireKnownKeys(directory);
       return initialise(fold(request, session), choices(null));
     }
     Provenance provenance = ProvenanceFile.read(directory);

@@ -20,6 +20,7 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TargetSource;
 import io.entrain.training.LocalExperiment;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,9 @@ public final class InitJob {
       refuseBin(request.sources().neuronMap() != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
+    if (!Files.exists(parameters)) {
+      request.settings().requireKnownKeys(directory);
+    }
     if (NewParameterFile.writeIfMissing(directory, this::parameters)) {
       String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
       String description = bin != null || recording.isPresent() ? "for the recording" : "with default parameters" + hint;

@@ -56,8 +56,8 @@ public final class InspectJob {
   /** An HDF5 file that is no complete recording, for the reason {@code problem}. */
   public record OtherFile(FileContent datasets, RuntimeException problem) implements Content {}
 
-  /** A recording that cannot be read without the hint that {@code problem} names. */
-  public record HintNeeded(String format, RuntimeException problem) implements Content {}
+  /** A recording that cannot be read without the hint that {@code problem} names. {@code arrays}: those of its file, if any. */
+  public record HintNeeded(String format, List<FileContent.Dataset> arrays, RuntimeException problem) implements Content {}
 
   private InspectJob() {}
 
@@ -93,7 +93,9 @@ public final class InspectJob {
       if (other.isEmpty() && e instanceof DataFileException) {
         throw e;
       }
-      return other.isPresent() ? new OtherFile(other.get(), e) : new HintNeeded(RecordingFormat.of(path).name(), e);
+      return other.isPresent()
+          ? new OtherFile(other.get(), e)
+          : new HintNeeded(RecordingFormat.of(path).name(), RecordingFormat.arrays(path), e);
     }
   }
 

@@ -15,6 +15,7 @@ import io.entrain.session.SpikeRecording;
 import io.entrain.session.format.ReadingLog.Part;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** What {@code entrain inspect} shows, as JSON. */
@@ -43,8 +44,8 @@ final class InspectJson {
         table(file, trials ? "trials" : "rows", rows);
         yield trials ? file : file.put("problem", problem.getMessage());
       }
-      case InspectJob.HintNeeded(String format, RuntimeException problem) ->
-          JsonNodeFactory.instance.objectNode().put("format", format).put("problem", problem.getMessage());
+      case InspectJob.HintNeeded(String format, List<FileContent.Dataset> arrays, RuntimeException problem) ->
+          datasets(format, new FileContent(Map.of(), arrays)).put("problem", problem.getMessage());
     };
     return JobConsole.json(json, result.warnings());
   }

@@ -65,9 +65,12 @@ final class InspectOutput extends JobConsole {
         screen.line("HDF5 file, but not a complete recording: " + problem.getMessage());
         content(datasets);
       }
-      case InspectJob.HintNeeded(String format, RuntimeException problem) -> {
-        screen.line(format + "; 'entrain convert' needs more information: " + problem.getMessage());
-        screen.line("'entrain inspect' needs it, too, to show what the file contains.");
+      case InspectJob.HintNeeded(String format, List<FileContent.Dataset> arrays, RuntimeException problem) -> {
+        screen.line(format);
+        if (!arrays.isEmpty()) {
+          content(new FileContent(Map.of(), arrays));
+        }
+        screen.text("To read it as a recording, 'inspect' and 'convert' need more information: " + problem.getMessage());
       }
     }
   }
@@ -104,7 +107,7 @@ final class InspectOutput extends JobConsole {
   private void content(FileContent content) {
     content.attributes().forEach((name, value) -> screen.line("  " + name + " = " + value));
     TextTable table = new TextTable("dataset", "size", "unit");
-    content.datasets().forEach(dataset -> table.add(dataset.name(), dataset.shape(), dataset.unit()));
+    content.datasets().forEach(dataset -> table.add(SafeText.printable(dataset.name()), dataset.shape(), dataset.unit()));
     table.lines().forEach(screen::line);
   }
 

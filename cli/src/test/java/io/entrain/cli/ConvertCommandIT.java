@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +136,24 @@ class ConvertCommandIT {
     assertThat(convert("--smooth", "wide").err()).contains("--smooth wide: must be none, or gauss, box or exp");
     assertThat(convert("--time-unit", "h").err()).contains("must be s or ms");
     assertThat(convert("--by", "choice").code()).isEqualTo(ExitCode.BAD_INPUT);
+  }
+
+  @Test
+  void shouldAskForTrialsIfAnOptionNeedsThem() throws IOException {
+    Path spikes = Files.writeString(temporary.resolve("spikes.csv"), "unit,time\n1,0.5\n2,0.7\n1,0.9\n");
+    Path target = temporary.resolve("session.h5");
+    assertThat(CommandRun.of("convert", spikes, target, "--align", "cue").err()).contains("--align cue: ", "no trials", "--trials");
+    assertThat(CommandRun.of("convert", spikes, target, "--by", "side").err()).contains("--by: ", "no trials", "--trials");
+  }
+
+  @Test
+  void shouldListTheArraysOfAFileBeforeItAsksForTheirBins() throws IOException {
+    Path archive = temporary.resolve("counts.npz");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+      zip.putNextEntry(new ZipEntry("counts.npy"));
+      Files.copy(RECORDINGS.resolve("counts.npy"), zip);
+    }
+    assertThat(CommandRun.succeed("inspect", archive)).containsPattern("(?s)\ncounts +\\d+ x \\d+.*--source-bin");
   }
 
   @Test

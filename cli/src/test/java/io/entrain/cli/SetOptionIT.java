@@ -38,6 +38,17 @@ class SetOptionIT {
   }
 
   @Test
+  void shouldRefuseAnUnknownParameterBeforeItCreatesTheDirectory() throws IOException {
+    Path spikes = Files.writeString(temporary.resolve("spikes.csv"), "unit,time\n1,0.5\n2,0.7\n1,0.9\n");
+    Path recording = temporary.resolve("session.h5");
+    succeed("convert", spikes, recording);
+    Path created = temporary.resolve("new");
+    assertThat(CommandRun.of("init", created, "--set", "lambda=1").err()).contains("did you mean penlambda?");
+    assertThat(CommandRun.of("fit", created, recording, "--set", "lambda=1").err()).contains("did you mean penlambda?");
+    assertThat(created).doesNotExist();
+  }
+
+  @Test
   void shouldKeepTheSettingsOfAnInitialisation() {
     succeed("init", data, "--set", "L = 6", "--set", "wid = 60 ms", "--threads", 1);
     assertThat(CommandRun.of("param", data, "L", "--output", "json").out()).contains("\"value\":6").contains("init-set.conf:2");

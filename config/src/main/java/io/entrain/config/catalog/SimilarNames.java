@@ -9,6 +9,9 @@ import java.util.Locale;
 public final class SimilarNames {
   private static final int MAX_NAMES = 3;
 
+  /** A shorter name is part of others by chance. */
+  private static final int MIN_PART_LENGTH = 5;
+
   private SimilarNames() {}
 
   /** A suggestion to append to a message, such as {@code ", did you mean tau_plas?"}; empty if no known name is similar. */
@@ -17,12 +20,12 @@ public final class SimilarNames {
     return nearest.isEmpty() ? "" : ", did you mean " + String.join(" or ", nearest) + "?";
   }
 
-  /** The most similar names, with a distance of at most 2 and at most half the length of the name. */
+  /** The most similar names, with a distance of at most 2 and at most half the length of the name, or else those that contain it. */
   private static List<String> nearest(String name, Collection<String> known) {
     int limit = Math.min(2, name.length() / 2);
     int best = known.stream().mapToInt(candidate -> distance(name, candidate)).min().orElse(Integer.MAX_VALUE);
     return best > limit
-        ? List.of()
+        ? known.stream().filter(candidate -> name.length() >= MIN_PART_LENGTH && candidate.contains(name)).sorted().limit(MAX_NAMES).toList()
         : known.stream()
             .filter(candidate -> distance(name, candidate) == best)
             .sorted()

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import io.entrain.config.ConfigException;
 import io.entrain.config.parsing.ParameterFile;
+import io.entrain.config.parsing.Problems;
 import io.entrain.files.AtomicFileSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,17 @@ public record GivenSettings(String source, List<String> lines) {
       all = setting.withFallback(all);
     }
     return all;
+  }
+
+  /**
+   * Checks what can be checked before the directory has a parameter file.
+   *
+   * @throws ConfigException if a line cannot be read, or names no parameter
+   */
+  public void requireKnownKeys(Path directory) {
+    Problems problems = new Problems();
+    KeyCheck.usable(over(ConfigFactory.empty(), directory.toAbsolutePath().normalize()), problems);
+    problems.throwIfAny();
   }
 
   /** The settings that the last initialisation of a directory has kept. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SimilarNamesTest {
-  private static final List<String> KNOWN = List.of("tau_meme", "tau_memi", "tau_plas", "dt", "Ncells");
+  private static final List<String> KNOWN = List.of("tau_meme", "tau_memi", "tau_plas", "dt", "Ncells", "penlambda");
 
   @ParameterizedTest
   @CsvSource(
@@ -17,6 +17,8 @@ class SimilarNamesTest {
         "ncells | , did you mean Ncells?",
         "tau_mem | , did you mean tau_meme or tau_memi?",
         "dtt | , did you mean dt?",
+        "lambda | , did you mean penlambda?",
+        "tau | ''",
         "neurons | ''",
         "x | ''",
       })

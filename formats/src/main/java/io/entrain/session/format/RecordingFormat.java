@@ -4,6 +4,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
+import io.entrain.hdf5.FileContent.Dataset;
+import io.entrain.hdf5.Shapes;
 import io.entrain.session.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +79,21 @@ public interface RecordingFormat {
   /** Whether a file is a table. It may have something else than a recording, such as trials. */
   static boolean isTable(Path source) {
     return new CsvFormat().recognises(source);
+  }
+
+  /** Names and sizes of the arrays in a MATLAB or {@code .npz} file; none if it is another file, or if they cannot be read. */
+  static List<Dataset> arrays(Path source) {
+    try {
+      return !ArrayFiles.recognises(source) ? List.of() : ArrayFiles.read(source, new ReadingLog(), file -> {
+        List<Dataset> arrays = new ArrayList<>();
+        for (String name : file.names()) {
+          arrays.add(new Dataset(name, Shapes.describe(file.shape(name)), file.unit(name).orElse("")));
+        }
+        return arrays;
+      });
+    } catch (IOException | DataFileException _) {
+      return List.of();
+    }
   }
 
   /** Reads a file or folder. Every failure that its content causes is a {@link DataFileException}. */
