@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "convert",
     description = {
-      "Convert recorded spikes or rates to targets.",
+      "Align spikes to trials, and group the trials by condition.",
       "SRC: an NWB, MATLAB, HDF5, JLD2, NumPy, CSV, xlsx or Parquet file, or a result of Kilosort, Phy, ALF (IBL), "
           + "SpikeInterface, suite2p or CaImAn."
     },
@@ -44,7 +44,7 @@ final class ConvertCommand extends BaseCommand {
   @ArgGroup(validate = false, heading = "%nRates:%n")
   private Rates rates = new Rates();
 
-  @ArgGroup(validate = false, heading = "%nWhat the files do not say:%n")
+  @ArgGroup(validate = false, heading = "%nHow to read the files:%n")
   private ReadingArguments reading = new ReadingArguments();
 
   /** Options that choose trials and units. */
@@ -73,7 +73,7 @@ final class ConvertCommand extends BaseCommand {
         names = "--by",
         paramLabel = "COLUMN",
         split = ",",
-        description = "Columns of the trials. Trials with equal values are averaged to one task (default: all trials are one task).")
+        description = "Columns of the trials. Trials with equal values are one condition, or task (default: all trials).")
     private List<String> conditions = List.of();
 
     @Option(names = "--keep-trials", paramLabel = "EXPR", description = "Use only these trials, such as 'outcome == \"hit\"'.")
@@ -98,7 +98,7 @@ final class ConvertCommand extends BaseCommand {
         paramLabel = "F",
         converter = OptionConverters.Positive.class,
         defaultValue = "1",
-        description = "Divide the trials of each task into F parts for cross-validation; 'entrain init --fold' chooses one.")
+        description = "Divide the trials of each condition into F folds for cross-validation; 'entrain fit' holds one out.")
     private int folds = 1;
   }
 

@@ -4,6 +4,8 @@ import io.entrain.provenance.Release;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -11,37 +13,40 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.Column.Overflow;
 import picocli.CommandLine.Help.TextTable;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** The {@code entrain} command. Its subcommands do the work. */
 @Command(
     name = "entrain",
-    description = "Trains recurrent networks of spiking neurons to reproduce recorded activity.",
+    description = "Entrain trains recurrent spiking networks to reproduce recorded neural activity.",
     mixinStandardHelpOptions = true,
     versionProvider = EntrainCommand.Version.class,
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
-    footerHeading = "%nFirst steps:%n",
+    footerHeading = "%n",
     footer = {
-      "  entrain quickstart --recording   train a network on an example recording, and draw figures",
-      "  entrain COMMAND --help           show options, examples and exit codes of a command"
+      "New here?      entrain quickstart --recording",
+      "Options:       entrain COMMAND --help",
+      "All commands:  entrain help all"
     })
 final class EntrainCommand implements Runnable {
-  /** All commands, in the order in which users need them. */
+  /** All commands, in the order in which users need them. The first group is the main path. */
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Get started", QuickstartCommand.class, ConvertCommand.class, FitCommand.class, PerturbCommand.class),
           new Group(
-              "Work on an experiment", PlanCommand.class, InitCommand.class, TrainCommand.class, TestCommand.class, PlotCommand.class,
-              SweepCommand.class, AnalyseCommand.class, ReportCommand.class, PageCommand.class, CompareCommand.class, ExportCommand.class,
-              ParamCommand.class, InspectCommand.class, ShellCommand.class, ImportCommand.class),
+              "Fit a recording", QuickstartCommand.class, InspectCommand.class, ConvertCommand.class, FitCommand.class,
+              PerturbCommand.class, ReportCommand.class),
+          new Group(
+              "Work step by step", PlanCommand.class, InitCommand.class, TrainCommand.class, TestCommand.class, CompareCommand.class,
+              AnalyseCommand.class, SweepCommand.class, PlotCommand.class, PageCommand.class, ExportCommand.class, ImportCommand.class,
+              ParamCommand.class, ShellCommand.class),
           new Group(
               "Run a cluster", NodeCommand.class, CertsCommand.class, AccessCommand.class, NodesCommand.class, NodesCommand.Drain.class),
           new Group(
@@ -106,8 +111,8 @@ final class EntrainCommand implements Runnable {
       complete(command.getCommandSpec());
       line.addSubcommand(command);
     }
-    line.addSubcommand(new HelpCommand());
-    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, EntrainCommand::commandList);
+    line.addSubcommand(new ShowHelp());
+    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, false));
     return line;
   }
 
@@ -122,14 +127,25 @@ final class EntrainCommand implements Runnable {
     HelpSections.addTo(command);
   }
 
-  private static String commandList(Help help) {
+  /** {@code all}: whether each command is described, and not only those of the main path. */
+  private static String commandList(Help help, boolean all) {
     Map<Object, Help> commands = new HashMap<>();
     help.subcommands().values().forEach(command -> commands.put(command.commandSpec().userObject().getClass(), command));
     StringBuilder text = new StringBuilder();
     for (Group group : GROUPS) {
-      text.append(String.format("%n%s:%n", group.title)).append(table(help, group.commands.stream().map(commands::get).toList()));
+      List<Help> members = group.commands.stream().map(commands::get).toList();
+      text.append(String.format("%n%s:%n", group.title))
+          .append(all || group.equals(GROUPS.getFirst()) ? table(help, members) : names(help, members));
     }
     return text.toString();
+  }
+
+  private static TextTable names(Help help, List<Help> commands) {
+    TextTable table =
+        TextTable.forColumns(help.colorScheme(), new Column(help.commandSpec().usageMessage().width(), INDENT, Overflow.WRAP));
+    table.indentWrappedLines = 0;
+    table.addRowValues(commands.stream().map(command -> command.commandSpec().name()).collect(Collectors.joining(", ")));
+    return table;
   }
 
   private static TextTable table(Help help, List<Help> commands) {
@@ -164,6 +180,31 @@ final class EntrainCommand implements Runnable {
     @Override
     public String[] getVersion() {
       return new String[] {Release.signature(), "Java ${java.version} on ${os.name} ${os.arch}"};
+    }
+  }
+
+  /** Prints the help of a command, or a line for each one. */
+  @Command(name = "help", helpCommand = true, description = "Show the help of a command.")
+  static final class ShowHelp implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
+    boolean ownHelp;
+
+    @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "A command, or 'all' for a line about each one.")
+    private @Nullable String name;
+
+    @Override
+    public void run() {
+      CommandLine root = spec.root().commandLine();
+      boolean all = "all".equals(name);
+      CommandLine shown = name == null || all ? root : root.getSubcommands().get(name);
+      if (shown == null) {
+        throw new ParameterException(root, "Unknown subcommand '" + name + "'.");
+      }
+      root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, all));
+      shown.usage(root.getOut());
     }
   }
 

@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "fit",
     description = {
-      "Train a network on a recording, and show how much of it the network explains.",
-      "Does 'init', 'train', 'test' and 'compare' in one step, with parameters that follow from the recording. Training ends when trials "
-          + "without learning hardly become better."
+      "Train a network on a recording, and score it on held-out trials.",
+      "Does 'init', 'train', 'test' and 'compare' in one step, with parameters that follow from the recording. Training ends by early "
+          + "stopping, when simulations with frozen weights no longer improve."
     },
     exitCodeList = {ExitCode.OK_TEXT, ExitCode.FAILED_TEXT, ExitCode.BAD_INPUT_TEXT, ExitCode.INTERRUPTED_TEXT, ExitCode.ENDED_EARLY_TEXT},
     footer = {
@@ -51,7 +51,7 @@ final class FitCommand extends BaseCommand {
       names = "--fold",
       paramLabel = "K",
       converter = OptionConverters.NotNegative.class,
-      description = "Do not learn the trials of fold K, and use them to judge the network (default: 1 if there are folds; 0: learn all).")
+      description = "Hold out the trials of fold K, and score the network on them (default: 1 if there are folds; 0: train on all).")
   private @Nullable Integer fold;
 
   @Option(
@@ -64,13 +64,13 @@ final class FitCommand extends BaseCommand {
   @Option(
       names = "--excitatory",
       paramLabel = "CONDITION",
-      description = "Neurons that excite others, such as 'type == \"exc\"'; the others inhibit (default: the recording decides).")
+      description = "The excitatory neurons, such as 'type == \"exc\"'; the others inhibit (default: the recording decides).")
   private @Nullable String excitatory;
 
   @Option(
       names = "--no-couplings",
-      description = "Learn mean responses only, not how neurons influence each other in single trials. What such a network predicts for "
-          + "perturbations is not determined by the recording.")
+      description = "Fit the PSTHs only, without estimating functional connectivity from single trials. The weights are then not "
+          + "identifiable, so the network cannot predict perturbations.")
   private boolean withoutCouplings;
 
   @Option(

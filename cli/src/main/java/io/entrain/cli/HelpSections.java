@@ -20,7 +20,7 @@ final class HelpSections {
               new Section("Trials and units", "--align", "--window", "--by", "--folds", "--trials", "--keep-trials", "--keep-units"),
               new Section("Rates", "--bin", "--smooth"),
               new Section(
-                  "What the files do not say", "--source-bin", "--time-unit", "--sampling-rate", "--dataset", "--axes", "--values",
+                  "How to read the files", "--source-bin", "--time-unit", "--sampling-rate", "--dataset", "--axes", "--values",
                   "--first-number", "--mean-rate")),
           "init", List.of(
               new Section("Parameters", "--set", "--inputs"),

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "inspect",
     description = {
-      "Show what a file or folder is and what it contains.",
+      "Show the units, trials and events in a file or folder.",
       "Reads recordings of all formats that 'entrain convert' knows, data directories and their files."
     },
     footerHeading = "%nExamples:%n",
@@ -24,7 +24,7 @@ final class InspectCommand extends BaseCommand {
   @Mixin
   private SharedOptions.Output output;
 
-  @ArgGroup(validate = false, heading = "%nWhat the files do not say:%n")
+  @ArgGroup(validate = false, heading = "%nHow to read the files:%n")
   private ReadingArguments reading = new ReadingArguments();
 
   @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Predicts the effect of a perturbation, and says whether it can be believed. */
 @Command(
     name = "perturb",
-    description = "Predict the effect of silencing or driving neurons, with a verdict on it.",
+    description = "Silence or drive neurons, or cut synapses, and check the predicted effect.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain perturb my-network --silence 'area == \"ALM\"' --from 0.2s --to 0.6s",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Trains a small example network and draws figures. */
 @Command(
     name = "quickstart",
-    description = "Train and test a small example network, and draw figures.",
+    description = "Run a complete example: sinusoids, or with --recording two brain areas.",
     exitCodeList = {ExitCode.OK_TEXT, ExitCode.FAILED_TEXT, ExitCode.BAD_INPUT_TEXT, ExitCode.INTERRUPTED_TEXT, ExitCode.ENDED_EARLY_TEXT},
     footer = {"  entrain quickstart first-steps", "If it is interrupted, run the same command again to continue from the last checkpoint."})
 final class QuickstartCommand extends BaseCommand {

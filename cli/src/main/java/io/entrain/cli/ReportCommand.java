@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-      "Write all results as one HTML page that can be sent to others.",
+      "Write the results to one HTML file.",
       "It shows the learning curve, the fit of each neuron, activity, parameters and events. Browsers open it without a network, also on a "
           + "phone."
     },

@@ -35,7 +35,8 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("commands")
   void shouldListEachCommandOnOneLine(String command) {
-    assertThat(CommandRun.of("--help").out().lines()).anyMatch(line -> line.matches("  " + command + " +[A-Z].*\\."));
+    assertThat(CommandRun.succeed("help", "all").lines()).anyMatch(line -> line.matches("  " + command + " +[A-Z].*\\."));
+    assertThat(CommandRun.succeed("--help")).containsPattern("[ ]" + command + "\\b");
   }
 
   @Test
@@ -47,8 +48,14 @@ class HelpTest {
   }
 
   @Test
-  void shouldGroupCommands() {
-    assertThat(CommandRun.of("--help").out()).contains("Get started:", "Work on an experiment:", "Installation:");
+  void shouldDescribeOnlyTheCommandsOfTheMainPath() {
+    assertThat(CommandRun.succeed("--help").lines().filter(line -> line.matches("  [a-z]+ +[A-Z].*")).map(line -> line.split(" +", -1)[1]))
+        .containsExactly("quickstart", "inspect", "convert", "fit", "perturb", "report");
+  }
+
+  @Test
+  void shouldRefuseHelpForAnUnknownCommand() {
+    assertThat(CommandRun.of("help", "trian").code()).isEqualTo(ExitCode.BAD_INPUT);
   }
 
   @ParameterizedTest
