@@ -3,6 +3,7 @@ package io.entrain.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.comparison.ComparedRates;
 import io.entrain.metrics.PeristimulusHistogram;
 import io.entrain.metrics.PopulationRates;
 import io.entrain.metrics.SmoothingKernel;
@@ -10,6 +11,7 @@ import io.entrain.metrics.TestResults;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,12 +44,12 @@ final class RatesSection {
   /** Responses of a neuron in each task, Hz. */
   private record Responses(double[][] targetHz, double[][] modelHz) {}
 
-  /** The rates in the first {@code tasks} tasks. */
-  static ObjectNode of(TestResults results, int tasks) {
-    return new RatesSection(results, tasks).json();
+  /** The rates in the first {@code tasks} tasks. Those of held-out trials take the place of the targets. */
+  static ObjectNode of(TestResults results, int tasks, Optional<ComparedRates> heldOut) {
+    return new RatesSection(results, tasks).json(heldOut);
   }
 
-  private ObjectNode json() {
+  private ObjectNode json(Optional<ComparedRates> heldOut) {
     Map<Integer, Responses> responses = new TreeMap<>();
     results.overview().rates().ifPresent(rates -> {
       for (int index = 0; index < rates.neurons().length; index++) {
@@ -58,10 +60,15 @@ final class RatesSection {
       int position = index;
       responses.computeIfAbsent(results.neurons()[index], _ -> tested(position));
     }
+    heldOut.ifPresent(
+        rates -> responses.replaceAll(
+            (neuron, own) -> new Responses(
+                IntStream.range(0, tasks).mapToObj(task -> untilEnd(task, rates.recordedHz(task, neuron))).toArray(double[][]::new),
+                own.modelHz)));
     int columns = Math.min(MOST_COLUMNS, results.tasks().getFirst().rows());
     int most = Math.max(1, MOST_BYTES / (2 * tasks * columns));
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("columns", columns);
+    json.put("columns", columns).put("held_out", heldOut.isPresent());
     ArrayNode neurons = json.putArray("neurons");
     responses.entrySet().stream().limit(most).forEach(entry -> {
       Responses own = entry.getValue();

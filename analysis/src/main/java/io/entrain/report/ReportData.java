@@ -1,5 +1,7 @@
 package io.entrain.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,6 +9,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.SavedCheckpoint;
+import io.entrain.comparison.ComparedRates;
 import io.entrain.config.Parameter;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
@@ -15,6 +18,7 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
@@ -43,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReportData {
   private static final String COMPARISON = "comparison-variance.csv";
+  private static final String FIT = "fit.json";
   private static final String STIMULATIONS = "comparison-stimulations.csv";
   private static final String CHANGES = "comparison-changes.csv";
   private static final int MOST_CHANGES = 3000;
@@ -53,7 +58,8 @@ public final class ReportData {
   /** Files whose changes the page follows. Those that change with every loop are missing here. */
   private static final Pattern SHOWN =
       Pattern.compile(
-          "entrain\\.conf|test\\.h5|run\\.json|ckpt.*\\.json|" + Pattern.quote(COMPARISON) + "|" + Pattern.quote(ShardTimesFile.NAME));
+          "entrain\\.conf|test\\.h5|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
+              + Pattern.quote(COMPARISON) + "|" + Pattern.quote(ShardTimesFile.NAME));
 
   private final String program;
   private @Nullable TestFile lastTest;
@@ -64,7 +70,7 @@ public final class ReportData {
   }
 
   /** What the page shows of the last test that was read. The file is large, and seldom changes while a network is trained. */
-  private record TestFile(Path path, FileTime changed, ObjectNode section) {}
+  private record TestFile(Path path, List<FileTime> changed, ObjectNode section) {}
 
   /** Whether the page must be read anew if this file changes. */
   static boolean shows(String file) {
@@ -95,7 +101,7 @@ public final class ReportData {
       json.set("curve", curve(loops));
     }
     if (Files.exists(directory.resolve(TestResultsFile.NAME))) {
-      json.set("test", test(directory.resolve(TestResultsFile.NAME)));
+      json.set("test", test(directory));
     }
     List<SavedCheckpoint> saved = new CheckpointStore(directory, loaded.experiment().digest()).saved();
     if (!saved.isEmpty()) {
@@ -108,6 +114,9 @@ public final class ReportData {
     }
     if (Files.exists(directory.resolve(COMPARISON))) {
       json.set("comparison", table(AttributeCsv.read(directory.resolve(COMPARISON))));
+    }
+    if (Files.exists(directory.resolve(FIT))) {
+      json.set("fit", fit(directory.resolve(FIT)));
     }
     if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {
       json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));
@@ -122,15 +131,26 @@ public final class ReportData {
     return json;
   }
 
-  private synchronized ObjectNode test(Path file) {
+  private synchronized ObjectNode test(Path directory) {
+    Path file = directory.resolve(TestResultsFile.NAME);
     try {
-      FileTime changed = Files.getLastModifiedTime(file);
+      Path rates = directory.resolve(ComparedRates.FILE);
+      List<FileTime> changed = List.of(Files.getLastModifiedTime(file), Files.getLastModifiedTime(Files.exists(rates) ? rates : file));
       TestFile known = lastTest;
       if (known == null || !known.path.equals(file) || !known.changed.equals(changed)) {
-        known = new TestFile(file, changed, new TestSection(TestResultsFile.read(file)).json());
+        TestResults results = TestResultsFile.read(file);
+        known = new TestFile(file, changed, new TestSection(results).json(ComparedRates.heldOut(directory, results)));
         lastTest = known;
       }
       return known.section;
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+
+  private static JsonNode fit(Path file) {
+    try {
+      return new ObjectMapper().readTree(file.toFile());
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }

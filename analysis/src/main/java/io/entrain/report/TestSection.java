@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.ComparedRates;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** What the page shows of the last test. */
@@ -36,7 +38,7 @@ final class TestSection {
     this.results = results;
   }
 
-  ObjectNode json() {
+  ObjectNode json(Optional<ComparedRates> heldOut) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("loop", results.checkpointLoop());
     json.put("trials", results.trials());
@@ -58,7 +60,7 @@ final class TestSection {
     results.overview().rates().ifPresent(rates -> json.set("population", OverviewSection.population(results, rates, MOST_TASKS)));
     results.overview().weights().ifPresent(weights -> json.set("weights", OverviewSection.weights(weights)));
     json.set("traces", traces());
-    json.set("rates", RatesSection.of(results, shownTasks().size()));
+    json.set("rates", RatesSection.of(results, shownTasks().size(), heldOut));
     return json;
   }
 

@@ -4,10 +4,10 @@ const Raster = ({ title, trials, from, to, marks }) => {
   const paint = (pen, width, height) => {
     const row = height / trials.length;
     pen.fillStyle = color("model");
-    trials.forEach((trial, index) => trial.forEach(time =>
+    trials.forEach((trial, index) => trial.filter(time => time >= from).forEach(time =>
       pen.fillRect((time - from) / (to - from) * width - .8, (index + .1) * row, 1.6, Math.max(1, row * .8))));
   };
-  return html`<${TimeFigure} title=${title} label=${`${trials.reduce((sum, trial) => sum + trial.length, 0)} spikes in ${trials.length} trials`}
+  return html`<${TimeFigure} title=${title} label=${`${trials.reduce((sum, trial) => sum + trial.filter(time => time >= from).length, 0)} spikes in ${trials.length} trials`}
     from=${from} to=${to} marks=${marks} paint=${paint} drawn=${trials} height=${276}
     y=${{ label: "trial", ticks: trials.length > 1 ? [1, trials.length] : [1] }} />`;
 };
@@ -20,7 +20,7 @@ const Activity = ({ chosen, choose }) => {
   const { traces, rates, recorded, neurons, trials, targets } = data.test;
   const current = [traces.neurons, rates.neurons].flat().find(each => each.neuron === chosen)?.neuron ?? traces.neurons[0].neuron;
   const trace = traces.neurons.find(each => each.neuron === current);
-  const source = targets === "recorded" ? "recorded" : "predicted from the target";
+  const source = rates.held_out ? "held-out trials" : targets === "recorded" ? "training trials" : "predicted from the target";
   const own = rates.neurons.find(each => each.neuron === current);
   const highest = 1.05 * own?.highest || 1;
   const curves = useMemo(() => {
@@ -45,14 +45,15 @@ const Activity = ({ chosen, choose }) => {
   const marks = task => Object.values(events).map(times => times[task]);
   const explained = neuron => {
     const row = neurons?.neuron.indexOf(neuron) ?? -1;
-    return neurons?.explained[row] == null ? "" : `, ${percent(neurons.explained[row])} explained`;
+    return neurons?.explained[row] == null ? "" : `, ${percent(neurons.explained[row])} of its target explained`;
   };
   const name = neuron => traces.neurons.find(each => each.neuron === neuron)?.name ?? `neuron ${neuron}`;
   const all = [...new Set([...traces.neurons, ...rates.neurons].map(each => each.neuron))];
   return html`<section id="activity"><h2>Activity</h2>
     <div class="bar"><label>Neuron <select value=${current} onChange=${event => choose(Number(event.target.value))}>
       ${all.map(neuron => html`<option value=${neuron}>${name(neuron)}${explained(neuron)}</option>`)}</select></label></div>
-    <p class="soft">Mean firing rate of the network over ${trials} trials, beside the ${source} one; both are smoothed in the same way.</p>
+    <p class="soft">Mean firing rate of the network over ${trials} trials, beside the ${targets === "recorded" ? "PSTH of the " + source : "rate " + source}.
+      Both are smoothed in the same way. The target of the synaptic current is what the network was trained on.</p>
     <div class="charts">${curves.map((lines, task) => html`
       <${Chart} title=${withTask("Firing rate", task)} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, highest]}
         marks=${marks(task).map(time => time + startMs())} />`)}
@@ -60,7 +61,7 @@ const Activity = ({ chosen, choose }) => {
     <div class="charts">${tasks.map((lines, task) => html`
       <${Chart} title=${withTask("Synaptic current", task)} lines=${lines} x=${timeLabel()} y="current (a.u.)"
         marks=${marks(task).map(time => time + startMs())} />
-      <${Raster} title=${withTask("Spikes in single trials", task)} trials=${trace.tasks[task].spikes} from=${traces.from_ms}
+      <${Raster} title=${withTask("Spikes in single trials", task)} trials=${trace.tasks[task].spikes} from=${recorded ? 0 : traces.from_ms}
         to=${traces.to_ms} marks=${marks(task)} />`)}
     </div>
     <p class="soft">${Object.keys(events).length > 0 && `Vertical lines: ${dashed(events)}. `}Currents have no unit; by default, the threshold

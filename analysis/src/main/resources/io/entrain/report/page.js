@@ -14,15 +14,22 @@ const Page = () => {
     section.tabIndex = -1;
     section.focus({ preventScroll: true });
   };
-  const { test } = data;
-  const sections = [
+  const { test, comparison } = data;
+  const training = [
     data.curve && ["learning", "Learning", html`<${Learning} />`],
     test?.neurons && ["neurons", "Neurons", html`<${Neurons} chosen=${chosen} choose=${choose} />`],
-    test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
+  ];
+  const results = [
     data.perturbations && ["perturbations", "Perturbations", html`<${Perturbations} />`],
     data.stimulations && ["stimulations", "Stimulations", html`<${Stimulations} />`],
-    test?.population && ["population", "Population", html`<${Population} />`],
+    test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
     test?.weights && ["weights", "Weights", html`<${Weights} />`],
+  ];
+  const population = test?.population && ["population", "Population", html`<${Population} />`];
+  // If there is a recording to compare with, the fit to the training targets is only a diagnostic.
+  const sections = [
+    ...(comparison ? [...results, ["training", "Training targets", html`<${TrainingScore} />`], population, ...training]
+      : [...training, ...results, population]),
     data.curve && ["time", "Time", html`<${Time} />`],
     data.checkpoints && ["checkpoints", "Checkpoints", html`<${Checkpoints} />`],
     ["parameters", "Parameters", html`<${Parameters} />`],
@@ -32,5 +39,5 @@ const Page = () => {
   return html`<h1>${data.name}</h1>
     <p class="soft">${data.neurons} neurons${data.feed_forward ? ` and ${data.feed_forward} feed-forward neurons` : ""}, ${data.program}</p>
     <nav aria-label="Sections">${sections.map(([id, title]) => html`<a href=${"#" + id} onClick=${event => go(event, id)}>${title}</a>`)}</nav>
-    <${Score} />${sections.map(([, , section]) => section)}`;
+    <${comparison ? Score : TrainingScore} /><${Verdicts} />${sections.map(([, , section]) => section)}`;
 };

@@ -10,29 +10,61 @@ const withError = (value, error) => {
 /** Shares that are uncertain by this many percent say nothing. */
 const MOST_ERROR = 50;
 
-/** The main results as numbers, with what they mean. */
+/** A message of a job, with its options spelled as on the command line. */
+const withFlags = text => text.replace(/`(\w+)`/g, (_, name) => "--" + name.replaceAll("_", "-"));
+
+/** What `fit` has concluded, unless the results are those of another checkpoint. */
+const Verdicts = () => {
+  const { fit, test } = data;
+  if (!fit || fit.checkpoint_loop !== test?.loop) {
+    return null;
+  }
+  const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
+  const others = fit.warnings.filter(warning => warning !== doubt && warning.kind !== "run");
+  const score = fit.single_trials;
+  return html`<section id="verdicts">
+    ${fit.verdict && html`<p>${withFlags(fit.verdict.text)}</p>`}
+    ${doubt ? html`<p class="problem"><strong>Connectivity check: ${score ? "failed" : "not possible"}.</strong>${" "}
+      ${withFlags(doubt.message)}</p>`
+    : score && html`<p><strong>Connectivity check: passed.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
+      ${" "}(shuffle control ${fixed(score.chance, 3)}). Shared input from unrecorded neurons can also produce this result.</p>`}
+    ${others.map(warning => html`<p class="soft">Note: ${withFlags(warning.message)}</p>`)}</section>`;
+};
+
+/** The score in the recorded trials, which are the held-out ones if there are any, beside its baseline. */
 const Score = () => {
-  const { test, curve, comparison } = data;
-  const groups = comparison?.group ?? [];
+  const { comparison } = data;
+  const groups = comparison.group;
   const known = groups.map((_, row) => row).filter(row => comparison.explained[row] !== "");
-  const main = known.find(row => groups[row].startsWith("held out")) ?? known[0];
+  const heldOut = known.find(row => groups[row].startsWith("held out"));
+  const main = heldOut ?? known[0];
   const share = (value, error) => Number(error) >= MOST_ERROR ? "–" : withError(value, error);
   const baseline = main != null && comparison.psth_explained?.[main];
   return html`<section class="cards" id="score">
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
-      of the recorded responses is explained by the network, without noise, ± standard error (${groups[main]}). 100 % would mean equal
-      firing rates at all times<//>`}
+      <b>Network:</b> noise-corrected R² ± standard error (${groups[main]}). 100 % would mean equal firing rates at all
+      times.${heldOut == null && " The network may have been trained on these trials."}<//>`}
     ${baseline && html`<${Card} value=${share(baseline, comparison.psth_explained_error[main])}>
-      is explained by the mean of the fitted trials: what a good network can reach with these data<//>`}
+      <b>Baseline:</b> the same for the PSTH of the training trials, which needs no model.<//>`}
+  </section>`;
+};
+
+/** How well the network follows the currents that it was trained on. */
+const TrainingScore = () => {
+  const { test, curve, comparison } = data;
+  return html`<section id="training">${comparison && html`<h2>Fit to the training targets</h2>
+    <p class="soft">The targets are synaptic currents, computed from the training trials. The scores from here on show whether training has
+      worked, not how well the network predicts other trials.</p>`}
+    <div class="cards">
     ${test && html`<${Card} value=${percent(mean(test.tasks.map(task => task.explained)))}>
-      of the variance of the ${test.targets} targets, explained in ${test.trials} trials without learning. The targets are the currents that
-      the network has learned; 0 % is what constant currents reach<//>`}
+      of the variance of the ${test.targets} training targets, explained in ${test.trials} trials with frozen weights. 0 % is what constant
+      currents reach<//>`}
     ${test && html`<${Card} value=${short(mean(test.tasks.map(task => task.correlation)))}>
       correlation of the mean current with its target, mean over neurons. 1 would mean equal shapes, whatever their sizes<//>`}
     ${test && html`<${Card} value=${short(mean(test.tasks.map(task => task.rate_hz))) + " Hz"}>mean firing rate of all neurons<//>`}
     ${curve && html`<${Card} value=${curve.loops}>${curve.loops === 1 ? "loop" : "loops"} of training, one trial each: ${duration(curve.seconds)}<//>`}
-  </section>
-  ${curve && !test && html`<p>To see how well each neuron follows its target, and what it does, test the network:${" "}
-    <code>entrain test DIR</code></p>`}
-  ${!curve && html`<p>This network has not been trained yet.</p>`}`;
+    </div>
+    ${curve && !test && html`<p>To see how well each neuron follows its target, and what it does, test the network:${" "}
+      <code>entrain test DIR</code></p>`}
+    ${!curve && html`<p>This network has not been trained yet.</p>`}</section>`;
 };

@@ -13,8 +13,8 @@ const Stimulations = () => {
       not learned, and in the network, whose stimulated neurons fire as they were recorded.</p>
     <div class="charts">${panels.map((lines, row) => html`<${Chart} title=${stimulations.stimulation[row]
       + (stimulations.learned[row] === "no" ? ", not learned" : "")} lines=${lines} x="recorded change (Hz)" y="network (Hz)" />`)}</div>
-    <${Table} columns=${[{ name: "stimulation", wide: true }, ...["trials", "mean change (Hz)", "recorded (Hz)", "correlation", "at most",
-      "by chance"].map(name => ({ name, number: true }))]}
+    <${Table} columns=${[{ name: "stimulation", wide: true }, ...["trials", "mean change (Hz)", "recorded (Hz)", "correlation", "noise ceiling",
+      "shuffle control"].map(name => ({ name, number: true }))]}
       rows=${stimulations.stimulation.map((name, row) => [name, stimulations.trials[row],
         ...["network_hz", "recorded_hz", "correlation", "ceiling", "chance"].map(column => fixed(value(column, row), 2))])} />
   </section>`;

@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.Baseline;
+import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.LearnedRates;
@@ -10,7 +11,9 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.expression.ValueText;
+import io.entrain.config.loading.ConfigLoader;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
@@ -32,6 +35,7 @@ import io.entrain.recording.Stimulation;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -125,14 +129,19 @@ public final class CompareJob {
     boolean unverified = fold > 0 && !heldOut;
     ComparisonResults results = compare(
         spikes, model, recorded, fold, MeanOfOtherTrials.of(model, recorded, binMs, fold),
-        unverified ? "mean of the other folds (PSTH)" : "mean of the fitted trials (PSTH)",
+        unverified ? "PSTH of the other folds" : "PSTH of the training trials",
         StimulationEffect.of(allModel, allRecorded, fold, stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     int loop = testedLoop(spikes);
     int heldOutFold = heldOut ? fold : 0;
     Optional<SingleTrialScore> singleTrials =
         new SingleTrialCheck(directory, recording, heldOutFold, results.score().isPoor()).run(loop, reporter);
-    List<Path> files = ComparisonTables.write(results, directory);
+    List<Path> files = new ArrayList<>(ComparisonTables.write(results, directory));
+    RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).ifPresent(trials -> {
+      ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
+      ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.smoothing());
+      files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(directory, config.digest()));
+    });
     return new Result(results, loop, heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
   }
 

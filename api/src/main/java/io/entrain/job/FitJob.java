@@ -8,6 +8,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.conversion.RecordedNetwork;
 import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.AtomicFile;
@@ -122,7 +123,8 @@ public final class FitJob {
       List<Path> files) {}
 
   /** What the other files of a fit do not say, for programs that open the directory later. */
-  private record Summary(int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, List<Warning> warnings) {}
+  private record Summary(
+      int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials, List<Warning> warnings) {}
 
   private static final String SUMMARY = "fit.json";
 
@@ -158,7 +160,9 @@ public final class FitJob {
     reporter.report(training);
     Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, heldOutFold)) : Optional.empty();
     evaluation.ifPresent(scored -> {
-      Summary summary = new Summary(1, scored.loop(), scored.verdict().orElse(null), reporter.warnings());
+      Summary summary = new Summary(
+          1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
+          reporter.warnings());
       AtomicFile.writeText(directory.path().resolve(SUMMARY), Json.of(summary).toPrettyString() + "\n");
     });
     return new Result(evaluation, reporter.warnings());

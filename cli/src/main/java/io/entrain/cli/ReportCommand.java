@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
     name = "report",
     description = {
       "Write the results to one HTML file.",
-      "It shows the learning curve, the fit of each neuron, activity, parameters and events. Browsers open it without a network, also on a "
-          + "phone."
+      "It shows held-out scores, verdicts, perturbations, activity, the learning curve and parameters. Browsers open it offline."
     },
     footer = {"  entrain report my-data", "  entrain report new-data --compare-with old-data -o comparison.html"})
 final class ReportCommand extends BaseCommand {

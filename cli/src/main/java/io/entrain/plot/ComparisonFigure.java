@@ -58,7 +58,7 @@ public final class ComparisonFigure {
             new PanelGrid.Panel(
                 title("CV of intervals", comparison.recorded().intervalCv()), null, both(comparison, SpikeStatistics::intervalCv)),
             new PanelGrid.Panel(title("Fano factor", comparison.recorded().fano()), null, both(comparison, SpikeStatistics::fano)),
-            new PanelGrid.Panel("correlation of counts", null, both(comparison, SpikeStatistics::countCorrelations)),
+            new PanelGrid.Panel("noise correlation", null, both(comparison, SpikeStatistics::countCorrelations)),
             new PanelGrid.Panel("correlation of responses", null, correlation.finish(PERCENT, MAX_TICKS)),
             new PanelGrid.Panel(title("bits per spike", comparison.bitsPerSpike()), null, bits.finish(PERCENT, MAX_TICKS)));
     Legend legend =
@@ -66,7 +66,7 @@ public final class ComparisonFigure {
             List.of(
                 Legend.Entry.line("network", Theme.LINE, Theme.BLUE),
                 Legend.Entry.line("recording", Theme.LINE, Theme.BLACK),
-                Legend.Entry.line("highest correlation to be expected", Theme.LINE, Theme.ORANGE)));
+                Legend.Entry.line("noise ceiling", Theme.LINE, Theme.ORANGE)));
     PanelGrid distributions = new PanelGrid(panels, 2, 3, legend, "neurons or pairs with a lower value (%)", null);
     double top = STRIPS + BAR_HEIGHT * shares.size();
     Figure.Page page = (canvas, area) -> {
@@ -110,7 +110,7 @@ public final class ComparisonFigure {
       entries.add(Legend.Entry.line("by the " + baseline, Theme.LINE, Theme.ORANGE));
     }
     PanelGrid.Panel panel = new PanelGrid.Panel(null, null, plot.finishNamed(NiceScale.exactly(0, highest + 5, 7), names));
-    return new PanelGrid(List.of(panel), 1, 1, new Legend(entries), "share of the signal (%), \u00b1 s.e.", null);
+    return new PanelGrid(List.of(panel), 1, 1, new Legend(entries), "noise-corrected R\u00b2 (%), \u00b1 s.e.", null);
   }
 
   private static void addError(CurvePlot plot, double value, double error, double row) {

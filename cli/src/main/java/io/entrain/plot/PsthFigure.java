@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.comparison.ComparedRates;
 import io.entrain.metrics.PeristimulusHistogram;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SmoothedRates;
@@ -10,8 +11,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jfree.chart.plot.XYPlot;
+import org.jspecify.annotations.Nullable;
 
-/** Peri-stimulus time histogram of each neuron over the test trials, with its standard error, and the target rate. */
+/**
+ * Peri-stimulus time histogram of each neuron over the test trials, with its standard error, and the target rate. If the rates of held-out
+ * trials are known, they take the place of the target, which is drawn in grey.
+ */
 final class PsthFigure {
   private static final int MAX_TICKS = 4;
 
@@ -19,29 +24,36 @@ final class PsthFigure {
   private static final double BIN_MS = 50;
 
   private static final String REACHED = "from the current reached";
+  private static final String TRAINING = "training trials";
 
   private PsthFigure() {}
 
   /** One panel for each neuron at {@code positions} in the results. */
-  static Figure of(TestResults results, int task, int[] positions) {
+  static Figure of(TestResults results, @Nullable ComparedRates heldOut, int task, int[] positions) {
     TimeAxis time = TimeAxis.ofTraining(results);
-    var frame = new NeuronPages.Frame(legend(results, time), time.label(), "firing rate (Hz)");
+    var frame = new NeuronPages.Frame(legend(results, heldOut != null, time), time.label(), "firing rate (Hz)");
     return NeuronPages.figure(
-        "Peri-stimulus time histograms", results, task, positions, neuron -> panel(results, task, neuron, time), frame);
+        "Peri-stimulus time histograms", results, task, positions, neuron -> panel(results, heldOut, task, neuron, time), frame);
   }
 
-  static PanelGrid.Panel panel(TestResults results, int task, int neuron, TimeAxis time) {
+  static PanelGrid.Panel panel(TestResults results, @Nullable ComparedRates heldOut, int task, int neuron, TimeAxis time) {
     return results.overview().recorded()
-        .map(recorded -> smoothed(results, task, neuron, time, recorded))
+        .map(recorded -> smoothed(results, heldOut, task, neuron, time, recorded))
         .orElseGet(() -> binned(results, task, neuron, time));
   }
 
   /** The model, smoothed as the recorded rate. */
-  private static PanelGrid.Panel smoothed(TestResults results, int task, int neuron, TimeAxis time, RecordedTrials recorded) {
+  private static PanelGrid.Panel smoothed(
+      TestResults results, @Nullable ComparedRates heldOut, int task, int neuron, TimeAxis time, RecordedTrials recorded) {
     SmoothedRates model = SmoothedRates.of(results, task, neuron, recorded.smoothing());
     double[] rate = recorded.untilEnd(task, results.tasks().get(task).targetRateHz(neuron), results.timing().learnEveryMs());
     double[] x = time.fromMs(model.timesMs());
-    CurvePlot curves = curves(results, x, model.meanHz(), model.semHz()).line(source(results), x, rate, Theme.LINE, Theme.BLACK);
+    CurvePlot curves = curves(results, x, model.meanHz(), model.semHz());
+    if (heldOut != null) {
+      curves.line(TRAINING, x, rate, Theme.THIN_LINE, Theme.DARK_GREY);
+      rate = recorded.untilEnd(task, heldOut.recordedHz(task, results.neurons()[neuron]), results.timing().learnEveryMs());
+    }
+    curves.line(source(results), x, rate, Theme.LINE, Theme.BLACK);
     String title = NeuronPages.title(results, neuron, rate, model.meanHz());
     XYPlot plot = curves.finishFromZero(time.scale(), MAX_TICKS);
     time.mark(plot, task);
@@ -82,10 +94,13 @@ final class PsthFigure {
     return means;
   }
 
-  static Legend legend(TestResults results, TimeAxis time) {
+  static Legend legend(TestResults results, boolean heldOut, TimeAxis time) {
     String model = results.trials() == 1 ? "model, 1 trial" : "model, mean of " + results.trials() + " trials \u00b1 s.e.m.";
-    String target = source(results) + (results.overview().recorded().isPresent() ? " in the fitted trials, smoothed" : "");
+    String target = heldOut ? "held-out trials" : results.overview().recorded().isPresent() ? TRAINING : source(results);
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(target, Theme.LINE, Theme.BLACK)));
+    if (heldOut) {
+      entries.add(Legend.Entry.line(TRAINING, Theme.THIN_LINE, Theme.DARK_GREY));
+    }
     if (RateOfCurrent.isKnown(results)) {
       entries.add(Legend.Entry.line(REACHED, Theme.DASHED_LINE, Theme.BLACK));
     }

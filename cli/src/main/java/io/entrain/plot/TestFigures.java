@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.comparison.ComparedRates;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
@@ -38,14 +39,21 @@ public final class TestFigures {
     int[] positions = positions(results, neurons);
     int[] shown = results.overview().shown();
     int[] drawn = neurons == null && shown.length > 0 ? SmoothedRates.bestFirst(results, positions(results, shown)) : positions;
+    ComparedRates heldOut = ComparedRates.heldOut(directory, results).orElse(null);
     List<Path> files = new ArrayList<>();
     for (int task = 0; task < results.tasks().size(); task++) {
-      for (Kind kind : Kind.values()) {
-        if (kind == Kind.SOURCES && results.tasks().get(task).sources().isEmpty()) {
-          continue;
-        }
-        String name = kind.name + "-task" + (task + 1);
-        add(files, kind.figure.make(results, task, drawn), kind.table.make(results, task, positions), directory, name, format);
+      String suffix = "-task" + (task + 1);
+      add(
+          files, SynapticInputFigure.of(results, task, drawn), TrialTables.currents(results, task, positions), directory,
+          "syninput" + suffix, format);
+      add(
+          files, PsthFigure.of(results, heldOut, task, drawn), TrialTables.psth(results, task, positions), directory, "psth" + suffix,
+          format);
+      add(files, RasterFigure.of(results, task, drawn), TrialTables.spikes(results, task, positions), directory, "raster" + suffix, format);
+      if (!results.tasks().get(task).sources().isEmpty()) {
+        add(
+            files, SourceCurrentsFigure.of(results, task, drawn), TrialTables.sources(results, task, positions), directory,
+            "sources" + suffix, format);
       }
     }
     results.overview().rates().ifPresent(
@@ -100,27 +108,5 @@ public final class TestFigures {
 
   private static String run(int first, int last) {
     return first == last ? Integer.toString(first) : first + ":" + last;
-  }
-
-  private enum Kind {
-    CURRENTS("syninput", SynapticInputFigure::of, TrialTables::currents),
-    RATES("psth", PsthFigure::of, TrialTables::psth),
-    SPIKES("raster", RasterFigure::of, TrialTables::spikes),
-    SOURCES("sources", SourceCurrentsFigure::of, TrialTables::sources);
-
-    private final String name;
-    private final Maker<Figure> figure;
-    private final Maker<CsvTable> table;
-
-    Kind(String name, Maker<Figure> figure, Maker<CsvTable> table) {
-      this.name = name;
-      this.figure = figure;
-      this.table = table;
-    }
-  }
-
-  @FunctionalInterface
-  private interface Maker<T> {
-    T make(TestResults results, int task, int[] positions);
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.comparison.ComparedRates;
 import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.TestResults;
 import io.entrain.plot.PanelGrid.Panel;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.Range;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one figure that shows what a network has learned: recorded and model rates of neurons that are neither the best nor the worst fitted
@@ -38,10 +40,10 @@ public final class TypicalNeuronsFigure {
    * @throws FigureException if this machine cannot draw
    */
   public static Path write(TestResults results, Path directory, Format format) {
-    return of(results).write(directory.resolve(NAME), format).getFirst();
+    return of(results, ComparedRates.heldOut(directory, results).orElse(null)).write(directory.resolve(NAME), format).getFirst();
   }
 
-  static Figure of(TestResults results) {
+  static Figure of(TestResults results, @Nullable ComparedRates heldOut) {
     int[] neurons = typical(results);
     int tasks = Math.min(MOST_TASKS, results.tasks().size());
     TimeAxis time = TimeAxis.ofTraining(results);
@@ -49,7 +51,7 @@ public final class TypicalNeuronsFigure {
     for (int neuron : neurons) {
       List<XYPlot> plots = new ArrayList<>();
       for (int task = 0; task < tasks; task++) {
-        plots.add(PsthFigure.panel(results, task, neuron, time).plot());
+        plots.add(PsthFigure.panel(results, heldOut, task, neuron, time).plot());
       }
       double highest = plots.stream().map(plot -> plot.getRangeAxis().getRange()).mapToDouble(Range::getUpperBound).max().orElse(1);
       for (int task = 0; task < tasks; task++) {
@@ -59,7 +61,7 @@ public final class TypicalNeuronsFigure {
       }
     }
     PanelGrid grid =
-        new PanelGrid(panels, tasks, neurons.length, PsthFigure.legend(results, time), time.label(), "firing rate (Hz)");
+        new PanelGrid(panels, tasks, neurons.length, PsthFigure.legend(results, heldOut != null, time), time.label(), "firing rate (Hz)");
     int all = results.tasks().size();
     CaptionedPage page =
         new CaptionedPage(all > tasks ? List.of(tasks + " of " + all + " conditions; the figures test-psth show all") : List.of(), grid);

@@ -74,6 +74,6 @@ final class PsthFigureTest {
   }
 
   private static PanelGrid.Panel panel(TestResults results, int neuron) {
-    return PsthFigure.panel(results, 0, neuron, TimeAxis.ofTraining(results));
+    return PsthFigure.panel(results, null, 0, neuron, TimeAxis.ofTraining(results));
   }
 }
