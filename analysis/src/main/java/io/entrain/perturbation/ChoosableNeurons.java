@@ -72,7 +72,7 @@ final class ChoosableNeurons {
       IntStream.range(0, end).filter(neuron -> matches[neuron]).forEach(chosen::set);
     }
     if (chosen.isEmpty()) {
-      throw new ConfigException(option + " " + condition + ": holds for no neuron" + valuesOfColumns(condition));
+      throw new ConfigException(option + " " + condition + ": selects no neuron" + valuesOfColumns(condition));
     }
     return chosen;
   }

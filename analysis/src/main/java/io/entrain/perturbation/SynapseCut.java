@@ -31,7 +31,7 @@ final class SynapseCut {
     staticSynapses = uncut == null ? null : new SynapseTable(uncut.rows(), uncut.offsets(), uncut.partners(), copy(uncut.weights()));
     synapses = cutStatic() + countPlastic();
     if (synapses == 0) {
-      throw new ConfigException(option + ": holds for no synapse");
+      throw new ConfigException(option + ": selects no synapse");
     }
   }
 

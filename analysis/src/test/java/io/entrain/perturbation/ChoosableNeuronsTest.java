@@ -52,6 +52,6 @@ class ChoosableNeuronsTest {
   @Test
   void shouldRefuseAConditionThatHoldsForNoNeuron() {
     assertThatThrownBy(() -> neurons.matching("--silence", "neuron > 6")).isInstanceOf(ConfigException.class)
-        .hasMessage("--silence neuron > 6: holds for no neuron");
+        .hasMessage("--silence neuron > 6: selects no neuron");
   }
 }

@@ -122,6 +122,9 @@ public final class FitJob {
       boolean misaligned,
       List<Path> files) {}
 
+  /** The fit begins, with this recording. */
+  public record Started(Session session, RecordedTrials trials) implements JobEvent {}
+
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials, List<Warning> warnings) {}
@@ -150,13 +153,13 @@ public final class FitJob {
   }
 
   private Result run() {
+    reporter.report(new Started(session, trials));
     OptionalInt heldOutFold = new FitPreparation(request, session, reporter).prepare();
     ExperimentDirectory directory =
         ExperimentDirectory.local(request.directory(), ConfigLoader.inspect(request.directory(), request.allSettings()));
     Experiment.requireInitialised(directory);
-    List<String> conditions = directory.files().ofTrainedTasks(trials.conditions());
-    TrainJob.Result training =
-        TrainJob.run(new TrainJob.Request(directory.path(), trainOptions(conditions.size()), true), conditions, reporter.context());
+    int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
+    TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), trainOptions(tasks), true), reporter.context());
     reporter.report(training);
     Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, heldOutFold)) : Optional.empty();
     evaluation.ifPresent(scored -> {

@@ -104,7 +104,7 @@ public record FitVerdict(Limit limit, String text) {
   /** The limit of a fit whose held-out score is known well enough. */
   private static FitVerdict againstBaseline(
       VarianceShare score, Comparison comparison, Optional<RecordedTrials> trials, Inputs inputs, boolean coupled) {
-    String mean = String.format(Locale.ROOT, "the mean of the fitted trials explains %.0f %%", 100 * score.explainedByMean().value());
+    String mean = String.format(Locale.ROOT, "the PSTH baseline explains %.0f %%", 100 * score.explainedByMean().value());
     Share missing = comparison.variances().missing();
     boolean fallsShort = missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error());
     if (inputs == Inputs.CUES && fallsShort) {

@@ -27,12 +27,8 @@ public final class TrainJob implements TrainingListener {
    */
   public record Result(List<LoopSummary> loops, boolean complete, Backend backend, List<Warning> warnings) implements JobEvent {}
 
-  /**
-   * Training begins.
-   *
-   * @param conditions what the trials of each task have in common; empty if it is not known
-   */
-  public record Started(Request request, List<String> conditions) implements JobEvent {}
+  /** Training begins. */
+  public record Started(Request request) implements JobEvent {}
 
   private final Request request;
   private final Reporter reporter;
@@ -45,14 +41,10 @@ public final class TrainJob implements TrainingListener {
   }
 
   public static Result run(Request request, JobContext context) {
-    return run(request, List.of(), context);
-  }
-
-  static Result run(Request request, List<String> conditions, JobContext context) {
     TrainJob job = new TrainJob(request, context);
     ExperimentConfig config = ExperimentDirectory.open(request.directory()).loaded().experiment();
     Backend backend = HardwareChoice.backend(context.gpus(), request.directory(), true, job.reporter);
-    job.reporter.report(new Started(request, conditions));
+    job.reporter.report(new Started(request));
     job.reporter.advanced(Reporter.TRAINING, 0, request.options().loops());
     List<LoopSummary> loops = context.trainer().train(request, backend, context.threadsFor(config), job);
     return new Result(loops, job.isComplete(loops), backend, job.reporter.warnings());

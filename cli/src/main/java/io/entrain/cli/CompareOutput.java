@@ -41,7 +41,7 @@ final class CompareOutput {
         score -> screen.detail(
             String.format(
                 Locale.ROOT,
-                "correlation of fluctuations in held-out trials with those that the weights predict: %.3f (by chance %.3f); "
+                "correlation of fluctuations in held-out trials with those that the weights predict: %.3f (shuffle control %.3f); "
                     + "couplings estimated from the recording reach %.3f",
                 score.network(), score.chance(), score.couplings())));
     console.endStep();
@@ -69,7 +69,7 @@ final class CompareOutput {
     if (effects.isEmpty()) {
       return;
     }
-    TextTable table = new TextTable("STIMULATION", "TRIALS", "CHANGE (HZ)", "RECORDED", "CORRELATION", "AT MOST", "BY CHANCE");
+    TextTable table = new TextTable("STIMULATION", "TRIALS", "CHANGE (HZ)", "RECORDED", "CORRELATION", "CEILING", "SHUFFLED");
     for (StimulationEffect effect : effects) {
       table.add(
           SafeText.printable(effect.name()) + (effect.learned() ? "" : " (not learned)"), String.valueOf(effect.trials()),
@@ -84,7 +84,7 @@ final class CompareOutput {
     Comparison comparison = results.comparison();
     InputBalance balance = results.balance();
     List<VarianceShare> shares = results.shares();
-    TextTable table = new TextTable("MEDIAN", "NETWORK", "RECORDING", "DISTANCE");
+    TextTable table = new TextTable("MEDIAN", "NETWORK", "RECORDING", "KS STATISTIC");
     add(table, "firing rate (Hz)", comparison, SpikeStatistics::ratesHz);
     add(table, "CV of intervals", comparison, SpikeStatistics::intervalCv);
     add(table, "Fano factor", comparison, SpikeStatistics::fano);
@@ -125,13 +125,13 @@ final class CompareOutput {
             String.valueOf(share.trialCount()), share.neurons() + " (" + share.neuronCount() + ")", percent(share.explained()),
             percent(share.explainedByMean())));
     if (baseline.rows() > 0) {
-      baseline.lines().forEach(screen::line);
+      baseline.lines().forEach(screen::detail);
     }
     if (shares.stream().allMatch(share -> Double.isNaN(share.explained().value()))) {
-      screen.line(
+      screen.text(
           "the explained variance is not known: it needs two trials of the network and of a recorded task, with more than noise");
     }
-    screen.detail("DISTANCE is 0 if a measure has the same distribution in network and recording, and 1 if they do not overlap");
+    screen.detail("The Kolmogorov-Smirnov (KS) statistic is 0 for equal distributions, and 1 if they do not overlap.");
   }
 
   private static void add(TextTable table, String name, Comparison comparison, Function<SpikeStatistics, double[]> measure) {
@@ -148,7 +148,7 @@ final class CompareOutput {
     return Quantiles.of(values).median();
   }
 
-  private static String percent(VarianceShare.Share share) {
+  static String percent(VarianceShare.Share share) {
     if (!share.isKnown()) {
       return "-";
     }

@@ -6,8 +6,10 @@ import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitJob;
 import io.entrain.job.FitVerdict;
+import io.entrain.job.InitJob;
 import io.entrain.job.JobEvent;
 import io.entrain.job.TestJob;
+import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.metrics.TestResults;
 import io.entrain.plot.DirectoryFigures;
@@ -16,16 +18,20 @@ import io.entrain.plot.TypicalNeuronsFigure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the steps of a fit, and at its end how much the network explains, what limits it, one picture, and what to do next. */
+/** Prints the stages of a fit, then its {@link FitSummary}, its files, and what to do next. */
 final class FitOutput extends TrainOutput {
   /** File for what only experts need to know of the fit. */
   private static final String DETAILS = "fit.log";
+
+  private static final int STAGES = 4;
 
   /**
    * The result as JSON. What is not known is null.
@@ -46,10 +52,13 @@ final class FitOutput extends TrainOutput {
   private final Path directory;
   private final Format format;
 
-  /** Figures of the test are drawn while the network is compared. */
+  /** Figures of the test are drawn while those of the comparison are. */
   private final ExecutorService drawing = Executors.newSingleThreadExecutor();
-  private CompletableFuture<Path> typicalNeurons = new CompletableFuture<>();
-  private CompletableFuture<List<Path>> otherFigures = new CompletableFuture<>();
+  private CompletableFuture<List<Path>> testFigures = new CompletableFuture<>();
+  private @Nullable TestResults tested;
+  private int stage;
+  private long stageBeganNs = System.nanoTime();
+  private boolean stoppedEarly;
 
   /** {@code command}: what the user has typed, which also continues an interrupted fit. */
   FitOutput(Screen screen, String command, Path directory, Format format) {
@@ -62,11 +71,34 @@ final class FitOutput extends TrainOutput {
   @Override
   public void report(JobEvent event) {
     switch (event) {
-      case TestJob.Result(TestResults results, var _, var _) -> {
-        typicalNeurons = CompletableFuture.supplyAsync(() -> TypicalNeuronsFigure.write(results, directory, format), drawing);
-        otherFigures = typicalNeurons.thenApplyAsync(_ -> DirectoryFigures.drawTestAndCurve(results, directory, format), drawing);
+      case FitJob.Started started -> screen.text("Recording: " + FitSummary.recording(started));
+      case InitJob.ParametersCreated(Path file, String description, List<String> events) -> {
+        screen.detail("created " + file + " " + description);
+        events.forEach(line -> screen.text(Screen.withFlags(line)));
+        endStep();
+      }
+      case InitJob.Result _ -> {
+        printStage("Initialised the network, and calibrated its target currents");
+        super.report(event);
+      }
+      case TrainJob.Started _ when stage == 0 -> {
+        printStage("Found the network of an earlier fit");
+        super.report(event);
+      }
+      case TrainJob.Result result when result.complete() -> {
+        super.report(event);
+        printStage(
+            result.loops().isEmpty()
+                ? "Training was already complete"
+                : "Trained up to loop " + result.loops().getLast().loop() + (stoppedEarly ? " (early stopping)" : ""));
+      }
+      case TestJob.Result result -> {
+        tested = result.results();
+        printStage("Simulated %d trials per condition with the weights of loop %d".formatted(tested.trials(), tested.checkpointLoop()));
       }
       case CompareJob.Result result -> {
+        printStage("Compared them with the recording");
+        drawTest();
         CompareOutput.print(result, this);
         CompareOutput.draw(result, format, this);
       }
@@ -74,10 +106,39 @@ final class FitOutput extends TrainOutput {
     }
   }
 
+  private void printStage(String done) {
+    long nowNs = System.nanoTime();
+    screen.line(String.format(Locale.ROOT, "[%d/%d] %-66s %4.0f s", ++stage, STAGES, done, (nowNs - stageBeganNs) / 1e9));
+    stageBeganNs = nowNs;
+  }
+
+  /** Begins to draw the figures of the test. They show the held-out trials, which are known after the comparison. */
+  private void drawTest() {
+    TestResults results = Objects.requireNonNull(tested);
+    testFigures = CompletableFuture.supplyAsync(
+        () -> Stream.concat(
+            Stream.of(TypicalNeuronsFigure.write(results, directory, format)),
+            DirectoryFigures.drawTestAndCurve(results, directory, format).stream()).toList(),
+        drawing);
+  }
+
+  @Override
+  public void stoppedEarly(String why) {
+    stoppedEarly = true;
+    super.stoppedEarly(why);
+  }
+
+  @Override
+  void show(Warning warning) {
+    if (warning.kind() != Warning.Kind.UNDETERMINED_WEIGHTS) { // which is part of the summary
+      super.show(warning);
+    }
+  }
+
   void print(FitJob.Result result) {
     endStep();
     Optional<FitJob.Evaluation> evaluation = result.evaluation();
-    evaluation.ifPresent(this::printSummary);
+    evaluation.ifPresent(scored -> printSummary(scored, result.warnings()));
     Optional<CompareJob.Result> comparison = evaluation.flatMap(FitJob.Evaluation::comparison);
     Optional<ComparisonResults> results = comparison.map(CompareJob.Result::results);
     screen.result(
@@ -89,62 +150,33 @@ final class FitOutput extends TrainOutput {
             result.warnings()));
   }
 
-  private void printSummary(FitJob.Evaluation evaluation) {
-    Path picture = during("drawing figures", typicalNeurons::join);
-    evaluation.comparison().ifPresent(comparison -> {
-      VarianceShare score = comparison.results().score();
-      printScore(score, comparison.heldOutFold() > 0);
-      evaluation.verdict().ifPresent(verdict -> {
-        screen.text(Screen.withFlags(verdict.text()));
-        if (Math.max(score.explained().value(), score.explainedByMean().value()) > 1.005) {
-          screen.text("More than 100 % is chance: the noise of single trials is subtracted.");
-        }
-      });
-    });
-    screen.line("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
-    screen.line("recorded and model rates of typical neurons: " + picture);
-    screen.line("all results on one page: " + Screen.program() + " page " + SafeText.shellWord(directory));
-    during("drawing further figures", otherFigures::join);
+  private void printSummary(FitJob.Evaluation evaluation, List<Warning> warnings) {
+    if (evaluation.comparison().isEmpty()) {
+      drawTest();
+    }
+    List<Path> figures = during("drawing figures", testFigures::join);
+    screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
+    FitSummary.print(evaluation, warnings, screen);
+    screen.line("");
+    screen.line("Figure  " + figures.getFirst());
+    if (screen.isBrief()) {
+      screen.line("Log     " + directory.resolve(DETAILS));
+    }
   }
 
-  private void printScore(VarianceShare score, boolean heldOut) {
-    if (Double.isNaN(score.explainable().value())) {
-      if (heldOut) {
-        screen.text("No task has two held-out trials, so it is not known how much the network explains: convert with fewer --folds.");
-      }
-      return;
-    }
-    if (!score.hasSignal()) {
-      screen.text(
-          "These " + score.trialCount()
-              + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
-      return;
-    }
-    if (!score.explained().isKnown()) {
-      return;
-    }
-    String which = !heldOut
-        ? score.trials().equals("all")
-            ? "; no trials were held out, so this includes noise that it has learned"
-            : " in " + score.trials() + ", which it may have learned"
-        : " in trials that it has not learned";
-    screen.text(
-        String.format(
-            Locale.ROOT, "The network explains %.0f %% of the explainable variance of the recorded responses%s.",
-            100 * score.explained().value(), which));
-  }
-
-  /** Suggests a perturbation, if the weights predict single trials. */
+  /** Names the command for the report. Suggests a perturbation, if the weights predict single trials. */
   void printNextStep(FitJob.Evaluation evaluation) {
+    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(directory));
+    screen.line("");
     if (evaluation.comparison().filter(compared -> compared.results().score().isPoor()).isPresent()) {
       screen.text("This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
     } else if (evaluation.determined() && evaluation.misaligned()) {
       screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (evaluation.determined()) {
-      screen.text(
-          "The weights also predict which neurons fluctuate together, as well as this recording allows. Input that they share from "
-              + "neurons that were not recorded looks the same. Next, silence some neurons; each effect gets a verdict:");
+      screen.line("Next, silence some neurons; each effect gets a verdict:");
       printSilenceCommand("10%", evaluation);
+    } else {
+      screen.text("Next, look at the report. Use this network for PSTHs, not to predict perturbations.");
     }
   }
 

@@ -64,14 +64,17 @@ class JobConsole implements JobListener, AutoCloseable {
   /** Removes the progress bar, and prints the warnings that have waited for the text of their step. */
   final synchronized void endStep() {
     progress.close();
-    for (Warning warning : pending) {
-      String message = Screen.withFlags(warning.message());
-      switch (warning.kind()) {
-        case NOT_COMPARED, LOW_VARIABILITY, UNDETERMINED_WEIGHTS, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
-        default -> screen.text("note: " + message);
-      }
-    }
+    pending.forEach(this::show);
     pending.clear();
+  }
+
+  /** Prints a warning that has waited for the text of its step. */
+  void show(Warning warning) {
+    String message = Screen.withFlags(warning.message());
+    switch (warning.kind()) {
+      case NOT_COMPARED, LOW_VARIABILITY, UNDETERMINED_WEIGHTS, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
+      default -> screen.text("note: " + message);
+    }
   }
 
   /** Takes a step that is no part of a job, such as drawing, and says meanwhile what it does. */

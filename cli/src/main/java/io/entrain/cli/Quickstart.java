@@ -19,6 +19,8 @@ import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The jobs of the two quickstarts, one after the other, and what to do next. Their methods return the exit code. */
@@ -32,6 +34,9 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
   int trainNetwork(int loops) {
     int trained = Examples.prepareNetwork(directory);
     screen.keepDetailsIn(directory.resolve("quickstart.log"));
+    screen.text(
+        "Example: each of 1000 spiking neurons learns to follow a sinusoidal current with its own phase. A loop is one training trial; "
+            + "the correlation of currents and targets should rise towards 1. For an example with a recording, add --recording.");
     screen.line("Parameters: " + directory.resolve(ConfigLoader.FILE_NAME));
     try (TrainOutput console = new TrainOutput(screen, null)) {
       JobContext context = console.context(threads);
@@ -49,7 +54,11 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
       TestJob.Result test = TestJob.run(new TestJob.Request(directory, TEST_TRIALS, null, null, null), console.context(threads));
       console.print(test);
       screen.line("Figures:");
-      DirectoryFigures.drawTestAndCurve(test.results(), directory, format).forEach(file -> screen.line("  " + file));
+      Map<Boolean, List<Path>> files = DirectoryFigures.drawTestAndCurve(test.results(), directory, format).stream()
+          .collect(Collectors.partitioningBy(file -> file.toString().endsWith(".csv")));
+      files.getOrDefault(false, List.of()).forEach(file -> screen.line("  " + file));
+      screen.detail("Their data:");
+      files.getOrDefault(true, List.of()).forEach(file -> screen.detail("  " + file));
     }
     screen.line("Next steps:");
     screen.line("  " + Screen.program() + " train " + SafeText.shellWord(directory) + " -n 50 -r latest     train this network longer");
@@ -68,7 +77,7 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     Path session = directory.resolve("session.h5");
     Path network = directory.resolve("network");
     boolean hasAreas = Examples.prepareRecording(session);
-    screen.line("Recording: " + session);
+    screen.line("Example: a synthetic recording, " + session);
     Long seed = Files.exists(network.resolve(ParameterSnapshot.FILE_NAME)) ? null : SEED; // earlier releases have drawn another one
     FitJob.Request request =
         new FitJob.Request(network, session, null, null, List.of(), List.of(), null, false, loops, seed, GivenSettings.NONE);
@@ -78,9 +87,8 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
       if (result.evaluation().isEmpty()) {
         return ExitCode.INTERRUPTED;
       }
-      screen.line(
-          "report to open in a browser: " + ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file());
-      screen.line("Next steps:");
+      screen.line("Report  " + ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file());
+      screen.line("");
       if (hasAreas) {
         screen.line("In this recording, area A drives area B. Silence A, and see whether B follows:");
         console.printSilenceCommand(ExampleSession.DRIVING_UNITS, result.evaluation().get());

@@ -26,6 +26,9 @@ final class Screen {
   /** Columns of a terminal. */
   private static final int WIDTH = 80;
 
+  /** Longer details are sentences, not rows of a table. */
+  private static final int MAX_TABLE_WIDTH = 100;
+
   private static final String ERASE = "\r\u001b[2K";
   private static final String CUT_AT_EDGE = "\u001b[?7l";
   private static final String WRAP_AT_EDGE = "\u001b[?7h";
@@ -113,7 +116,7 @@ final class Screen {
   synchronized void detail(String text) {
     Path file = details;
     if (file == null) {
-      line(text);
+      (text.length() > MAX_TABLE_WIDTH ? lines(text) : List.of(text)).forEach(this::line);
       return;
     }
     try {
@@ -123,7 +126,7 @@ final class Screen {
     }
   }
 
-  /** Prints sentences. On a terminal, lines are broken between words. */
+  /** Prints sentences. On a terminal, lines are broken between words, and all have the indentation of the first. */
   synchronized void text(String sentences) {
     lines(sentences).forEach(this::line);
   }
@@ -133,15 +136,17 @@ final class Screen {
       return List.of(sentences);
     }
     List<String> lines = new ArrayList<>();
+    String words = sentences.stripLeading();
+    String indent = " ".repeat(sentences.length() - words.length());
     StringBuilder line = new StringBuilder();
-    for (String word : sentences.split(" ")) {
-      if (line.length() + 1 + word.length() > WIDTH && !line.isEmpty()) {
-        lines.add(line.toString());
+    for (String word : words.split(" ")) {
+      if (indent.length() + line.length() + 1 + word.length() > WIDTH && !line.isEmpty()) {
+        lines.add(indent + line);
         line.setLength(0);
       }
       line.append(line.isEmpty() ? "" : " ").append(word);
     }
-    lines.add(line.toString());
+    lines.add(indent + line);
     return lines;
   }
 

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Prints the table of a training, and how to continue it if it is stopped. */
 class TrainOutput extends JobConsole {
   private final @Nullable String command;
-  private TrainingView view = TrainingView.OF_TRAIN;
   private TrainJob.@Nullable Request request;
   private @Nullable PageServer page;
 
@@ -47,13 +46,9 @@ class TrainOutput extends JobConsole {
     endStep();
     handleSignals(true);
     request = started.request();
-    view = new TrainingView(command == null, started.conditions());
     screen.detail(RunText.loopHeader(isValidated()));
-    if (screen.isBrief()) {
-      if (!view.conditions().isEmpty()) {
-        screen.text(TrainingView.COLUMNS);
-      }
-      screen.line(view.header(isValidated()));
+    if (command == null && screen.isBrief()) {
+      screen.line(TrainingView.HEADER);
     }
   }
 
@@ -63,20 +58,20 @@ class TrainOutput extends JobConsole {
 
   @Override
   public final void loopCompleted(LoopSummary summary) {
-    if (view.everyLoop() || summary.validation() != null) {
+    if (command == null || summary.validation() != null) {
       screen.detail(RunText.loop(summary, isValidated()));
-      if (screen.isBrief()) {
-        screen.line(view.line(summary, isValidated()));
-      }
     }
-    if (view.everyLoop() && !screen.isRead()) {
+    if (command == null && screen.isBrief() && TrainingView.shows(summary)) {
+      screen.line(TrainingView.line(summary));
+    }
+    if (command == null && !screen.isRead()) {
       screen.result(LoopView.of(summary));
     }
   }
 
   @Override
-  public final void stoppedEarly(String why) {
-    screen.line(why);
+  public void stoppedEarly(String why) {
+    screen.detail(why);
   }
 
   /** Prints the end of the training, and returns the exit code. */
@@ -86,7 +81,7 @@ class TrainOutput extends JobConsole {
     TrainJob.Request run = Objects.requireNonNull(request);
     List<LoopSummary> loops = result.loops();
     if (loops.isEmpty() && result.complete()) {
-      screen.line("nothing to train: loop " + run.options().loops() + " was reached before");
+      screen.detail("nothing to train: loop " + run.options().loops() + " was reached before");
     } else if (!loops.isEmpty() && loops.getLast().correlations().tasks() > 1) {
       screen.detail("correlation with the targets: " + RunText.correlations(loops.getLast().correlations()));
     }

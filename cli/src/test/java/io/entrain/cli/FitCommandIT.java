@@ -7,11 +7,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.Entrain;
 import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
+import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ExampleSession;
+import io.entrain.job.FitJob;
+import io.entrain.metrics.TestResultsFile;
+import io.entrain.plot.Format;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -42,12 +49,13 @@ class FitCommandIT {
     assertThat(summary.find()).as(run.out()).isTrue();
     assertThat(Integer.parseInt(summary.group(1))).isBetween(65, 110);
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
-    assertThat(run.out()).contains("PSTH", "What limits the result", "all results on one page: entrain page ");
+    assertThat(run.out()).contains("PSTH", "What limits the result", "Connectivity check: passed");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();
-    assertThat(run.out()).contains("report to open in a browser: " + directory.resolve("network/report.html"));
+    assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");
     assertThat(directory.resolve("network/report.html")).isNotEmptyFile();
     assertThat(run.out()).contains(" --silence '" + ExampleSession.DRIVING_UNITS + "' --from tone+200ms --to tone+400ms");
+    assertThat(directory.resolve("network/report.html")).content().contains("\"held_out\":true", "\"single_trials\":{");
     assertFindsThatAreaADrivesAreaB(directory.resolve("network"));
     assertRefusesAnotherRecording(directory.resolve("network"));
     assertPerturbsOnTheClockOfTheRecording(directory.resolve("network"));
@@ -150,11 +158,11 @@ class FitCommandIT {
   }
 
   /**
-   * Fits the activity of 10 cells in 8 trials of 20 bins.
+   * Converts the activity of 10 cells in 8 trials of 20 bins.
    *
    * @param response factor in each bin
    */
-  private CommandRun fitImaging(IntToDoubleFunction response) throws IOException {
+  private Path imaging(IntToDoubleFunction response) throws IOException {
     String header = "{'descr': '<f4', 'fortran_order': False, 'shape': (8, 20, 10), }";
     ByteBuffer file = ByteBuffer.allocate(10 + header.length() + 4 * 8 * 20 * 10).order(ByteOrder.LITTLE_ENDIAN);
     file.put(new byte[] {(byte) 0x93, 'N', 'U', 'M', 'P', 'Y', 1, 0}).putShort((short) header.length());
@@ -167,7 +175,11 @@ class FitCommandIT {
     Files.write(recording, file.array());
     Path converted = temporary.resolve("session.h5");
     CommandRun.of("convert", recording, converted, "--source-bin", "50ms", "--values", "deconvolved", "--mean-rate", 5, "--folds", 2);
-    CommandRun run = CommandRun.of("fit", temporary.resolve("network"), converted, "-n", 2, "--set", "seed = 1");
+    return converted;
+  }
+
+  private CommandRun fitImaging(IntToDoubleFunction response) throws IOException {
+    CommandRun run = CommandRun.of("fit", temporary.resolve("network"), imaging(response), "-n", 2, "--set", "seed = 1");
     assertThat(run.code()).as(run.err()).isZero();
     return run;
   }
@@ -175,7 +187,27 @@ class FitCommandIT {
   @Test
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
-        .contains("held out (4)", "The network explains", "the mean of the fitted trials explains").doesNotContain("NaN");
+        .contains("held out (4)", "The network explains", "the PSTH baseline explains").doesNotContain("NaN");
+  }
+
+  @Test
+  void shouldShowStagesScoreAndVerdictOnOneScreenOfATerminal() throws IOException {
+    Path network = temporary.resolve("network");
+    StringWriter out = new StringWriter();
+    Screen terminal = new Screen(new PrintWriter(out), new PrintWriter(out), true);
+    try (FitOutput console = new FitOutput(terminal, "entrain fit", network, Format.SVG)) {
+      FitJob.Request request =
+          new FitJob.Request(network, imaging(bin -> bin), null, null, List.of(), List.of(), null, false, 2, 1L, GivenSettings.NONE);
+      console.print(FitJob.run(request, console.context(1)));
+    }
+    // What precedes the erasure of a line was the progress bar.
+    String shown = out.toString().replaceAll("[^\n]*\u001b\\[2K", "").replace(temporary.toString(), "");
+    assertThat(shown)
+        .containsSubsequence("10 units", "[1/4]", "[4/4]", "Held-out trials", "Network", "PSTH baseline", "check: not possible", "fit.log")
+        .containsOnlyOnce("Do not").doesNotContain("Fano factor  ");
+    assertThat(shown.lines()).hasSizeLessThan(40).allMatch(line -> line.length() <= 100);
+    assertThat(network.resolve("fit.log")).content().contains("Fano factor  ");
+    assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isPresent();
   }
 
   @Test

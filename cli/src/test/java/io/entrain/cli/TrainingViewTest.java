@@ -4,24 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.training.LoopSummary;
-import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TrainingViewTest {
-  private static String line(TrainingView view) {
-    return view.line(new LoopSummary(12_000, 0, 0.25, 5.54, TaskCorrelations.single(0.75), 0, 0xabcL), false);
+  private static LoopSummary loop(int number) {
+    return new LoopSummary(number, 0, 0.25, 5.54, TaskCorrelations.single(0.75), 0, 0xabcL);
   }
 
   @Test
-  void shouldNameTheConditionOfALoop() {
-    TrainingView view = new TrainingView(false, List.of("side = left", "side = right"));
-    assertThat(line(view)).matches(" *12000 +side = left +5\\.5 +0\\.75").hasSameSizeAs(view.header(false));
-    assertThat(line(TrainingView.OF_TRAIN)).contains("task 1");
+  void shouldAlignALineWithTheHeader() {
+    assertThat(TrainingView.line(loop(12_000))).matches(" *12000 +5\\.5 +0\\.75").hasSameSizeAs(TrainingView.HEADER);
   }
 
   @Test
-  void shouldFitATerminalWhateverTheConditionsAreCalled() {
-    TrainingView view = new TrainingView(false, List.of("direction = ".repeat(20)));
-    assertThat(line(view)).hasSizeLessThanOrEqualTo(80).contains("...").hasSameSizeAs(view.header(true));
+  void shouldShowTheFirstLoopAndEveryTenth() {
+    assertThat(IntStream.rangeClosed(1, 25).filter(number -> TrainingView.shows(loop(number)))).containsExactly(1, 10, 20);
   }
 }

@@ -1,0 +1,115 @@
+package io.entrain.cli;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.coupling.SingleTrialScore;
+import io.entrain.files.SafeText;
+import io.entrain.job.CompareJob;
+import io.entrain.job.FitJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.TestResults;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.ConvertedRecording.Timing;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What a user must know of a fit: the recording, the score beside its baseline, what limits it, and the connectivity check. */
+final class FitSummary {
+  private static final int MAX_AREAS = 5;
+
+  private FitSummary() {}
+
+  /** Such as {@code 100 units (A 50, B 50), 2 conditions, -0.3 to 1 s from cue}. */
+  static String recording(FitJob.Started started) {
+    Session session = started.session();
+    AttributeTable neurons = session.neurons();
+    Map<String, Long> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other"))
+        .collect(Collectors.groupingBy(SafeText::printableWords, TreeMap::new, Collectors.counting()));
+    String ofAreas = areas.size() < 2
+        ? ""
+        : " (" + SafeText.list(List.copyOf(areas.entrySet()), MAX_AREAS, area -> area.getKey() + " " + area.getValue()) + ")";
+    Timing timing = session.timing();
+    return "%s%s, %s, %s to %s s from %s".formatted(
+        counted(neurons.rows(), "unit"), ofAreas, counted(session.undisturbedTasks(), "condition"), seconds(timing.startS()),
+        seconds(timing.startS() + timing.rows() * timing.binWidthS()), SafeText.printableWords(started.trials().event()));
+  }
+
+  private static String counted(int count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private static String seconds(double time) {
+    return AttributeTable.cell(Math.rint(time * 1e6) / 1e6);
+  }
+
+  static void print(FitJob.Evaluation evaluation, List<Warning> warnings, Screen screen) {
+    evaluation.comparison().ifPresent(comparison -> {
+      VarianceShare score = comparison.results().score();
+      printScore(score, comparison.heldOutFold(), screen);
+      evaluation.verdict().ifPresent(verdict -> {
+        screen.text(Screen.withFlags(verdict.text()));
+        if (Math.max(score.explained().value(), score.explainedByMean().value()) > 1.005) {
+          screen.text("A score can exceed 100 %, because the noise that is subtracted is only an estimate.");
+        }
+      });
+    });
+    printConnectivity(
+        evaluation.comparison().flatMap(CompareJob.Result::singleTrials),
+        warnings.stream().filter(warning -> warning.kind() == Warning.Kind.UNDETERMINED_WEIGHTS).findFirst(), screen);
+  }
+
+  /** {@code heldOutFold}: from 1; 0 if no trials are known to be held out. */
+  private static void printScore(VarianceShare score, int heldOutFold, Screen screen) {
+    boolean heldOut = heldOutFold > 0;
+    if (Double.isNaN(score.explainable().value())) {
+      if (heldOut) {
+        screen.text("No task has two held-out trials, so it is not known how much the network explains: convert with fewer --folds.");
+      }
+    } else if (!score.hasSignal()) {
+      screen.text(
+          "These " + score.trialCount()
+              + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
+    } else if (score.explained().isKnown()) {
+      String which = heldOut
+          ? " in trials that it has not learned"
+          : score.trials().equals("all")
+              ? "; no trials were held out, so this includes noise that it has learned"
+              : " in " + score.trials() + ", which it may have learned";
+      screen.detail(
+          String.format(
+              Locale.ROOT, "The network explains %.0f %% of the explainable variance of the recorded responses%s.",
+              100 * score.explained().value(), which));
+      String trials = heldOut
+          ? "Held-out trials (%d, fold %d)".formatted(score.trialCount(), heldOutFold)
+          : "Trials not held out (%d)".formatted(score.trialCount());
+      TextTable table = new TextTable(trials, "noise-corrected R\u00b2 \u00b1 s.e. over neurons");
+      table.add("  Network", CompareOutput.percent(score.explained()));
+      if (score.explainedByMean().isKnown()) {
+        table.add("  PSTH baseline", CompareOutput.percent(score.explainedByMean()));
+      }
+      screen.line("");
+      table.lines().forEach(screen::line);
+    }
+  }
+
+  private static void printConnectivity(Optional<SingleTrialScore> score, Optional<Warning> doubt, Screen screen) {
+    if (doubt.isPresent()) {
+      screen.line("");
+      screen.line("Connectivity check: " + (score.isPresent() ? "failed" : "not possible"));
+      screen.text("  " + Screen.withFlags(doubt.get().message()));
+    } else if (score.isPresent()) {
+      screen.line("");
+      screen.line("Connectivity check: passed");
+      screen.line(
+          String.format(
+              Locale.ROOT, "  The weights predict single-trial residuals: r = %.3f (shuffle control %.3f).", score.get().network(),
+              score.get().chance()));
+      screen.line("  Shared input from unrecorded neurons can also produce this result.");
+    }
+  }
+}
