@@ -14,6 +14,7 @@ Neurons, tasks and trials are counted from 0, as everywhere in Python. Loops and
 from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
 from .experiment import Experiment, import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
+from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
 from .results import PerturbationResults, TestResults
@@ -23,6 +24,7 @@ from .training import Training
 __version__ = "0.4.0"
 
 __all__ = [
-    "Cluster", "Comparison", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults", "Record", "Recording",
-    "Run", "Synapses", "TestResults", "Training", "compare", "connect", "convert", "fit", "import_run", "inspect", "open", "perturb",
+    "Cluster", "Comparison", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults", "Prediction", "Record",
+    "Recording", "Run", "Synapses", "TestResults", "Training", "compare", "connect", "convert", "fit", "import_run", "inspect", "open",
+    "perturb",
 ]  # fmt: skip

@@ -136,14 +136,31 @@ class Experiment:
             (report,) = command.run("init", self._ready(), *command.options(options))
         return report
 
-    def train(self, loops: int = 1, restore: Optional[Checkpoint] = None, **options: object) -> Training:
+    def plan(self, tasks: int = 1) -> Record:
+        """Estimates memory, disk space and time before :meth:`init`, in bytes and seconds. ``tasks``: the number of conditions."""
+        (estimate,) = command.run("plan", self._ready(), "--tasks", tasks)
+        return estimate
+
+    def train(
+        self,
+        loops: int = 1,
+        restore: Optional[Checkpoint] = None,
+        *,
+        save_best: bool = False,
+        validate_every: Optional[int] = None,
+        patience: Optional[int] = None,
+        threads: Optional[int] = None,
+        **options: object,
+    ) -> Training:
         """Trains the network: ``net.train(100)``, or to see each loop, ``for loop in net.train(100): print(loop.correlation)``.
 
         Leaving the iteration early, or interrupting it, stops training after the current loop. A checkpoint is saved in any case.
-        ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights. Other options
-        are those of ``entrain train``, such as ``save_best=True``.
+        ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights.
+        ``save_best``: also keep the best checkpoint. ``validate_every``: loops between simulations with frozen weights. ``patience``: loops
+        without improvement before early stopping. Other options are those of ``entrain train``.
         """
-        words = command.options({"nloops": loops, "restore": restore, **options})
+        given = {"save_best": save_best, "validate_every": validate_every, "patience": patience, "threads": threads}
+        words = command.options({"nloops": loops, "restore": restore, **given, **options})
         training = Training(command.lines("train", self._ready(), *words), loops, self._failures.append)
         self._training = weakref.ref(training)
         return training
@@ -151,7 +168,7 @@ class Experiment:
     def test(
         self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any
     ) -> Union[TestResults, PerturbationResults]:
-        """Simulates trials without learning (by default, one of each task) and returns the results.
+        """Simulates trials with frozen weights (by default, one of each task) and returns the results.
 
         ``neurons``: the neurons to record; by default, the first ``example_neurons``, and some that figures show. Other options are those
         of ``entrain test``. With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
@@ -175,19 +192,25 @@ class Experiment:
         mix: Optional[Mapping[str, float]] = None,
         *,
         during_s: Optional[Tuple[float, float]] = None,
+        controls: Optional[int] = None,
+        restore: Optional[Checkpoint] = None,
+        spikes: Optional[str] = None,
         **options: Any,
     ) -> PerturbationResults:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
 
         ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that
-        have no effect. Neurons are a condition such as ``"area == 'ALM'"`` or ``"10%"``, their numbers, or a Boolean mask; synapses are a
-        condition such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds
+        have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, their numbers, or a Boolean mask; synapses are a
+        filter such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds
         after the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during`` is the same in ms
         after the end of the stimulus, or as texts such as ``"go+100ms"``.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
-        others. Other options are those of ``entrain test``, such as ``controls=20``.
+        others.
+
+        ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
+        checkpoint. ``spikes="all"`` keeps the spikes, for :func:`compare`. Other options are those of ``entrain test``.
         """
         aligned = alignment.of(self._ready())
         if during_s is not None:
@@ -200,6 +223,7 @@ class Experiment:
         driven = None if drive is None else f"{self._neurons('drive', drive[0])}: {drive[1]}"
         silenced = self._neurons("silence", silence)
         given = {"ntrials": trials, "silence": silenced, "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}
+        given.update(controls=controls, restore=restore, spikes=spikes)
         given["shift"] = None if shift is None else f"{shift[0]}: {shift[1]}"
         given["strength"] = None if strength is None else f"{strength[0]}: {100 * strength[1]}%"
         given["mix"] = None if mix is None else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items())

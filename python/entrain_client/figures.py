@@ -23,7 +23,7 @@ def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tup
 
 def neurons(
     chosen: Collection[int], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
-    recorded: bool, event: str, ax: Any,
+    label: str, event: str, ax: Any,
 ) -> Figure:
     """Currents and rates of neurons beside their targets. ``currents`` is (trials, time, neurons), the others are (time, neurons)."""
     figure, axes = _axes(ax, 2, len(chosen), (2.8 * len(chosen), 4.6))
@@ -35,7 +35,6 @@ def neurons(
         current.plot(times, targets[:, m], color="black", linewidth=1, label="target")
         current.set_title(f"neuron {neuron}")
         rate.plot(times, model_hz[:, m], color="tab:blue", label="model")
-        label = "recorded" if recorded else "predicted from target"
         rate.plot(times, target_hz[:, m], color="black", linewidth=1, label=label)
         rate.set_xlabel(f"time after {event} (s)")
     axes[0, 0].set_ylabel("synaptic current (threshold)")
@@ -71,16 +70,17 @@ def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str],
 
 
 def effect(
-    times_s: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray, names: Sequence[str], event: str, ax: Any
+    times_s: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray, names: Sequence[str], which: str, event: str,
+    ax: Any,
 ) -> Figure:
-    """The mean rate of the other neurons with and without the perturbation, for each task."""
+    """The mean rate of the neurons that ``which`` names, with and without the perturbation, for each task."""
     figure, axes = _axes(ax, 1, len(names), (1 + 3.5 * len(names), 3.2))
     for axis, name, rate, change, error in zip(axes[0], names, rates_hz, changes_hz, errors_hz):
         axis.plot(times_s, rate, color="black", label="without")
         axis.plot(times_s, rate + change, color="tab:red", label="with the perturbation")
         axis.fill_between(times_s, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
         axis.set(title=_literal(name), xlabel=f"time after {event} (s)")
-    axes[0, 0].set_ylabel("mean rate of the other neurons (Hz)")
+    axes[0, 0].set_ylabel(f"mean rate of {which} (Hz)")
     axes[0, 0].legend(fontsize="small")
     return figure
 

@@ -12,9 +12,12 @@ from . import alignment, arguments, command
 from .arguments import Time
 from .command import EntrainError
 from .experiment import Experiment
+from .prediction import Prediction
 from .record import Record
 from .sessions import Session, Trials, session_file, trials_file
 from .tables import read_ids, read_table
+
+_COMPARED_RATES = "comparison-rates.h5"
 
 
 class Recording:
@@ -54,20 +57,29 @@ class Recording:
 class Comparison(Record):
     """How well a network explains a recording: the tables of ``entrain compare``, with an array for each column.
 
-    ``variance``: the explained and the explainable share of the variance, in percent, in a row for each group of trials and neurons.
-    ``neurons``: rates, correlations and explained share of each neuron. ``areas``: as ``variance``, for each area, if there are several.
+    ``variance``: the noise-corrected R² (``explained``) and the share of the variance that is not noise (``explainable``), in percent,
+    in a row for each group of trials and neurons.
+    ``neurons``: rates, correlations and R² of each neuron. ``areas``: as ``variance``, for each area, if there are several.
     ``warnings``: each with a ``kind`` and a ``message``.
     """
 
     @property
     def explained(self) -> float:
-        """The explained share of the explainable variance in percent: of the trained neurons, in the held-out trials if there are any."""
+        """The noise-corrected R² in percent: of the trained neurons, in the held-out trials if there are any."""
+        return self._main_score("explained")
+
+    @property
+    def baseline(self) -> float:
+        """The same for the PSTH of the training trials; NaN if no trials were held out."""
+        return self._main_score("psth_explained")
+
+    def _main_score(self, column: str) -> float:
         variance = self["variance"]
         trained = np.flatnonzero(np.char.endswith(variance.group, ", trained neurons"))
-        return float(variance.explained[trained[-1] if len(trained) else -1])
+        return float(variance[column][trained[-1] if len(trained) else -1]) if column in variance else np.nan
 
     def __repr__(self) -> str:
-        return f"the network explains {self.explained:.1f} % of the variance that can be explained"
+        return f"noise-corrected R² {self.explained:.1f} %" + ("" if np.isnan(self.baseline) else f" (baseline {self.baseline:.1f} %)")
 
 
 class FittedNetwork(Experiment):
@@ -110,27 +122,48 @@ class FittedNetwork(Experiment):
     def __repr__(self) -> str:
         return f"{super().__repr__()}: {self.comparison or 'not compared, because the recording has mean rates only'}"
 
+    def predict(self) -> Prediction:
+        """The PSTHs of all neurons in the network and in the held-out trials, as ``fit`` or the last :func:`compare` has scored them."""
+        file = self._file(_COMPARED_RATES, "test the network with spikes='all', and compare() it with its recording")
+        return Prediction(file, alignment.of(self.directory), self.results().learn_every_ms)
+
     def plot(self, task: int = 0, ax: Any = None) -> Any:
-        """Draws recorded and model rates of neurons that are well, usually and badly fitted. Needs Matplotlib; returns its figure."""
+        """Draws currents, and rates beside those of the held-out trials, of four neurons from the best to the worst fitted one.
+
+        ``ax``: two rows of four axes to draw on. Needs Matplotlib; returns its figure.
+        """
         results = self.results()
         order = results.neurons[np.argsort(-np.nan_to_num(results.correlation_mean[task][results.neurons]))]
         chosen = order[np.linspace(0, len(order) - 1, min(4, len(order))).astype(int)]
-        return results.plot(chosen, task, ax)
+        if not (self.directory / _COMPARED_RATES).exists():
+            return results.plot(chosen, task, ax)
+        rates = self.predict()
+        label = "held-out trials" if rates.held_out else "recorded"
+        return results._plot(chosen, task, rates.model_hz[task][:, chosen], rates.recorded_hz[task][:, chosen], label, ax)
 
 
-def inspect(session: Session, *, source_bin: Optional[Time] = None, **options: object) -> Record:
+def inspect(
+    session: Session,
+    *,
+    source_bin: Optional[Time] = None,
+    time_unit: Optional[str] = None,
+    dataset: Optional[str] = None,
+    **options: object,
+) -> Record:
     """Says what a recording contains, and what each part of it is read as.
 
     ``session`` is a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple
     or an NWBFile; or binned activity as a TsdFrame, or as an array (time, units) or (trials, time, units) with the width ``source_bin``
-    of its bins. Other options are those of ``entrain inspect``, such as ``time_unit="ms"``.
+    of its bins. ``time_unit``: that of spike times and trials, ``"s"`` or ``"ms"``. ``dataset``: the array or table to read, if a file has
+    several. Other options are those of ``entrain inspect``.
 
     >>> entrain.inspect("session.nwb").trials.columns
     ['cue', 'id', 'side', 'start_time', 'stop_time']
     """
     with tempfile.TemporaryDirectory() as folder:
         file = session_file(session, Path(folder), binned=source_bin is not None)
-        (found,) = command.run("inspect", file, *command.options({"source_bin": arguments.time(source_bin), **options}, joined=True))
+        given = {"source_bin": arguments.time(source_bin), "time_unit": time_unit, "dataset": dataset, **options}
+        (found,) = command.run("inspect", file, *command.options(given, joined=True))
     return found
 
 
@@ -144,20 +177,28 @@ def convert(
     window: Union[str, Sequence[Time], None] = None,
     by: Union[str, Sequence[str], None] = None,
     folds: Optional[int] = None,
+    keep_units: Optional[str] = None,
+    keep_trials: Optional[str] = None,
+    stimulations: Union[str, "os.PathLike[str]", None] = None,
     bin: Optional[Time] = None,  # noqa: A002
+    smooth: Optional[Time] = None,
     source_bin: Optional[Time] = None,
+    time_unit: Optional[str] = None,
+    dataset: Optional[str] = None,
     clock_offset: Optional[Time] = None,
     **options: object,
 ) -> Recording:
-    """Cuts a recording into trials, and computes mean rates for each task. Writes them to the file ``target``.
+    """Cuts a recording into trials, and computes the PSTHs of each condition. Writes them to the file ``target``.
 
     ``session`` is as for :func:`inspect`. ``trials``, for recordings without them: a file, a DataFrame, a mapping of columns or an
     IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. ``units``, for spike times or arrays in memory: a
     DataFrame or a mapping of columns, such as ``area``, with a row for each unit.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
-    condition. ``folds``: number of folds for cross-validation. ``bin``: width of the bins of the mean rates. ``clock_offset``: as in
-    ``entrain convert``, whose other options can be given too. Times are seconds, or texts with a unit.
+    condition. ``folds``: number of folds for cross-validation. ``keep_units``, ``keep_trials``: filter expressions such as
+    ``"quality == 'good' and rate > 1"``. ``stimulations``: a CSV file that describes optogenetic trials. ``bin``: width of the bins of the
+    PSTHs. ``smooth``: standard deviation of their Gaussian kernel, or a text such as ``"box:50ms"``. ``clock_offset``: what is added to
+    spike times. Times are seconds, or texts with a unit. Other options are those of :func:`inspect` and ``entrain convert``.
 
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
@@ -166,7 +207,8 @@ def convert(
         given: Dict[str, object] = {
             "trials": None if trials is None else trials_file(trials, Path(folder)), "align": align, "window": arguments.window(window),
             "by": by, "folds": folds, "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
-            "clock_offset": arguments.time(clock_offset), **options,
+            "clock_offset": arguments.time(clock_offset), "keep_units": keep_units, "keep_trials": keep_trials,
+            "stimulations": stimulations, "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
         }  # fmt: skip
         file = session_file(session, Path(folder), binned=source_bin is not None, units=units)
         (result,) = command.follow("convert", file, target, *command.options(given, joined=True))
@@ -181,38 +223,55 @@ def fit(
     nloops: Optional[int] = None,
     seed: Optional[int] = None,
     excitatory: Optional[str] = None,
+    inputs: Optional[str] = None,
+    events: Union[str, Sequence[str], None] = None,
+    predict: Union[str, Sequence[str], None] = None,
+    no_couplings: bool = False,
+    set: Union[str, Sequence[str], None] = None,  # noqa: A002
+    threads: Optional[int] = None,
     **options: object,
 ) -> FittedNetwork:
     """Trains a network on a recording from :func:`convert`, tests it, and compares both.
 
     If it is interrupted, the same call continues it. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the
-    largest number of training loops. ``excitatory``: a condition such as ``"type == 'exc'"``. Other options are those of ``entrain fit``.
+    largest number of training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal
+    time and condition, ``"tiled"``, ``"cues"`` or ``"none"``. ``events``: the events that they follow. ``predict``: stimulations that are
+    left out of training. ``no_couplings``: fit the PSTHs only. ``set``: parameters, such as ``"penlambda = 0.1"``. Other options are those
+    of ``entrain fit``.
 
-    >>> network = entrain.fit("my-network", "session.h5")
+    >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    the network explains 95.2 % of the variance that can be explained
+    noise-corrected R² 90.3 % (baseline 91.9 %)
     """
-    given: Dict[str, object] = {"fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, **options}
+    given: Dict[str, object] = {
+        "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
+        "no_couplings": no_couplings, "set": set, "threads": threads, **options,
+    }  # fmt: skip
     (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(given, joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)
 
 
 def compare(
-    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: object
+    directory: Union[str, "os.PathLike[str]"],
+    recording: Union[str, "os.PathLike[str]"],
+    *,
+    fold: Optional[int] = None,
+    perturbation: Optional[str] = None,
+    **options: object,
 ) -> Comparison:
-    """Compares the last test of a network with a recording, after ``test(100, spikes="all")``. Options are those of ``entrain compare``.
+    """Compares the last test of a network with a recording, after ``test(100, spikes="all")``.
 
-    >>> entrain.compare("my-network", "session.h5").neurons.explained
-    array([0.97, 0.91, ...
+    ``fold``: the fold that is scored separately; by default the held-out one. Other options are those of ``entrain compare``.
+
+    >>> entrain.compare("my-network", "session.h5").neurons.to_pandas()
 
     Recorded trials with the same perturbation are compared with its result:
 
     >>> late = network.perturb(100, shift=("go", 300), spikes="all")
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
-    the network explains 76.6 % of the variance that can be explained
     """
-    scores = command.follow("compare", directory, os.fspath(recording), *command.options(options, joined=True))
-    perturbation = options.get("perturbation")
+    given = {"fold": fold, "perturbation": perturbation, **options}
+    scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
     folder = Path(directory) if perturbation is None else Path(directory) / "perturbations" / str(perturbation)
     return _comparison(folder, scores[0].warnings)
 

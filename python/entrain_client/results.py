@@ -88,21 +88,26 @@ class TestResults:
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and tested neuron: the PSTH ``model_hz`` and ``target_hz``. Needs pandas."""
         model_hz = np.stack([self.psths(task) for task in range(self.tasks)])
-        return _long_table(self.task_names, self.times_s, self.neurons, self.unit_ids, model_hz=model_hz, target_hz=self.rates_hz)
+        return long_table(self.task_names, self.times_s, self.neurons, self.unit_ids, model_hz=model_hz, target_hz=self.rates_hz)
 
     def plot(self, neurons: Optional[Collection[int]] = None, task: int = 0, ax: Any = None) -> "Figure":
         """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure.
 
         ``ax``: axes to draw on, two for each neuron: first those for currents, then those for rates.
         """
+        chosen = self.neurons[:4] if neurons is None else neurons
+        model_hz = np.stack([self.psth(neuron, task) for neuron in chosen], axis=1)
+        target_hz = self.rates_hz[task][:, [self.position(neuron) for neuron in chosen]]
+        return self._plot(chosen, task, model_hz, target_hz, "recorded" if self.recorded else "predicted from target", ax)
+
+    def _plot(self, chosen: Collection[int], task: int, model_hz: np.ndarray, target_hz: np.ndarray, label: str, ax: Any) -> "Figure":
+        """Draws the currents of some neurons above these rates, (time, neurons). ``label`` names ``target_hz``."""
         from . import figures
 
-        chosen = self.neurons[:4] if neurons is None else neurons
         columns = [self.position(neuron) for neuron in chosen]
-        model_hz = np.stack([self.psth(neuron, task) for neuron in chosen], axis=1)
-        currents, targets, target_hz = (table[task][..., columns] for table in (self.currents, self.targets, self.rates_hz))
+        currents, targets = (table[task][..., columns] for table in (self.currents, self.targets))
         centres_s = self.times_s + self.learn_every_ms / 2000
-        return figures.neurons(chosen, centres_s, currents, targets, model_hz, target_hz, self.recorded, self._alignment.event, ax)
+        return figures.neurons(chosen, centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax)
 
     def plot_raster(self, trial: int = 0, task: int = 0, ax: Any = None) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""
@@ -180,20 +185,26 @@ class PerturbationResults:
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas."""
         columns = {"rate_hz": self.rates_hz, "change_hz": self.change_hz, "change_error_hz": self.change_error_hz}
-        return _long_table(self.task_names, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, **columns)
+        return long_table(self.task_names, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, **columns)
 
-    def plot(self, ax: Any = None) -> "Figure":
-        """Draws the mean rate of the other neurons with and without the perturbation. Needs Matplotlib; returns its figure.
+    def plot(self, ax: Any = None, *, neurons: Union[Sequence[int], np.ndarray, None] = None) -> "Figure":
+        """Draws a mean rate with and without the perturbation. Needs Matplotlib; returns its figure.
 
-        ``ax``: axes to draw on, one for each task.
+        ``ax``: axes to draw on, one for each task. ``neurons``: those to average, as numbers or a Boolean mask; by default all that are not
+        perturbed. Only their mean has a band for its standard error.
         """
         from . import figures
 
         curves = (self.mean_rate_hz, self.mean_change_hz, self.mean_change_error_hz)
-        return figures.effect(self._alignment.seconds(self.times_ms), *curves, self.task_names, self._alignment.event, ax)
+        which = "the other neurons"
+        if neurons is not None:
+            rates_hz, change_hz = (table[:, :, np.asarray(neurons)] for table in (self.rates_hz, self.change_hz))
+            curves = (rates_hz.mean(axis=2), change_hz.mean(axis=2), np.zeros_like(self.mean_rate_hz))
+            which = f"{rates_hz.shape[2]} neurons"
+        return figures.effect(self._alignment.seconds(self.times_ms), *curves, self.task_names, which, self._alignment.event, ax)
 
 
-def _long_table(tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, **columns: np.ndarray) -> Any:
+def long_table(tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, **columns: np.ndarray) -> Any:
     """A DataFrame of arrays with the axes (tasks, time, neurons)."""
     task, time, neuron = np.indices((len(tasks), len(times_s), len(neurons))).reshape(3, -1)
     labels = Record(task=np.array(tasks)[task], time_s=times_s[time], neuron=neurons[neuron], unit_id=ids[neuron])

@@ -10,7 +10,7 @@ from nbclient import NotebookClient
 FILE = Path(__file__).parents[1] / "entrain.ipynb"
 
 notebook = nbformat.read(FILE, as_version=4)
-NotebookClient(notebook, timeout=600, kernel_name="python3").execute()
+NotebookClient(notebook, timeout=600, kernel_name="python3", resources={"metadata": {"path": str(FILE.parent)}}).execute()
 figures = sum("image/png" in output.get("data", {}) for cell in notebook.cells for output in cell.get("outputs", []))
 print(f"{len(notebook.cells)} cells, {figures} figures")
 if "--save" in sys.argv:

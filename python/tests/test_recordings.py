@@ -98,6 +98,8 @@ class RecordingsTest(unittest.TestCase):
         assert network.comparison is not None
         self.assertEqual(len(network.comparison.neurons.explained), 10)
         self.assertLess(network.comparison.explained, 200)
+        self.assertGreater(network.comparison.baseline, 50)
+        self.assert_predicts_beside_the_held_out_trials(network, recording)
         effect = entrain.perturb(network.directory, 2, silence=recording.neurons.id == 104, during_s=(0.2, 0.4))
         self.assertEqual((effect.neurons.tolist(), effect.unit_ids[4]), ([4], 104))
         self.assertLessEqual({0.2, 0.4}, set(effect.times_s))
@@ -107,6 +109,16 @@ class RecordingsTest(unittest.TestCase):
         np.testing.assert_array_equal(effect.change_hz[0, effect.times_s < 0.2], 0)
         # These neurons fire independently.
         self.assertEqual({(each.verdict, each.reason) for each in effect.verdicts}, {("doubted", "undetermined_weights")})
+
+    def assert_predicts_beside_the_held_out_trials(self, network: entrain.FittedNetwork, recording: entrain.Recording) -> None:
+        rates = network.predict()
+        self.assertEqual((rates.held_out, rates.unit_ids[4], rates.model_hz.shape[2]), (True, 104, 10))
+        np.testing.assert_allclose(rates.times_s[::2], recording.times_s)
+        starts = recording.trials.start_time[recording.trials.fold == network.held_out_fold]
+        edges = np.append(rates.times_s, 0.5)
+        counts = np.mean([np.histogram(session()[104] - start, edges)[0] for start in starts], axis=0)
+        np.testing.assert_allclose(rates.recorded_hz[0, :, 4], counts / np.diff(edges), rtol=1e-5)
+        self.assertIn("held-out trials", [line.get_label() for line in network.plot().axes[4].lines])
 
     def test_scores_the_trained_neurons_if_others_are_held_out(self) -> None:
         recording = self.convert(session(), folds=5)

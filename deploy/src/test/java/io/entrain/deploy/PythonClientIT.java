@@ -139,6 +139,6 @@ class PythonClientIT {
     Map<String, String> environment =
         Map.of("IPYTHONDIR", folder.resolve("ipython").toString(), "MPLBACKEND", "module://matplotlib_inline.backend_inline");
     String output = run(environment, python, TESTS.resolve("run_notebook.py").toString());
-    assertThat(output).contains("3 figures");
+    assertThat(output).contains("4 figures");
   }
 }

@@ -60,6 +60,18 @@ class PythonInstallationIT {
     assertThat(directory.resolve("quickstart/learning-curve.pdf")).isNotEmptyFile();
   }
 
+  @Test
+  void shouldInstallLicencesAndTypes() {
+    assertThat(site.resolve("entrain_client")).isDirectoryContaining("glob:**LICENSE").isDirectoryContaining("glob:**NOTICE")
+        .isDirectoryContaining("glob:**py.typed");
+  }
+
+  @Test
+  void shouldGoFromSpikeTimesInMemoryToAVerdictAndAFigure() throws IOException, InterruptedException {
+    run(directory, python, Path.of("..", "python", "tests", "main_path.py").toAbsolutePath().toString());
+    assertThat(directory.resolve("effect.png")).isNotEmptyFile();
+  }
+
   /** In a copy of the sources whose script needs a JDK that does not exist. */
   @Test
   void shouldSayThatAJdkIsMissingBeforeItBuildsAnything() throws IOException, InterruptedException {
