@@ -20,7 +20,7 @@ const Activity = ({ chosen, choose }) => {
   const { traces, rates, recorded, neurons, trials, targets } = data.test;
   const current = [traces.neurons, rates.neurons].flat().find(each => each.neuron === chosen)?.neuron ?? traces.neurons[0].neuron;
   const trace = traces.neurons.find(each => each.neuron === current);
-  const source = rates.held_out ? "held-out trials" : targets === "recorded" ? "training trials" : "predicted from the target";
+  const source = rates.held_out ? "held-out trials" : targets === "recorded" ? "recorded trials" : "predicted from the target";
   const own = rates.neurons.find(each => each.neuron === current);
   const highest = 1.05 * own?.highest || 1;
   const curves = useMemo(() => {

@@ -127,7 +127,8 @@ public final class FitJob {
 
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
-      int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials, List<Warning> warnings) {}
+      int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
+      List<Warning> warnings) {}
 
   private static final String SUMMARY = "fit.json";
 

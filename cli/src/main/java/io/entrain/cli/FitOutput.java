@@ -128,10 +128,13 @@ final class FitOutput extends TrainOutput {
     super.stoppedEarly(why);
   }
 
+  /** Warnings about the connectivity wait for the summary. */
   @Override
   void show(Warning warning) {
-    if (warning.kind() != Warning.Kind.UNDETERMINED_WEIGHTS) { // which is part of the summary
-      super.show(warning);
+    switch (warning.kind()) {
+      case UNDETERMINED_WEIGHTS -> {}
+      case COUPLINGS -> screen.detail("note: " + Screen.withFlags(warning.message()));
+      default -> super.show(warning);
     }
   }
 
@@ -176,7 +179,7 @@ final class FitOutput extends TrainOutput {
       screen.line("Next, silence some neurons; each effect gets a verdict:");
       printSilenceCommand("10%", evaluation);
     } else {
-      screen.text("Next, look at the report. Use this network for PSTHs, not to predict perturbations.");
+      screen.line("Next, look at the figure and the report.");
     }
   }
 

@@ -58,9 +58,12 @@ final class FitSummary {
         }
       });
     });
-    printConnectivity(
-        evaluation.comparison().flatMap(CompareJob.Result::singleTrials),
-        warnings.stream().filter(warning -> warning.kind() == Warning.Kind.UNDETERMINED_WEIGHTS).findFirst(), screen);
+    Optional<Warning> doubt = warnings.stream().filter(warning -> warning.kind() == Warning.Kind.UNDETERMINED_WEIGHTS).findFirst();
+    printConnectivity(evaluation.comparison().flatMap(CompareJob.Result::singleTrials), doubt, screen);
+    if (doubt.isEmpty() && screen.isBrief()) { // otherwise these notes would repeat the doubt, or have been printed
+      warnings.stream().filter(warning -> warning.kind() == Warning.Kind.COUPLINGS)
+          .forEach(warning -> screen.text("  Note: " + Screen.withFlags(warning.message())));
+    }
   }
 
   /** {@code heldOutFold}: from 1; 0 if no trials are known to be held out. */

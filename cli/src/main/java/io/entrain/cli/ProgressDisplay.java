@@ -33,6 +33,11 @@ final class ProgressDisplay implements AutoCloseable {
       }
       return;
     }
+    if (total <= 1) { // the time that a single step takes is not known
+      close();
+      screen.drawBar(phase + " ...");
+      return;
+    }
     if (bar == null || !phase.equals(this.phase)) {
       close();
       bar = bar(phase, total);
@@ -62,14 +67,14 @@ final class ProgressDisplay implements AutoCloseable {
       bar.close();
       bar = null;
       phase = "";
-      screen.drawBar("");
     }
+    screen.drawBar("");
   }
 
   private ProgressBar bar(String phase, long total) {
     return new ProgressBarBuilder()
         .setTaskName(phase)
-        .setInitialMax(total > 1 ? total : -1) // the time that a single step takes is not known
+        .setInitialMax(total)
         .setStyle(ProgressBarStyle.ASCII)
         .setUpdateIntervalMillis(UPDATE_MS)
         .setConsumer(new DelegatingProgressBarConsumer(screen::drawBar, WIDTH))

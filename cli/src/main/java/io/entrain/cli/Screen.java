@@ -179,7 +179,7 @@ final class Screen {
 
   /** Draws the bar; an empty text removes it. */
   synchronized void drawBar(String text) {
-    if (interactive) {
+    if (interactive && !text.equals(bar)) {
       bar = text;
       redraw();
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Tests a network. */
 @Command(
     name = "test",
-    description = "Simulate trials of a trained network without learning, and draw figures.",
+    description = "Simulate trials of a trained network with frozen weights, and draw figures.",
     footer = {"  entrain test my-data -n 100 -i 1:16", "  entrain test my-data --silence 10%% --from 500ms --to 900ms --controls 20"})
 final class TestCommand extends BaseCommand {
   @Mixin

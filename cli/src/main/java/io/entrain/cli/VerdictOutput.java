@@ -68,7 +68,7 @@ final class VerdictOutput extends JobConsole {
     if (figures != null) {
       List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, effect.verdicts(), directory, figures));
       files.addAll(drawn);
-      screen.line("figure: " + drawn.getFirst());
+      screen.text("figure: " + drawn.getFirst());
     }
     screen.result(
         new Fields(

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Peri-stimulus time histogram of each neuron over the test trials, with its standard error, and the target rate. If the rates of held-out
- * trials are known, they take the place of the target, which is drawn in grey.
+ * trials are known, they take the place of those of all trials, which are drawn in grey.
  */
 final class PsthFigure {
   private static final int MAX_TICKS = 4;
@@ -24,7 +24,7 @@ final class PsthFigure {
   private static final double BIN_MS = 50;
 
   private static final String REACHED = "from the current reached";
-  private static final String TRAINING = "training trials";
+  private static final String ALL_TRIALS = "all recorded trials";
 
   private PsthFigure() {}
 
@@ -50,7 +50,7 @@ final class PsthFigure {
     double[] x = time.fromMs(model.timesMs());
     CurvePlot curves = curves(results, x, model.meanHz(), model.semHz());
     if (heldOut != null) {
-      curves.line(TRAINING, x, rate, Theme.THIN_LINE, Theme.DARK_GREY);
+      curves.line(ALL_TRIALS, x, rate, Theme.THIN_LINE, Theme.DARK_GREY);
       rate = recorded.untilEnd(task, heldOut.recordedHz(task, results.neurons()[neuron]), results.timing().learnEveryMs());
     }
     curves.line(source(results), x, rate, Theme.LINE, Theme.BLACK);
@@ -96,10 +96,10 @@ final class PsthFigure {
 
   static Legend legend(TestResults results, boolean heldOut, TimeAxis time) {
     String model = results.trials() == 1 ? "model, 1 trial" : "model, mean of " + results.trials() + " trials \u00b1 s.e.m.";
-    String target = heldOut ? "held-out trials" : results.overview().recorded().isPresent() ? TRAINING : source(results);
+    String target = heldOut ? "held-out trials" : results.overview().recorded().isPresent() ? ALL_TRIALS : source(results);
     List<Legend.Entry> entries = new ArrayList<>(List.of(Legend.Entry.line(target, Theme.LINE, Theme.BLACK)));
     if (heldOut) {
-      entries.add(Legend.Entry.line(TRAINING, Theme.THIN_LINE, Theme.DARK_GREY));
+      entries.add(Legend.Entry.line(ALL_TRIALS, Theme.THIN_LINE, Theme.DARK_GREY));
     }
     if (RateOfCurrent.isKnown(results)) {
       entries.add(Legend.Entry.line(REACHED, Theme.DASHED_LINE, Theme.BLACK));

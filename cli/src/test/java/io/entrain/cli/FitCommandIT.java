@@ -202,11 +202,11 @@ class FitCommandIT {
     }
     // What precedes the erasure of a line was the progress bar.
     String shown = out.toString().replaceAll("[^\n]*\u001b\\[2K", "").replace(temporary.toString(), "");
-    assertThat(shown)
+    assertThat(shown.replaceAll("\\s+", " "))
         .containsSubsequence("10 units", "[1/4]", "[4/4]", "Held-out trials", "Network", "PSTH baseline", "check: not possible", "fit.log")
-        .containsOnlyOnce("Do not").doesNotContain("Fano factor  ");
+        .containsOnlyOnce("couplings need spike times").doesNotContain("CV of intervals");
     assertThat(shown.lines()).hasSizeLessThan(40).allMatch(line -> line.length() <= 100);
-    assertThat(network.resolve("fit.log")).content().contains("Fano factor  ");
+    assertThat(network.resolve("fit.log")).content().contains("CV of intervals");
     assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isPresent();
   }
 

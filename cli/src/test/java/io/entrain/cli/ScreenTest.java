@@ -59,6 +59,14 @@ class ScreenTest {
   }
 
   @Test
+  void shouldOnlyNameAStepWhoseProgressIsNotKnown() {
+    try (ProgressDisplay progress = new ProgressDisplay(screen(true))) {
+      progress.advanced("drawing", 0, 1);
+    }
+    assertThat(out.toString()).contains("drawing ...").doesNotContain("%").endsWith(ERASE);
+  }
+
+  @Test
   void shouldBreakSentencesBetweenWordsInATerminal() {
     screen(true).text("word ".repeat(40).strip());
     assertThat(out.toString().lines()).hasSize(3).allMatch(line -> line.length() <= 80 && line.endsWith("word"));

@@ -25,7 +25,8 @@ public final class SimilarNames {
     int limit = Math.min(2, name.length() / 2);
     int best = known.stream().mapToInt(candidate -> distance(name, candidate)).min().orElse(Integer.MAX_VALUE);
     return best > limit
-        ? known.stream().filter(candidate -> name.length() >= MIN_PART_LENGTH && candidate.contains(name)).sorted().limit(MAX_NAMES).toList()
+        ? known.stream().filter(candidate -> name.length() >= MIN_PART_LENGTH && candidate.contains(name)).sorted().limit(MAX_NAMES)
+            .toList()
         : known.stream()
             .filter(candidate -> distance(name, candidate) == best)
             .sorted()
