@@ -1,5 +1,5 @@
 # The verbs of this repository.
-.PHONY: test check verify lint check-python format golden bench kernels
+.PHONY: test check verify lint check-python docs reference format golden bench kernels
 
 # Compile, and run the quick tests.
 test:
@@ -20,6 +20,15 @@ lint:
 # Style and types of all Python files. Needs flake8 and mypy.
 check-python:
 	.ci/check-python
+
+# The manual as a site in target/site. Needs Sphinx and MyST.
+docs:
+	.ci/check-docs
+
+# The generated pages of the manual: parameters, Python and commands.
+reference:
+	python3 docs/site/reference.py
+	mvn -q test -pl cli -am -Dtest=CommandReferenceTest -Ddocs.renew
 
 # Lay out all sources.
 format:

@@ -66,9 +66,9 @@ class DocumentedCommandsIT {
   /** Ends the nodes that the following documents need; runs last. */
   private static final String STOP = "deploy/local-cluster.sh stop\n";
 
-  /** Beginnings of documented lines that appear only while a run is trained. */
+  /** Beginnings of documented lines that appear only while a run is trained, or on a terminal. */
   private static final Pattern DURING_TRAINING =
-      Pattern.compile("time left|last loop|correlation|digest.*|checkpoint loop|event: checkpoint|state .*|entrain_run_.*");
+      Pattern.compile("time left|last loop|correlation|digest.*|checkpoint loop|event: checkpoint|state .*|entrain_run_.*|Log .*");
 
   private static final Pattern FIELD = Pattern.compile("\"\\w+\":");
   private static final Pattern RUN_ID = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{8}");
@@ -270,7 +270,11 @@ class DocumentedCommandsIT {
     }
     String documented = blocks.stream().map(MarkdownCode::output).collect(Collectors.joining("\n"));
     assertThat(matches(FIELD, output)).as("JSON fields").containsAll(matches(FIELD, documented));
-    assertThat(beginnings(output.toString())).as("output").containsAll(beginnings(documented));
+    Set<String> printed = beginnings(output.toString());
+    String words = output.toString().replaceAll("\\s+", " ");
+    // The documents show a terminal, which breaks sentences into lines.
+    assertThat(beginnings(documented)).as("documented lines that are missing in %s", output)
+        .allMatch(line -> printed.contains(line) || words.contains(line));
   }
 
   private static String runnable(String commands) {

@@ -60,6 +60,12 @@ class DocumentedCommandsTest {
     assertThat(SOURCES.resolve(".ci/run")).content().containsPattern("(?m)^mvn test\\b");
   }
 
+  @Test
+  void shouldFitTheTutorialIntoAHundredColumns() throws IOException {
+    assertThat(MarkdownCode.in(SOURCES.resolve("docs/tutorials/two-areas.md")).stream().flatMap(block -> block.text().lines()))
+        .isNotEmpty().allMatch(line -> line.length() <= 100);
+  }
+
   private static List<Path> documents() throws IOException {
     try (Stream<Path> pages = Files.walk(SOURCES.resolve("docs"))) {
       return Stream.concat(Stream.of(SOURCES.resolve("README.md")), pages.filter(page -> page.toString().endsWith(".md"))).toList();

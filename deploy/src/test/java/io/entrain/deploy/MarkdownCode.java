@@ -25,7 +25,7 @@ record MarkdownCode(String language, String text) {
   String commands() {
     return switch (language) {
       case "sh" -> text;
-      case "console" -> lines(text.lines().filter(line -> line.startsWith(PROMPT)).map(line -> line.substring(PROMPT.length())));
+      case "console" -> lines(joined().filter(line -> line.startsWith(PROMPT)).map(line -> line.substring(PROMPT.length())));
       default -> "";
     };
   }
@@ -34,9 +34,14 @@ record MarkdownCode(String language, String text) {
   String output() {
     return switch (language) {
       case "" -> text;
-      case "console" -> lines(text.lines().filter(line -> !line.startsWith(PROMPT)));
+      case "console" -> lines(joined().filter(line -> !line.startsWith(PROMPT)));
       default -> "";
     };
+  }
+
+  /** The lines, of which those that end with a backslash are joined with the next. */
+  private Stream<String> joined() {
+    return text.replaceAll("\\\\\n +", "").lines();
   }
 
   private static String lines(Stream<String> lines) {
