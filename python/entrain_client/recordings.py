@@ -270,7 +270,7 @@ def compare(
     >>> late = network.perturb(100, shift=("go", 300), spikes="all")
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
     """
-    given = {"fold": fold, "perturbation": perturbation, **options}
+    given: Dict[str, object] = {"fold": fold, "perturbation": perturbation, **options}
     scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
     folder = Path(directory) if perturbation is None else Path(directory) / "perturbations" / str(perturbation)
     return _comparison(folder, scores[0].warnings)
