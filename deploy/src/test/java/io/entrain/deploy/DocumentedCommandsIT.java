@@ -66,9 +66,12 @@ class DocumentedCommandsIT {
   /** Ends the nodes that the following documents need; runs last. */
   private static final String STOP = "deploy/local-cluster.sh stop\n";
 
-  /** Beginnings of documented lines that appear only while a run is trained, or on a terminal. */
+  /** Beginnings of documented lines that appear only while a run is trained. */
   private static final Pattern DURING_TRAINING =
-      Pattern.compile("time left|last loop|correlation|digest.*|checkpoint loop|event: checkpoint|state .*|entrain_run_.*|Log .*");
+      Pattern.compile("time left|last loop|correlation|digest.*|checkpoint loop|event: checkpoint|state .*|entrain_run_.*");
+
+  /** The same for lines of a fit that need a terminal, a complete training, or the name under which the program was called. */
+  private static final Pattern OF_A_REAL_FIT = Pattern.compile("Log .*|Little is left to explain.*|(Report )?\\./entrain .*");
 
   private static final Pattern FIELD = Pattern.compile("\"\\w+\":");
   private static final Pattern RUN_ID = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{8}");
@@ -310,7 +313,7 @@ class DocumentedCommandsIT {
     return text.lines()
         .filter(line -> !line.equals("...") && !line.equals("<SNIP>"))
         .map(line -> line.replaceFirst("[-{]?[0-9{].*", "").strip().replaceAll("\\s+", " "))
-        .filter(line -> !DURING_TRAINING.matcher(line).matches())
+        .filter(line -> !DURING_TRAINING.matcher(line).matches() && !OF_A_REAL_FIT.matcher(line).matches())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }
