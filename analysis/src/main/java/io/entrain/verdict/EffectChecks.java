@@ -73,7 +73,9 @@ public final class EffectChecks {
     List<GroupEffect> groups = results.groups();
     List<Evidence> evidence = groups.stream().map(group -> evidence(results, group)).toList();
     boolean drives = groups.getFirst().driven();
-    List<Reason> reasons = drives ? ofDriving(groups, evidence) : evidence.stream().map(Evidence::ofSilencing).toList();
+    BitSet circuit = inAreasOf(groups.getFirst().neurons());
+    List<Reason> reasons =
+        drives ? ofDriving(evidence, i -> circuit.get(groups.get(i).neurons()[0])) : evidence.stream().map(Evidence::ofSilencing).toList();
     Optional<StimulationResponse> recorded = stimulations.stream().filter(response -> isSame(results, response)).findFirst();
     return IntStream.range(0, groups.size()).mapToObj(i -> {
       Evidence own = evidence.get(i);
@@ -120,16 +122,17 @@ public final class EffectChecks {
 
   /**
    * The first group is the driven one. In a circuit that is stabilised by inhibition, their neighbours reverse their response (paradoxical
-   * effect), so nothing is supported unless the recording shows both halves of this loop.
+   * effect), so nothing is supported unless the recording shows both halves of this loop. Whole areas have no neighbours that could.
+   *
+   * @param local whether the group with an index is in an area of the driven neurons
    */
-  private List<Reason> ofDriving(List<GroupEffect> groups, List<Evidence> evidence) {
-    BitSet circuit = inAreasOf(groups.getFirst().neurons());
-    IntPredicate local = i -> circuit.get(groups.get(i).neurons()[0]);
-    List<Evidence> neighbours = IntStream.range(1, groups.size()).filter(local).mapToObj(evidence::get).toList();
-    if (!neighbours.isEmpty() && !(evidence.getFirst().isExplained() && neighbours.stream().allMatch(Evidence::showsLocalEffect))) {
-      return Collections.nCopies(groups.size(), Reason.UNKNOWN_FEEDBACK);
+  static List<Reason> ofDriving(List<Evidence> evidence, IntPredicate local) {
+    List<Evidence> neighbours = IntStream.range(1, evidence.size()).filter(local).mapToObj(evidence::get).toList();
+    if (neighbours.isEmpty() || !evidence.getFirst().isExplained() || !neighbours.stream().allMatch(Evidence::showsLocalEffect)) {
+      return Collections.nCopies(evidence.size(), Reason.UNKNOWN_FEEDBACK);
     }
-    return IntStream.range(0, groups.size()).mapToObj(i -> local.test(i) ? Reason.SIGN_ONLY : evidence.get(i).ofDrivingRemotely()).toList();
+    return IntStream.range(0, evidence.size()).mapToObj(i -> local.test(i) ? Reason.SIGN_ONLY : evidence.get(i).ofDrivingRemotely())
+        .toList();
   }
 
   /** Whether the same neurons were silenced, or made to fire more, for at least half of the same time. */
