@@ -16,7 +16,8 @@ import java.util.Map;
 
 /** A real Slurm for one test, with its own key and ports. Its hosts are addresses of the loopback interface. */
 final class PrivateSlurm implements AutoCloseable {
-  static final List<String> HOSTS = List.of("127.0.0.1", "127.0.0.2");
+  /** Not 127.0.0.1: each node also listens there if it can, and could take the port from the node of that host. */
+  static final List<String> HOSTS = List.of("127.0.0.2", "127.0.0.3");
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final String CONFIGURATION = """
