@@ -89,7 +89,7 @@ final class FitSummary {
               100 * score.explained().value(), which));
       String trials = heldOut
           ? "Held-out trials (%d, fold %d)".formatted(score.trialCount(), heldOutFold)
-          : "Trials not held out (%d)".formatted(score.trialCount());
+          : "Recorded trials (%d)".formatted(score.trialCount());
       TextTable table = new TextTable(trials, "noise-corrected R\u00b2 \u00b1 s.e. over neurons");
       table.add("  Network", CompareOutput.percent(score.explained()));
       if (score.explainedByMean().isKnown()) {
