@@ -64,34 +64,42 @@ public final class CouplingStart {
   }
 
   /**
-   * The weights with which a network begins.
+   * The weights with which a network begins. If tiled inputs carry the mean responses, it needs only the {@link InputGroups}.
    *
    * @param loops number of training loops that are planned
    * @param groups sets of neurons, such as areas, whose mean current into each neuron is held as well
    */
   public static InitialCouplings of(Couplings couplings, ExperimentConfig config, int loops, List<BitSet> groups) {
     double[][] weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)));
+    List<BitSet> inputs =
+        RecordedNetwork.isToldTheTask(config)
+            ? InputGroups.of(weights, config.population().feedForward())
+            : InputGroups.all(weights.length);
     double updates = (double) loops * config.time().targetRows();
     double[][] penalty = scaled(couplings.traceCovariance(), STRENGTH * updates);
     double[][] surplus = scaled(weights, 1 / STRENGTH);
     for (BitSet group : groups) {
       double[] traces = IntStream.range(0, weights.length).mapToDouble(i -> group.get(i) ? couplings.ratesHz()[i] / 1000 : 0).toArray();
-      hold(traces, STRENGTH * updates, penalty, surplus);
+      hold(traces, STRENGTH * updates, penalty, surplus, inputs);
     }
     for (int neuron = 0; neuron < weights.length; neuron++) {
       add(weights[neuron], surplus[neuron], 1);
     }
-    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()));
+    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
   }
 
   /** Adds a penalty on changes of the current from these mean traces. Learning cannot remove a surplus there, so none is given. */
-  private static void hold(double[] traces, double strength, double[][] penalty, double[][] surplus) {
-    double squares = Vectors.dot(traces, traces);
-    for (int i = 0; squares > 0 && i < traces.length; i++) {
+  private static void hold(double[] traces, double strength, double[][] penalty, double[][] surplus, List<BitSet> inputs) {
+    for (int i = 0; i < traces.length; i++) {
       for (int j = 0; j < traces.length; j++) {
         penalty[i][j] += strength * (traces[i] * traces[j]);
       }
-      add(surplus[i], traces, -Vectors.dot(surplus[i], traces) / squares);
+      double[] received = new double[traces.length];
+      inputs.get(i).stream().forEach(source -> received[source] = traces[source]);
+      double squares = Vectors.dot(received, received);
+      if (squares > 0) {
+        add(surplus[i], received, -Vectors.dot(surplus[i], received) / squares);
+      }
     }
   }
 

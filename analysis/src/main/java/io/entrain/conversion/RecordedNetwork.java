@@ -65,8 +65,8 @@ public final class RecordedNetwork {
     return rates.plugin().equals(EventResponses.class.getName()) && rates.text("responses").equals(responses);
   }
 
-  /** Up to this number, every neuron has all neurons as plastic inputs. */
-  public static final int MOST_COUPLED = 2500;
+  /** Up to this number, every neuron has all neurons as plastic inputs, also without couplings. */
+  private static final int MAX_FULLY_CONNECTED = 2500;
 
   /** The largest number of plastic inputs from each population in larger networks. */
   private static final int MAX_INPUTS = 100;
@@ -93,6 +93,7 @@ public final class RecordedNetwork {
   private final double timescaleMs;
   private final double decayMs;
   private final int excitatory;
+  private final int maxInputs;
   private final double penaltyFactor;
 
   private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known) {
@@ -105,6 +106,7 @@ public final class RecordedNetwork {
     excitatory =
         couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
+    maxInputs = couplings.isPresent() || rates.neurons() <= MAX_FULLY_CONNECTED ? rates.neurons() : MAX_INPUTS;
     penaltyFactor = couplings.isPresent() && inputs == Inputs.TILED ? COUPLED_FACTOR : RECURRENT_FACTOR;
   }
 
@@ -129,8 +131,8 @@ public final class RecordedNetwork {
 
   private String recurrent(List<float[]> ratesHz) {
     int neurons = rates.neurons();
-    int fromExcitatory = Math.min(excitatory, neurons <= MOST_COUPLED ? neurons : MAX_INPUTS);
-    int fromInhibitory = Math.min(neurons - excitatory, neurons <= MOST_COUPLED ? neurons : MAX_INPUTS);
+    int fromExcitatory = Math.min(excitatory, maxInputs);
+    int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
     Map<String, String> values = new LinkedHashMap<>();
     values.put("neurons", String.valueOf(neurons));
     values.put("duration", ms(rates.rows() * rates.rowMs()));

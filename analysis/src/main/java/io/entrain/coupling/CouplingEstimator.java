@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates couplings from the fluctuations of single trials. The spikes of each neuron, less those that are expected, are regressed on the
- * earlier spike traces of all others. The result is the same for any number of threads.
+ * earlier spike traces of all others, or in large recordings on those that {@link Screening} selects. The result is the same for any
+ * number of threads.
  */
 public final class CouplingEstimator {
+  /** Up to this number of neurons, each is regressed on all others. */
+  public static final int MAX_UNSCREENED = 256;
+  /** From this number on, each is regressed on its candidates only. In between, the left-out trials decide. */
+  private static final int MIN_ALWAYS_SCREENED = 1000;
+
   private static final double[] TIME_CONSTANTS_MS = {20, 40, 80, 160};
   /** Every fifth trial of a task is left out to choose the time constant and the signs. */
   private static final int FOLDS = 5;
@@ -60,7 +66,7 @@ public final class CouplingEstimator {
   }
 
   /**
-   * Estimates couplings from trials. With 2000 neurons and 500 trials, it takes about a minute.
+   * Estimates couplings from trials. The time grows with the number of spikes times the number of neurons.
    *
    * @param trials the trials to learn from, in the order of the session
    * @param signs known signs of the neurons: 1 excites, -1 inhibits, 0 not known
@@ -117,11 +123,11 @@ public final class CouplingEstimator {
     Arrays.fill(fitted, true);
     ExpectedCounts ofAll = new ExpectedCounts(trials, fitted);
     Regression regression = new Regression(new FluctuationCovariance(ofAll, trials.bins()), ofAll, best.tauMs);
-    Optional<Regression> withStimulated = stimulated.map(spikes -> weighted(spikes, ofAll, best.tauMs));
-    double[][] couplings = couplings(regression, withStimulated, knownSigns);
+    Optional<Regression> withStimulated = stimulated.map(spikes -> weighted(spikes, ofAll, best));
+    double[][] couplings = couplings(regression, withStimulated, knownSigns, best.screened);
     int[] signs = regression.signs(couplings);
     if (best.oneSign) {
-      couplings = couplings(regression, withStimulated, signs);
+      couplings = couplings(regression, withStimulated, signs, best.screened);
     }
     return new Determined(
         new Couplings(
@@ -134,9 +140,9 @@ public final class CouplingEstimator {
    * The regression with the trials in which neurons were stimulated. They are few, but only they tell influence from shared input. So the
    * mean change by each stimulation gets the least weight with which the couplings explain it within its noise (discrepancy principle).
    */
-  private Regression weighted(StimulatedSpikes spikes, ExpectedCounts expected, double tauMs) {
+  private Regression weighted(StimulatedSpikes spikes, ExpectedCounts expected, Choice choice) {
     FluctuationCovariance fluctuations = spikes.covariance();
-    FluctuationCovariance.OfTraces plain = fluctuations.ofTraces(tauMs);
+    FluctuationCovariance.OfTraces plain = fluctuations.ofTraces(choice.tauMs);
     List<StimulationResponse> responses = StimulationResponse.of(spikes.trials(), spikes.stimulations());
     int[] others = IntStream.range(0, trials.neurons()).filter(neuron -> !spikes.isStimulated(neuron)).toArray();
     int[] all = IntStream.range(0, trials.neurons()).toArray();
@@ -151,7 +157,7 @@ public final class CouplingEstimator {
                 .plus(response.traces(plain.trace()), response.rates(), (weights[i] - 1) * response.samples() / fluctuations.samples());
       }
       Regression regression = new Regression(fluctuations, covariance, expected);
-      double[][] couplings = regression.couplings(all, knownSigns);
+      double[][] couplings = regression.couplings(all, knownSigns, choice.screened);
       int[] unexplained = IntStream.range(0, weights.length)
           .filter(i -> weights[i] < MAX_STIMULATION_WEIGHT && !responses.get(i).isExplainedBy(couplings, plain.trace(), others)).toArray();
       if (unexplained.length == 0) {
@@ -162,15 +168,15 @@ public final class CouplingEstimator {
   }
 
   /** Couplings onto all neurons. Trials with stimulations tell nothing of those onto the stimulated neurons. */
-  private double[][] couplings(Regression undisturbed, Optional<Regression> withStimulated, int[] signs) {
+  private double[][] couplings(Regression undisturbed, Optional<Regression> withStimulated, int[] signs, boolean screened) {
     return IntStream.range(0, trials.neurons()).parallel()
         .mapToObj(
             target -> withStimulated.filter(_ -> !stimulated.orElseThrow().isStimulated(target)).orElse(undisturbed)
-                .couplings(target, signs))
+                .couplings(target, signs, screened))
         .toArray(double[][]::new);
   }
 
-  private record Choice(double tauMs, boolean oneSign, Prediction.Estimate explained, Prediction inWindows) {}
+  private record Choice(double tauMs, boolean screened, boolean oneSign, Prediction.Estimate explained, Prediction inWindows) {}
 
   /**
    * The time constant that predicts the left-out trials best; null if none certainly does. A longer one also wins if it is clearly better
@@ -183,21 +189,31 @@ public final class CouplingEstimator {
     @Nullable Choice best = null;
     for (double tauMs : timeConstantsMs) {
       Regression regression = new Regression(covariance, expected, tauMs);
-      double[][] free = regression.couplings(targets, knownSigns);
-      double[][] signed = regression.couplings(targets, regression.signs(free));
-      Prediction ofFree = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, free)));
-      Prediction ofSigned = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, signed)));
-      boolean oneSign = !isClear(ofFree.gainOver(ofSigned));
-      Prediction.Estimate explained = (oneSign ? ofSigned : ofFree).explained();
-      if (explained.value() > CERTAINTY * explained.error()) {
-        List<SynapticWeights> weights = List.of(new SynapticWeights(tauMs, oneSign ? signed : free));
-        Prediction inWindows = Prediction.of(expected, leftOut, targets, weights, WINDOW_BINS);
-        if (best == null || explained.value() > best.explained.value() || isClear(inWindows.gainOver(best.inWindows))) {
-          best = new Choice(tauMs, oneSign, explained, inWindows);
+      for (boolean screened : screenings()) {
+        double[][] free = regression.couplings(targets, knownSigns, screened);
+        double[][] signed = regression.couplings(targets, regression.signs(free), screened);
+        Prediction ofFree = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, free)));
+        Prediction ofSigned = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, signed)));
+        boolean oneSign = !isClear(ofFree.gainOver(ofSigned));
+        Prediction.Estimate explained = (oneSign ? ofSigned : ofFree).explained();
+        if (explained.value() > CERTAINTY * explained.error()) {
+          List<SynapticWeights> weights = List.of(new SynapticWeights(tauMs, oneSign ? signed : free));
+          Prediction inWindows = Prediction.of(expected, leftOut, targets, weights, WINDOW_BINS);
+          if (best == null || explained.value() > best.explained.value() || isClear(inWindows.gainOver(best.inWindows))) {
+            best = new Choice(tauMs, screened, oneSign, explained, inWindows);
+          }
         }
       }
     }
     return best;
+  }
+
+  /** Whether regressions are tried with screening, without it, or both. */
+  private List<Boolean> screenings() {
+    if (trials.neurons() <= MAX_UNSCREENED) {
+      return List.of(false);
+    }
+    return trials.neurons() < MIN_ALWAYS_SCREENED ? List.of(true, false) : List.of(true);
   }
 
   private static boolean isClear(Prediction.Estimate gain) {
@@ -217,6 +233,7 @@ public final class CouplingEstimator {
     /** Standard deviations of the traces, 1/ms; 0: the neuron is silent. */
     private final double[] deviations;
     private final double[] ratesHz;
+    private final double samples;
     private final Lasso lasso;
 
     Regression(FluctuationCovariance fluctuations, ExpectedCounts expected, double tauMs) {
@@ -225,6 +242,7 @@ public final class CouplingEstimator {
 
     Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance, ExpectedCounts expected) {
       ofCounts = fluctuations.ofCounts();
+      samples = fluctuations.samples();
       this.covariance = covariance;
       int neurons = ofCounts.length;
       double[][] ofTraces = covariance.ofTraces();
@@ -241,15 +259,15 @@ public final class CouplingEstimator {
       ratesHz = trials.ratesHz(expected.fittedTrials());
       double meanRate = Arrays.stream(ratesHz).average().orElseThrow() / 1000;
       // one standard error of a coupling that is 0
-      lasso = new Lasso(correlations, Math.sqrt(meanRate / SpikeCounts.BIN_MS / fluctuations.samples()));
+      lasso = new Lasso(correlations, Math.sqrt(meanRate / SpikeCounts.BIN_MS / samples));
     }
 
     /** Couplings onto some of the neurons. */
-    double[][] couplings(int[] targets, int[] signs) {
-      return Arrays.stream(targets).parallel().mapToObj(target -> couplings(target, signs)).toArray(double[][]::new);
+    double[][] couplings(int[] targets, int[] signs, boolean screened) {
+      return Arrays.stream(targets).parallel().mapToObj(target -> couplings(target, signs, screened)).toArray(double[][]::new);
     }
 
-    private double[] couplings(int target, int[] signs) {
+    private double[] couplings(int target, int[] signs, boolean screened) {
       Range[] ranges = new Range[signs.length];
       double[] products = new double[signs.length];
       JointObservation observation = trials.observation();
@@ -259,7 +277,7 @@ public final class CouplingEstimator {
         ranges[i] = related ? Range.ofSign(signs[i]) : Range.ZERO;
         products[i] = related ? covariance.withRates()[target][i] / deviations[i] : 0;
       }
-      double[] couplings = lasso.solve(products, ranges);
+      double[] couplings = screened ? lasso.solve(products, ranges, candidates(target, products)) : lasso.solve(products, ranges);
       // The variance of a trace comes from all trials of its neuron, but its product with the target only from those of both.
       Arrays.setAll(
           couplings,
@@ -267,6 +285,11 @@ public final class CouplingEstimator {
               ? 0
               : couplings[i] / deviations[i] * ((double) observation.together(i, i) / observation.together(i, target)));
       return couplings;
+    }
+
+    private int[] candidates(int target, double[] products) {
+      double error = Math.sqrt(ofCounts[target][target] / samples) / SpikeCounts.BIN_MS;
+      return Screening.candidates(Arrays.stream(products).map(product -> error > 0 ? product / error : 0).toArray());
     }
 
     private boolean isSameNeuron(int one, int other) {

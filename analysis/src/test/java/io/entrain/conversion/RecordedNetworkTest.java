@@ -86,6 +86,18 @@ class RecordedNetworkTest {
   }
 
   @Test
+  void shouldLetThousandsOfNeuronsBeginWithCouplings() {
+    int many = 2600;
+    float[] table = new float[2 * many];
+    Arrays.fill(table, 5);
+    double[][] unused = {};
+    Couplings couplings = new Couplings(40, unused, new int[many], true, new double[many], unused, 0.01, 0.001);
+    RateTables rates = new RateTables(many, 2, 20, List.of(table));
+    String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty());
+    assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters))).hasValue(40);
+  }
+
+  @Test
   void shouldFindTheEventsInTheWindowWithTheirTimeInEachTask() {
     PluginConfig responses = config(parameters(Inputs.TILED, "")).generators().feedForwardRates();
     assertThat(responses.text("events")).isEqualTo("window_start, cue, lick_time");

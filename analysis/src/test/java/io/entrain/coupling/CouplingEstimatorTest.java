@@ -53,6 +53,25 @@ final class CouplingEstimatorTest {
     assertThat(found.signs()[4]).isEqualTo(-1);
   }
 
+  /** Each neuron of the second half has one input. In a regression on all neurons, the errors of the other couplings outweigh it. */
+  @Test
+  void shouldFindFewCouplingsAmongManyNeurons() {
+    int half = 150;
+    PoissonNetwork network = new PoissonNetwork(2 * half);
+    IntStream.range(0, half).forEach(from -> network.couplings[half + from][from] = 0.3);
+    Couplings found = determined(CouplingEstimator.estimate(network.trials(60)));
+    double[] existing = IntStream.range(0, half).mapToDouble(from -> found.coupling(from, half + from)).filter(c -> c != 0).toArray();
+    long all = Arrays.stream(found.incoming()).flatMapToDouble(Arrays::stream).filter(coupling -> coupling != 0).count();
+    assertThat(existing.length).isGreaterThan(120);
+    assertThat(Arrays.stream(existing).average().orElseThrow()).isCloseTo(0.3, within(0.1));
+    assertThat(all - existing.length).as("false couplings among 90 000 pairs").isLessThan(300);
+  }
+
+  @Test
+  void shouldFindNoCouplingsAmongManyIndependentNeurons() {
+    assertThat(CouplingEstimator.estimate(new PoissonNetwork(300).trials(30))).isInstanceOf(NotDetermined.class);
+  }
+
   /** With the time constant that predicts single bins best, much less of the slow couplings is found. */
   @Test
   void shouldFindMostOfSlowCouplingsBesideFastOnes() {

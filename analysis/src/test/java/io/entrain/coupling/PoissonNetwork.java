@@ -49,12 +49,14 @@ final class PoissonNetwork {
     double[] traces = new double[neurons];
     List<Double> times = new ArrayList<>();
     List<Integer> spikes = new ArrayList<>();
+    int[][] sources =
+        Arrays.stream(couplings).map(row -> IntStream.range(0, neurons).filter(from -> row[from] != 0).toArray()).toArray(int[][]::new);
     for (double ms = 0; ms < PERIOD_MS; ms += STEP_MS) {
       boolean[] fired = new boolean[neurons];
       for (int i = 0; i < neurons; i++) {
         double response = 1 + 0.5 * Math.sin(ms / 100 + i + 2 * task);
         double rate = ratesHz[i] / 1000 * response * (1 + drift[i] * time);
-        for (int from = 0; from < neurons; from++) {
+        for (int from : sources[i]) {
           rate += couplings[i][from] * traces[from];
         }
         if (random.nextDouble() < rate * STEP_MS) {

@@ -14,6 +14,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
@@ -102,12 +103,17 @@ public final class CompareJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    CompareJob job = new CompareJob(request, new Reporter(context));
-    job.reporter.advanced("comparing with the recording", 0, 1);
-    return request.perturbation() == null ? job.compareTest() : job.comparePerturbation(request.perturbation());
+    return run(request, context, Optional.empty());
   }
 
-  private Result compareTest() {
+  /** {@code couplings}: those of the folds that are not held out, if they are estimated already. */
+  static Result run(Request request, JobContext context, Optional<CouplingEstimate> couplings) {
+    CompareJob job = new CompareJob(request, new Reporter(context));
+    job.reporter.advanced("comparing with the recording", 0, 1);
+    return request.perturbation() == null ? job.compareTest(couplings) : job.comparePerturbation(request.perturbation());
+  }
+
+  private Result compareTest(Optional<CouplingEstimate> couplings) {
     Path spikes = spikesIn(directory, "a test with `spikes` all creates it");
     SpikeTrains allModel = SpikeTrains.read(spikes);
     SpikeTrains allRecorded = RecordingValidator.read(recording);
@@ -135,7 +141,7 @@ public final class CompareJob {
     int loop = testedLoop(spikes);
     int heldOutFold = heldOut ? fold : 0;
     Optional<SingleTrialScore> singleTrials =
-        new SingleTrialCheck(directory, recording, heldOutFold, results.score().isPoor()).run(loop, reporter);
+        new SingleTrialCheck(directory, recording, heldOutFold, results.score().isPoor(), couplings).run(loop, reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, directory));
     RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).ifPresent(trials -> {
       ExperimentConfig config = ConfigLoader.inspect(directory).experiment();

@@ -8,6 +8,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.conversion.RecordedNetwork;
 import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
@@ -155,14 +156,14 @@ public final class FitJob {
 
   private Result run() {
     reporter.report(new Started(session, trials));
-    OptionalInt heldOutFold = new FitPreparation(request, session, reporter).prepare();
+    FitPreparation.Prepared prepared = new FitPreparation(request, session, reporter).prepare();
     ExperimentDirectory directory =
         ExperimentDirectory.local(request.directory(), ConfigLoader.inspect(request.directory(), request.allSettings()));
     Experiment.requireInitialised(directory);
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
     TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), trainOptions(tasks), true), reporter.context());
     reporter.report(training);
-    Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, heldOutFold)) : Optional.empty();
+    Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, prepared)) : Optional.empty();
     evaluation.ifPresent(scored -> {
       Summary summary = new Summary(
           1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
@@ -182,12 +183,13 @@ public final class FitJob {
         new TrainOptions.Patience(PATIENCE * interval, MIN_VALIDATIONS * interval, MIN_IMPROVEMENT));
   }
 
-  private Evaluation evaluate(ExperimentDirectory directory, OptionalInt heldOutFold) {
+  private Evaluation evaluate(ExperimentDirectory directory, FitPreparation.Prepared prepared) {
+    OptionalInt heldOutFold = prepared.heldOutFold();
     Provenance provenance = selectCheckpoint(directory, heldOutFold);
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
     TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), TEST_TRIALS, null, null, spikes), reporter.context());
     reporter.report(test);
-    Optional<CompareJob.Result> comparison = compare(heldOutFold.orElse(FitPreparation.fold(request, session)));
+    Optional<CompareJob.Result> comparison = compare(heldOutFold.orElse(FitPreparation.fold(request, session)), prepared.couplings());
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
@@ -214,7 +216,7 @@ public final class FitJob {
     return provenance;
   }
 
-  private Optional<CompareJob.Result> compare(int fold) {
+  private Optional<CompareJob.Result> compare(int fold, Optional<CouplingEstimate> couplings) {
     if (!ConvertedRecording.hasTrials(request.recording())) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
@@ -223,7 +225,8 @@ public final class FitJob {
     }
     CompareJob.Result comparison =
         CompareJob.run(
-            new CompareJob.Request(request.directory(), request.recording(), CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context());
+            new CompareJob.Request(request.directory(), request.recording(), CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
+            couplings);
     reporter.report(comparison);
     return Optional.of(comparison);
   }

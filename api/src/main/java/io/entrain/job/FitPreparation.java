@@ -10,6 +10,7 @@ import io.entrain.conversion.LongSteps;
 import io.entrain.conversion.PilotRunRefinement;
 import io.entrain.conversion.RecordedNetwork;
 import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.coupling.CouplingEstimate;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.SafeText;
 import io.entrain.initialisation.InitOptions;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -36,8 +38,15 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     return Objects.requireNonNullElse(request.fold(), Math.min(1, LearnedRecording.folds(session)));
   }
 
-  /** Returns the held-out fold, from 1; 0: none; empty if the directory is of an earlier release and it cannot be known. */
-  OptionalInt prepare() {
+  /**
+   * What later steps need.
+   *
+   * @param heldOutFold from 1; 0: none; empty if the directory is of an earlier release and it cannot be known
+   * @param couplings an estimate that the comparison need not repeat
+   */
+  record Prepared(OptionalInt heldOutFold, Optional<CouplingEstimate> couplings) {}
+
+  Prepared prepare() {
     Path directory = request.directory();
     int folds = LearnedRecording.folds(session);
     if (fold(request, session) > folds) {
@@ -64,7 +73,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     OptionalInt heldOutFold = LearnedRecording.heldOutFold(directory, provenance, request.recording(), reporter);
     LearnedRecording.requireFold(directory, heldOutFold, request.fold());
     requireSameChoices(provenance.fit());
-    return heldOutFold;
+    return new Prepared(heldOutFold, Optional.empty());
   }
 
   private boolean hasParameters() {
@@ -122,7 +131,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     return value instanceof Inputs inputs ? inputs.name().toLowerCase(Locale.ROOT) : value.toString();
   }
 
-  private OptionalInt initialise(int heldOutFold, Provenance.Fit choices) {
+  private Prepared initialise(int heldOutFold, Provenance.Fit choices) {
     Path directory = request.directory();
     Path recording = request.recording();
     GivenSettings settings = request.allSettings();
@@ -149,7 +158,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         new Provenance.Refinement(rates.afterMs(), loopsPerTask),
         null, null);
     reporter.report(InitJob.initialise(directory, couplings.addTo(options, config, loopsPerTask), provenance, reporter));
-    return OptionalInt.of(heldOutFold);
+    return new Prepared(OptionalInt.of(heldOutFold), couplings.baseline());
   }
 
   private void warnOfWeakCouplings(double strength) {

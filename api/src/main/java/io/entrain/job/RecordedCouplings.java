@@ -49,6 +49,9 @@ final class RecordedCouplings {
   /** The last estimate; null: there is none. */
   private @Nullable CouplingEstimate estimate;
 
+  /** Whether that estimate is from the undisturbed trials alone, without known signs or a given time constant. */
+  private boolean unconstrained;
+
   /**
    * @param recording a converted recording
    * @param heldOutFold fold that is not used, from 1; 0: none
@@ -141,18 +144,17 @@ final class RecordedCouplings {
     return Stream.concat(areas.values().stream(), stimulations.stream().map(Stimulation::neurons)).distinct().toList();
   }
 
+  /** The estimate, if it is the one that {@link SingleTrialCheck} would compute. */
+  Optional<CouplingEstimate> baseline() {
+    return Optional.ofNullable(unconstrained ? estimate : null);
+  }
+
   private Optional<Couplings> determined() {
     return estimate instanceof CouplingEstimate.Determined(Couplings couplings) ? Optional.of(couplings) : Optional.empty();
   }
 
   private void estimate(OptionalDouble tauMs) {
     if (!estimated || !ConvertedRecording.hasTrials(recording)) {
-      return;
-    }
-    if (signs.length > RecordedNetwork.MOST_COUPLED) {
-      reporter.warn(
-          Warning.Kind.COUPLINGS,
-          "couplings are estimated for up to " + RecordedNetwork.MOST_COUPLED + " neurons; only mean responses are learned");
       return;
     }
     CouplingEstimate result = reporter.during("estimating couplings between neurons", () -> {
@@ -166,5 +168,6 @@ final class RecordedCouplings {
           "the recording does not determine couplings between neurons: " + reason + "; only mean responses are learned");
     }
     estimate = result;
+    unconstrained = tauMs.isEmpty() && excitatory == null && stimulations.isEmpty();
   }
 }

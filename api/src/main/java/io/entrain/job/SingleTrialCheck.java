@@ -4,7 +4,7 @@ import io.entrain.analysis.LearnedReader;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordedNetwork;
+import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.coupling.CouplingEstimator;
@@ -27,8 +27,9 @@ import java.util.Optional;
  *
  * @param heldOutFold from 1; 0 if no trials are known to be held out
  * @param poorFit as in {@link Identifiability}, with which it is kept
+ * @param baseline the couplings of the other folds, if they are estimated already
  */
-record SingleTrialCheck(Path directory, Path recording, int heldOutFold, boolean poorFit) {
+record SingleTrialCheck(Path directory, Path recording, int heldOutFold, boolean poorFit, Optional<CouplingEstimate> baseline) {
   /**
    * Scores the tested checkpoint and the newest one, keeps the scores in the data directory, and warns if they are too low.
    *
@@ -50,14 +51,10 @@ record SingleTrialCheck(Path directory, Path recording, int heldOutFold, boolean
       return Identifiability.unknown("no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
     Optional<Session> session = ConvertedRecording.session(recording);
-    if (session.filter(known -> known.neurons().rows() > RecordedNetwork.MOST_COUPLED).isPresent()) {
-      return Identifiability.unknown(
-          "couplings are estimated for up to " + RecordedNetwork.MOST_COUPLED + " neurons only; choose some (convert `keep_units`)");
-    }
     int controlTasks = session.map(Session::undisturbedTasks).orElse(Integer.MAX_VALUE);
     SpikeTrains recorded = SpikeTrains.read(recording).select(trial -> trial.task() < controlTasks);
     HeldOutTrials heldOut = new HeldOutTrials(recorded, heldOutFold);
-    return switch (CouplingEstimator.estimate(recorded.select(trial -> trial.fold() != heldOutFold - 1))) {
+    return switch (baseline.orElseGet(() -> CouplingEstimator.estimate(recorded.select(trial -> trial.fold() != heldOutFold - 1)))) {
       case NotDetermined(String reason) -> Identifiability.unknown(reason);
       case Determined(Couplings couplings) -> heldOut.exist()
           ? scores(testedLoop, heldOut, couplings, recorded.neurons())

@@ -5,38 +5,48 @@ import io.entrain.learning.ChangePenalty;
 import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Weights that are known before learning, between all neurons of a network. Every neuron has all neurons as plastic inputs, itself
- * included, so that all share one covariance P.
+ * Weights that are known before learning, between the neurons of a network.
  *
  * @param weights with a row for each postsynaptic and a column for each presynaptic neuron, ms; not copied
  * @param penalty keeps the weights where they are known
  * @param excitatory the neurons that excite others
+ * @param inputs the plastic inputs of each neuron; other weights are ignored. Neurons with the same inputs share one covariance P
  */
-public record InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory) {
+public record InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
+  /** Every neuron has all neurons as plastic inputs, itself included. */
+  public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory) {
+    this(
+        weights, penalty, excitatory,
+        Collections.nCopies(weights.length, IntStream.range(0, weights.length).collect(BitSet::new, BitSet::set, BitSet::or)));
+  }
+
   /** Those with which a network has begun, which {@link io.entrain.experiment.ExperimentFiles#hasCouplings} must say that it had. */
   public static InitialCouplings of(Experiment experiment) {
     ChangePenalty penalty = Objects.requireNonNull(experiment.model().changePenalty());
     SynapseTable synapses = experiment.model().plasticSynapses();
     int neurons = experiment.model().neurons();
     double[][] weights = new double[neurons][neurons];
+    List<BitSet> inputs = Stream.generate(BitSet::new).limit(neurons).toList();
     for (int neuron = 0; neuron < neurons; neuron++) {
       for (int synapse = synapses.begin(neuron); synapse < synapses.end(neuron); synapse++) {
         int presynaptic = synapses.partners()[synapse];
         if (presynaptic < neurons) {
           weights[neuron][presynaptic] = synapses.weights().get(synapse);
+          inputs.get(neuron).set(presynaptic);
         }
       }
     }
-    return new InitialCouplings(weights, penalty, experiment.config().population().excitatoryNeurons());
+    return new InitialCouplings(weights, penalty, experiment.config().population().excitatoryNeurons(), inputs);
   }
 
   void fill(int postsynaptic, SynapseRow row) {
-    double[] incoming = weights[postsynaptic];
-    for (int presynaptic = 0; presynaptic < incoming.length; presynaptic++) {
-      row.add(presynaptic, incoming[presynaptic]);
-    }
+    inputs.get(postsynaptic).stream().forEach(presynaptic -> row.add(presynaptic, weights[postsynaptic][presynaptic]));
   }
 }

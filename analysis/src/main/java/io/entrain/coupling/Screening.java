@@ -1,0 +1,38 @@
+package io.entrain.coupling;
+
+import java.util.Comparator;
+import java.util.stream.IntStream;
+
+/**
+ * Selects the candidates for the inputs of a neuron by their plain correlations with it. Among a thousand neurons, the errors of all the
+ * couplings that are 0 outweigh the few others, so that a regression on all neurons predicts nothing.
+ */
+final class Screening {
+  /** The expected fraction of the candidates that correlate by chance (Benjamini-Hochberg procedure). */
+  private static final double FALSE_DISCOVERY_RATE = 0.25;
+
+  /** Limits the time of a regression if shared input makes all neurons correlate. */
+  private static final int MAX_CANDIDATES = 200;
+
+  private Screening() {}
+
+  /**
+   * Returns the indices of the candidates in ascending order.
+   *
+   * @param scores the correlation with each neuron, in standard errors
+   */
+  static int[] candidates(double[] scores) {
+    int[] ranked = IntStream.range(0, scores.length).filter(i -> isDiscovery(scores[i], MAX_CANDIDATES, scores.length)).boxed()
+        .sorted(Comparator.comparingDouble(i -> -Math.abs(scores[i]))).limit(MAX_CANDIDATES).mapToInt(Integer::intValue).toArray();
+    int count = ranked.length;
+    while (count > 0 && !isDiscovery(scores[ranked[count - 1]], count, scores.length)) {
+      count--;
+    }
+    return IntStream.of(ranked).limit(count).sorted().toArray();
+  }
+
+  /** Uses an upper bound of the two-sided p-value, which is within a fifth of it beyond two standard errors. */
+  private static boolean isDiscovery(double score, int rank, int tests) {
+    return Math.sqrt(2 / Math.PI) * StrictMath.exp(-score * score / 2) / Math.abs(score) <= FALSE_DISCOVERY_RATE * rank / tests;
+  }
+}

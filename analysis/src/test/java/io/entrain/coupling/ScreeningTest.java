@@ -1,0 +1,32 @@
+package io.entrain.coupling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Among 1000 scores, chance gives 2.7 beyond three standard errors. */
+class ScreeningTest {
+  private final double[] scores = new double[1000];
+
+  @Test
+  void shouldSelectClearCorrelationsOfBothSignsOnly() {
+    scores[7] = -5;
+    scores[3] = 4;
+    scores[5] = 3;
+    assertThat(Screening.candidates(scores)).containsExactly(3, 7);
+  }
+
+  @Test
+  void shouldSelectWeakCorrelationsIfTheyAreTooManyForChance() {
+    Arrays.fill(scores, 0, 20, 3);
+    assertThat(Screening.candidates(scores)).containsExactly(IntStream.range(0, 20).toArray());
+  }
+
+  @Test
+  void shouldKeepTheStrongestIfAllNeuronsCorrelate() {
+    Arrays.setAll(scores, i -> 5 + i);
+    assertThat(Screening.candidates(scores)).containsExactly(IntStream.range(800, 1000).toArray());
+  }
+}
