@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 /**
  * Chooses the feed-forward neurons that tell a network the time and the condition of a trial. Their responses are as wide as those of the
  * recorded neurons permit: wider ones could not build sharp responses, and narrower ones would only be more.
+ *
+ * <p>A network that keeps its couplings must build all of its currents from these neurons, also the constant one that sets the mean rate of
+ * each neuron. Errors in it are proportional to the rates, so they hide responses that are weak beside these. Such a network gets tonic
+ * neurons, more tiles and a longer lead-in, and no random stimulus, whose effect would last into the window.
  */
 final class EventInputs {
   private static final String WINDOW_START = "window_start";
@@ -49,23 +53,41 @@ final class EventInputs {
 
   private static final double PENALTY_FACTOR = 0.6;
 
+  /** Responses are weak if their variance is below this fraction of the mean square of the rates. */
+  private static final double WEAK_RESPONSES = 0.1;
+
+  private static final int TONIC_NEURONS = 20;
+  private static final double WEAK_DENSITY_FACTOR = 2;
+  private static final double WEAK_LEAD_IN = 5;
+
+  private static final String FOR_WEAK_RESPONSES = """
+
+      # The responses are weak beside the mean rates, so these must be precise.
+      feedforward_rates.args.tonic = "min(%d, floor(LX/3))" # of the LX neurons, so many always fire at the peak rate
+      stimulus.args.sig = 0            # no random stimulus before the activity to be learned
+      """.formatted(TONIC_NEURONS);
+
   private final RatesToLearn rates;
   private final Inputs inputs;
   private final double decayMs;
   private final List<Event> events;
   private final ResponseWidths widths;
+  private final boolean weak;
 
   /**
    * Chooses them for these rates.
    *
    * @param decayMs time constant of the plastic current
+   * @param coupled whether the network begins with couplings
    */
-  EventInputs(RatesToLearn rates, Inputs inputs, double decayMs) {
+  EventInputs(RatesToLearn rates, Inputs inputs, double decayMs, boolean coupled) {
     this.rates = rates;
     this.inputs = inputs;
     this.decayMs = decayMs;
     events = events(rates, inputs);
-    double widestMs = Math.rint(new ResponseSharpness(rates).widthMs(SHORTEST_MS, LONGEST_MS));
+    ResponseSharpness sharpness = new ResponseSharpness(rates);
+    weak = coupled && inputs == Inputs.TILED && sharpness.isWeakerThan(WEAK_RESPONSES);
+    double widestMs = Math.rint(sharpness.widthMs(SHORTEST_MS, LONGEST_MS));
     widths = new ResponseWidths(Math.max(LEAST_WIDTH_MS, Math.rint(FIRST_WIDTH * widestMs)), widestMs);
   }
 
@@ -96,18 +118,23 @@ final class EventInputs {
         "times",
         IntStream.range(0, names.size()).mapToObj(i -> "    " + names.get(i) + " = " + times(events.get(i)) + reason(events.get(i)))
             .collect(Collectors.joining("\n")));
-    values.put("count", String.valueOf(inputs == Inputs.TILED ? tiles() : Math.clamp(10L * rates.tasks(), 20, 100) * events.size()));
-    values.put("lead", RecordedNetwork.ms(Math.rint(LEAD_IN * decayMs)));
+    int responding = inputs == Inputs.TILED ? tiles() : Math.clamp(10L * rates.tasks(), 20, 100) * events.size();
+    values.put("count", String.valueOf(responding + (weak ? TONIC_NEURONS : 0)));
+    values.put("lead", RecordedNetwork.ms(Math.rint((weak ? WEAK_LEAD_IN : LEAD_IN) * decayMs)));
     values.put("responses", inputs.name().toLowerCase(Locale.ROOT));
     values.put("narrowest", RecordedNetwork.ms(widths.narrowestMs()));
     values.put("widest", RecordedNetwork.ms(widths.widestMs()));
     values.put("base", inputs == Inputs.TILED ? "1 Hz" : "5 Hz");
     values.put("penalty", "1");
-    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + ConfigTemplate.EVENTS.text(values), Path.of("")).experiment();
+    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values), Path.of("")).experiment();
     values.put(
         "penalty",
         RecordedNetwork.rounded(PENALTY_FACTOR * power(new EventResponses(config, config.generators().feedForwardRates()), config), 1));
-    return ConfigTemplate.EVENTS.text(values);
+    return text(values);
+  }
+
+  private String text(Map<String, String> values) {
+    return ConfigTemplate.EVENTS.text(values) + (weak ? FOR_WEAK_RESPONSES : "");
   }
 
   /** The number of neurons with tiled responses: in proportion to the number of widths in the longest intervals between events. */
@@ -121,7 +148,8 @@ final class EventInputs {
       }
       count += widths.until(longest);
     }
-    return (int) Math.clamp(Math.rint(count * Math.max(LEAST_DENSITY, DENSITY_OF_TASK * rates.tasks())), FEWEST, MOST);
+    double density = Math.max(LEAST_DENSITY, DENSITY_OF_TASK * rates.tasks()) * (weak ? WEAK_DENSITY_FACTOR : 1);
+    return (int) Math.clamp(Math.rint(count * density), FEWEST, MOST);
   }
 
   private double time(int event, int task) {
@@ -129,13 +157,13 @@ final class EventInputs {
     return times[times.length == 1 ? 0 : task];
   }
 
-  /** Mean over time and tasks of r'r, where r are the spike traces of these neurons, 1/ms^2. */
+  /** Mean over time and tasks of r'r, where r are the spike traces of the neurons that respond to events, 1/ms^2. */
   private double power(EventResponses responses, ExperimentConfig config) {
     double binMs = rates.rowMs();
     double kept = StrictMath.exp(-binMs / decayMs);
     double sum = 0;
     for (int task = 0; task < rates.tasks(); task++) {
-      for (int neuron = 0; neuron < config.population().feedForward(); neuron++) {
+      for (int neuron = 0; neuron < config.population().feedForward() - (weak ? TONIC_NEURONS : 0); neuron++) {
         DoubleUnaryOperator rateHz = responses.response(task, neuron);
         double trace = 0;
         for (int row = 0; row < rates.rows(); row++) {

@@ -6,16 +6,20 @@ import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.experiment.TaskTables;
 import io.entrain.initialisation.TargetRefinement;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.PilotRun;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.DoubleConsumer;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The pilot run also validates the strength of the couplings, with the trials that are learned. Couplings are a linear description
  * around the mean rates. Where rates differ much between tasks, as in an attractor, they can make the network unstable. They are then
- * halved until it follows the recorded responses.
+ * halved until it follows the recorded responses. They also amplify what one correction leaves, so it may be repeated.
  */
 public final class PilotRunRefinement implements TargetRefinement {
   private static final int MAX_LOOPS = 20;
@@ -55,6 +59,11 @@ public final class PilotRunRefinement implements TargetRefinement {
 
   private static final double MIN_STRENGTH = 0.125;
 
+  /** If a network with couplings has a larger correctable error, the corrected targets get another pilot run. */
+  private static final double MIN_CORRECTABLE = 0.03;
+
+  private static final int MAX_ROUNDS = 4;
+
   /** Responses below this fraction of the mean rate are too small to choose couplings by. */
   private static final double MIN_MODULATION = 0.2;
 
@@ -67,11 +76,12 @@ public final class PilotRunRefinement implements TargetRefinement {
    * @param afterMs time of the rates to be learned after the centres of their rows
    * @param loops number of loops of each task that the network will be trained; the pilot run has no more
    * @param parallel number of trials without learning that run at the same time; does not change the result
-   * @param weakened receives the strength of the couplings if it is lowered; null: the couplings stay as they are
+   * @param weakened receives the strength of the couplings if it is lowered; null: the couplings stay as they are, and targets are
+   *     corrected once
    */
   public PilotRunRefinement(double afterMs, int loops, int parallel, @Nullable DoubleConsumer weakened) {
     this.afterMs = afterMs;
-    this.loops = Math.clamp(loops, 1, MAX_LOOPS);
+    this.loops = Math.max(loops, 1);
     this.parallel = parallel;
     this.weakened = weakened;
   }
@@ -80,9 +90,11 @@ public final class PilotRunRefinement implements TargetRefinement {
    * The outcome of a pilot run.
    *
    * @param excessHz by how much the rates of the network exceed those to be learned, for each task
-   * @param unexplained the fraction of the variance of the responses that this is
+   * @param correctable the fraction of the variance of the responses that this is
+   * @param unexplained the fraction that the network misses. It is larger if trials differ much, as in an unstable network, because the
+   *     excess is then reduced as uncertain
    */
-  record Pilot(double strength, List<float[]> excessHz, double unexplained) {}
+  record Pilot(double strength, List<float[]> excessHz, double correctable, double unexplained) {}
 
   @Override
   public List<NeuronTable> refine(Experiment draft, int threads, ProgressListener progress) {
@@ -99,18 +111,51 @@ public final class PilotRunRefinement implements TargetRefinement {
     double[] external = draft.model().constants().synapses().externalInput();
     List<NeuronTable> targets = draft.tasks().stream().map(task -> task.targets()).toList();
     List<float[]> targetHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
-    Pilot best = run(draft, 1, targetHz, threads, progress);
-    if (weakened != null && draft.model().changePenalty() != null) {
-      best = weaken(best, strength -> run(draft, strength, targetHz, threads, progress));
-      if (best.strength() < 1) {
-        weakened.accept(best.strength());
-      }
+    Pilot first = run(draft, 1, Math.min(loops, MAX_LOOPS), targetHz, threads, progress);
+    boolean suffices = first.correctable() <= MIN_CORRECTABLE && first.unexplained() <= MAX_UNEXPLAINED;
+    if (weakened == null || draft.model().changePenalty() == null || suffices) {
+      return new Refined(corrected(targets, targetHz, first, transfers), 1);
     }
-    List<NeuronTable> refined = new ArrayList<>();
-    for (int task = 0; task < targets.size(); task++) {
-      refined.add(refined(targets.get(task), targetHz.get(task), best.excessHz().get(task), transfers));
+    // Where couplings amplify errors, these also change with further training, so a short run would mislead.
+    DoubleFunction<Pilot> complete = strength -> run(draft, strength, loops, targetHz, threads, progress);
+    Pilot best = weaken(loops > MAX_LOOPS ? complete.apply(1) : first, complete);
+    if (best.strength() < 1) {
+      weakened.accept(best.strength());
     }
+    List<NeuronTable> refined = correctRepeatedly(
+        targets, best, MAX_ROUNDS, (tables, pilot) -> corrected(tables, targetHz, pilot, transfers),
+        tables -> run(withTargets(draft, tables), best.strength(), loops, targetHz, threads, progress));
     return new Refined(refined, best.strength());
+  }
+
+  /** Corrects the targets, and again after further pilot runs while the network misses much. A correction that has harmed is undone. */
+  static <T> T correctRepeatedly(T targets, Pilot first, int rounds, BiFunction<T, Pilot, T> correct, Function<T, Pilot> run) {
+    T previous = targets;
+    T corrected = correct.apply(targets, first);
+    Pilot last = first;
+    for (int round = 1; round < rounds && last.correctable() > MIN_CORRECTABLE; round++) {
+      Pilot next = run.apply(corrected);
+      if (next.correctable() >= last.correctable()) {
+        return previous;
+      }
+      previous = corrected;
+      corrected = correct.apply(corrected, next);
+      last = next;
+    }
+    return corrected;
+  }
+
+  private static Experiment withTargets(Experiment draft, List<NeuronTable> targets) {
+    return new Experiment(draft.config(), draft.model(), IntStream.range(0, targets.size()).mapToObj(task -> {
+      TaskTables tables = draft.tasks().get(task);
+      return new TaskTables(tables.stimulus(), targets.get(task), tables.feedForwardRates(), tables.stimulation());
+    }).toList());
+  }
+
+  private static List<NeuronTable> corrected(
+      List<NeuronTable> targets, List<float[]> targetHz, Pilot pilot, RicciardiTransfer[] transfers) {
+    return IntStream.range(0, targets.size())
+        .mapToObj(task -> refined(targets.get(task), targetHz.get(task), pilot.excessHz().get(task), transfers)).toList();
   }
 
   /** Halves the couplings for as long as the network misses much of the responses, and this helps. */
@@ -127,25 +172,40 @@ public final class PilotRunRefinement implements TargetRefinement {
     return best;
   }
 
-  private Pilot run(Experiment draft, double strength, List<float[]> targetHz, int threads, ProgressListener progress) {
+  private Pilot run(Experiment draft, double strength, int length, List<float[]> targetHz, int threads, ProgressListener progress) {
     ExperimentConfig config = draft.config();
     int neurons = config.population().neurons();
     int trialsPerTask = Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size());
-    List<SpikeTrains.Trial> trials = PilotRun.run(draft.withCouplingStrength(strength), loops, trialsPerTask, threads, parallel, progress)
+    List<SpikeTrains.Trial> trials = PilotRun.run(draft.withCouplingStrength(strength), length, trialsPerTask, threads, parallel, progress)
         .stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
     SpikeTrains spikes = new SpikeTrains(neurons, config.time().trainDurationMs(), trials);
     List<float[]> excessHz = ResponseEstimate.excess(spikes, targetHz, config.time().learnEveryMs(), afterMs);
     int undisturbed = draft.undisturbed().tasks().size();
-    return new Pilot(strength, excessHz, unexplained(excessHz.subList(0, undisturbed), targetHz.subList(0, undisturbed), neurons));
+    List<float[]> certainHz = excessHz.subList(0, undisturbed);
+    List<float[]> responsesHz = targetHz.subList(0, undisturbed);
+    return new Pilot(
+        strength, excessHz, fraction(certainHz, certainHz, responsesHz, neurons),
+        unexplained(spikes.select(trial -> trial.task() < undisturbed), responsesHz, config.time().learnEveryMs()));
   }
 
-  private static double unexplained(List<float[]> excessHz, List<float[]> targetHz, int neurons) {
+  /** The fraction of the variance of the responses that trials miss. Their noise cancels in the product of the errors of two halves. */
+  static double unexplained(SpikeTrains spikes, List<float[]> targetHz, double rowMs) {
+    List<SpikeTrains.Trial> byTask = spikes.trials().stream().sorted(Comparator.comparingInt(SpikeTrains.Trial::task)).toList();
+    List<List<float[]>> errorsHz = IntStream.range(0, 2).mapToObj(half -> {
+      List<SpikeTrains.Trial> trials = IntStream.range(0, byTask.size()).filter(i -> i % 2 == half).mapToObj(byTask::get).toList();
+      return ResponseEstimate.ofChanges(new SpikeTrains(spikes.neurons(), spikes.periodMs(), trials), targetHz, rowMs).changes(0);
+    }).toList();
+    return fraction(errorsHz.getFirst(), errorsHz.getLast(), targetHz, spikes.neurons());
+  }
+
+  /** The product of two errors, relative to the variance of the responses. */
+  private static double fraction(List<float[]> oneHz, List<float[]> otherHz, List<float[]> targetHz, int neurons) {
     double missed = 0;
     double variance = 0;
     for (int neuron = 0; neuron < neurons; neuron++) {
       double[] target = ofNeuron(targetHz, neuron, neurons);
       double mean = Arrays.stream(target).average().orElse(0);
-      missed += Arrays.stream(ofNeuron(excessHz, neuron, neurons)).map(excess -> excess * excess).sum();
+      missed += Vectors.dot(ofNeuron(oneHz, neuron, neurons), ofNeuron(otherHz, neuron, neurons));
       variance += Arrays.stream(target).map(rate -> (rate - mean) * (rate - mean) + MIN_MODULATION * MIN_MODULATION * mean * mean).sum();
     }
     return missed / variance;

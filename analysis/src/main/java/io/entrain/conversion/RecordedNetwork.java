@@ -126,7 +126,9 @@ public final class RecordedNetwork {
     List<float[]> ratesHz = rates.tablesHz();
     RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory);
     String recurrent = network.recurrent(ratesHz) + network.window();
-    return inputs == Inputs.NONE ? recurrent : recurrent + new EventInputs(rates, inputs, network.decayMs).parameters(recurrent);
+    return inputs == Inputs.NONE
+        ? recurrent
+        : recurrent + new EventInputs(rates, inputs, network.decayMs, couplings.isPresent()).parameters(recurrent);
   }
 
   private String recurrent(List<float[]> ratesHz) {

@@ -85,6 +85,30 @@ class RecordedNetworkTest {
     assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
   }
 
+  /** Two neurons whose rates follow a sine around 10 Hz. */
+  private static String parametersOfSine(double amplitudeHz, boolean coupled) {
+    float[] table = new float[100 * 2];
+    IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
+    double[][] zeros = new double[2][2];
+    Couplings couplings = new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {10, 10}, zeros, 0.01, 0.001);
+    RateTables rates = new RateTables(2, 100, 20, List.of(table));
+    return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty());
+  }
+
+  @Test
+  void shouldAddTonicInputsOnlyForWeakResponsesWithCouplings() {
+    ExperimentConfig weak = config(parametersOfSine(2, true));
+    assertThat(weak.generators().feedForwardRates().integer("tonic")).isEqualTo(20);
+    assertThat(weak.generators().stimulus().number("sig")).isZero();
+    assertThat(parametersOfSine(9, true) + parametersOfSine(2, false)).doesNotContain("tonic", "stimulus.args");
+  }
+
+  @Test
+  void shouldLeaveNeuronsForTheEventsIfTheUserChoosesFewInputs() {
+    ExperimentConfig config = config(parametersOfSine(2, true) + "LX = 6");
+    assertThat(new EventResponses(config, config.generators().feedForwardRates()).response(0, 0).applyAsDouble(1900)).isLessThan(2);
+  }
+
   @Test
   void shouldLetThousandsOfNeuronsBeginWithCouplings() {
     int many = 2600;

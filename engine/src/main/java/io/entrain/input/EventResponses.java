@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
  *   <tr><td>earliest</td><td>in place of narrowest, as in earlier versions: time from the event to the earliest peak of tiled responses
  *       in ms. They end at the mean time of the next event, and all events have the same number of neurons</td></tr>
  *   <tr><td>widest</td><td>largest width of tiled responses, ms. They become wider with their latency, up to this limit</td></tr>
+ *   <tr><td>tonic</td><td>optional: the number of neurons, the last ones, that respond to no event and always fire at the peak rate.
+ *       Their weights give each neuron of the network a constant current</td></tr>
  *   <tr><td>peak, base</td><td>highest rate of a response, and rate without one</td></tr>
  * </table>
  *
@@ -36,7 +38,7 @@ import java.util.stream.IntStream;
  */
 public final class EventResponses implements FeedForwardRates {
   /** Names of the arguments that are no events. */
-  public static final Set<String> ARGUMENTS = Set.of("events", "responses", "narrowest", "earliest", "widest", "peak", "base");
+  public static final Set<String> ARGUMENTS = Set.of("events", "responses", "narrowest", "earliest", "widest", "peak", "base", "tonic");
 
   /** Width of a tiled response, as a part of its latency. */
   private static final double RELATIVE_WIDTH = 0.35;
@@ -53,7 +55,10 @@ public final class EventResponses implements FeedForwardRates {
 
   private final RandomStream random;
   private final List<double[]> eventsMs = new ArrayList<>();
+
+  /** The number of neurons that respond to events. The others are tonic. */
   private final int neurons;
+
   private final boolean tiled;
   private final Optional<ResponseWidths> widths;
   private final double earliestMs;
@@ -68,7 +73,7 @@ public final class EventResponses implements FeedForwardRates {
 
   public EventResponses(ExperimentConfig experiment, PluginConfig args) {
     random = RandomStream.of(experiment.seed(), "event-responses");
-    neurons = experiment.population().feedForward();
+    neurons = experiment.population().feedForward() - tonicNeurons(args, experiment.population().feedForward());
     durationMs = experiment.time().trainDurationMs();
     rowMs = experiment.time().feedForwardInterval() * experiment.time().dtMs();
     boolean fromEvents = args.args().containsKey("narrowest");
@@ -96,6 +101,19 @@ public final class EventResponses implements FeedForwardRates {
         "LX = %d: must be at least the number of events, %d".formatted(neurons, eventsMs.size()));
     firstNeurons =
         widths.map(this::shares).orElseGet(() -> rangeOfEvents().map(event -> Math.ceilDiv(event * neurons, eventsMs.size())).toArray());
+  }
+
+  /** In parameter files of earlier releases, {@code tonic} can be the name of an event. */
+  private static int tonicNeurons(PluginConfig args, int all) {
+    List<String> events = Arrays.stream(args.text("events").split(",")).map(String::strip).toList();
+    if (!args.args().containsKey("tonic") || events.contains("tonic") || all == 0) {
+      return 0;
+    }
+    int tonic = args.integer("tonic");
+    require(
+        tonic >= 0 && tonic <= Math.max(0, all - events.size()),
+        "tonic = %d: must be at least 0, and leave one of the LX = %d neurons for each event".formatted(tonic, all));
+    return tonic;
   }
 
   private IntStream rangeOfEvents() {
@@ -140,6 +158,9 @@ public final class EventResponses implements FeedForwardRates {
 
   /** The rate of a feed-forward neuron in a task, Hz, as a function of the time after stim_off, ms. */
   public DoubleUnaryOperator response(int task, int neuron) {
+    if (neuron >= neurons) {
+      return _ -> peakHz;
+    }
     int event = 0;
     while (firstNeurons[event + 1] <= neuron) {
       event++;

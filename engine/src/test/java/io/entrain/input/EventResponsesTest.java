@@ -117,6 +117,24 @@ class EventResponsesTest {
   }
 
   @Test
+  void shouldLetTheLastNeuronsFireAtThePeakRateIfTheyAreTonic() {
+    EventResponses responses = responses(5, "events = cue, cue = [200 ms, 300 ms], tonic = 2");
+    assertThat(peak(responses, 0, 2)).isBetween(1949, 1950);
+    assertThat(responses.response(0, 3).applyAsDouble(0)).isEqualTo(responses.response(1, 4).applyAsDouble(1500)).isEqualTo(100);
+  }
+
+  @Test
+  void shouldRefuseTonicNeuronsThatLeaveNoneForAnEvent() {
+    assertThatThrownBy(() -> responses(2, "events = cue, cue = 0 ms, tonic = 2"))
+        .hasMessage("feedforward_rates.args: tonic = 2: must be at least 0, and leave one of the LX = 2 neurons for each event");
+  }
+
+  @Test
+  void shouldAcceptAnEventThatIsCalledTonic() {
+    assertThat(peak(responses(2, "events = tonic, tonic = 200 ms"), 0, 0)).isBetween(249, 250);
+  }
+
+  @Test
   void shouldRefuseWidthsInTheWrongOrder() {
     assertThatThrownBy(() -> create(2, "narrowest = 80 ms, widest = 50 ms, events = cue, cue = 0 ms")).isInstanceOf(ConfigException.class)
         .hasMessage("feedforward_rates.args: narrowest = 80.0 ms: must be positive, and at most widest = 50.0 ms");
