@@ -16,6 +16,7 @@ public final class FloatPlasticDelivery {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
   private final FloatPlasticSynapses synapses;
+  private final FloatWeightKernel kernel = FloatWeightKernel.create();
 
   /** Lanes that the spikes reach, the indices of the weights of their first neurons, and the neurons that fired. */
   private int[] lanes = new int[1 << 6];
@@ -140,6 +141,11 @@ public final class FloatPlasticDelivery {
     float[] store = synapses.weights();
     int from = synapses.layout().firstNeuron[lane];
     int to = synapses.layout().firstNeuron[lane + 1];
+    // The neurons of a lane ascend, so they are consecutive if the first and the last one are no further apart than this.
+    if (to > from && neurons[to - 1] - neurons[from] == to - 1 - from) {
+      kernel.addRow(store, at, to - from, charge, BEGIN + neurons[from]);
+      return;
+    }
     for (int i = from; i < to; i++) {
       charge[BEGIN + neurons[i]] += store[at + i - from];
     }

@@ -25,6 +25,13 @@ final class FloatScalarWeightKernel implements FloatWeightKernel {
   }
 
   @Override
+  public void addRow(float[] weights, int at, int n, float[] charge, int to) {
+    for (int i = 0; i < n; i++) {
+      charge[to + i] += weights[at + i];
+    }
+  }
+
+  @Override
   public void correct(float[] weights, int at, int n, float[] k, float[] error) {
     for (int b = 0; b < n * LANES; b += LANES) {
       for (int lane = 0; lane < LANES; lane++) {

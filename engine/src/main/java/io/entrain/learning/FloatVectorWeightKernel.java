@@ -61,6 +61,17 @@ final class FloatVectorWeightKernel implements FloatWeightKernel {
     }
   }
 
+  @Override
+  public void addRow(float[] weights, int at, int n, float[] charge, int to) {
+    int i = 0;
+    for (; i < SPECIES.loopBound(n); i += SPECIES.length()) {
+      load(charge, to + i).add(load(weights, at + i)).intoArray(charge, to + i);
+    }
+    for (; i < n; i++) {
+      charge[to + i] += weights[at + i];
+    }
+  }
+
   private static FloatVector load(float[] array, int i) {
     return FloatVector.fromArray(SPECIES, array, i);
   }

@@ -38,6 +38,9 @@ public sealed interface FloatWeightKernel permits FloatScalarWeightKernel, Float
   /** {@code w -= error k} for neurons that share a lane. {@code k}, a vector, and {@code error} are not modified. */
   void correct(float[] weights, int at, int n, int columns, float[] k, int lane, float[] error);
 
+  /** Adds {@code n} weights of a row of a matrix, from index {@code at}, to the charges from index {@code to}. */
+  void addRow(float[] weights, int at, int n, float[] charge, int to);
+
   /** Returns the fastest implementation that is available. */
   static FloatWeightKernel create() {
     return VectorSupport.available() ? new FloatVectorWeightKernel() : new FloatScalarWeightKernel();

@@ -193,6 +193,7 @@ class PackedKernelTest {
       Arrays.fill(error, 0.1f);
       kernels[i].addOutput(own, 3, n, x, error);
       kernels[i].correct(own, 3, n, x, error);
+      kernels[i].addRow(own, 3, n, x, 1);
       results[i] = concat(own, x, error);
     }
     assertThat(results[1]).isEqualTo(results[0]);
