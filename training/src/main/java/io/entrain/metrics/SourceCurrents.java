@@ -17,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -41,6 +43,9 @@ public final class SourceCurrents {
   private final double[] charge;
   /** Sum over trials, [row][column], in units of 1 / {@link #UNITS_PER_ONE}. */
   private final long[][] sums;
+  /** The results of {@link #decays}, by number of steps. */
+  private final Map<Integer, double[]> decays = new ConcurrentHashMap<>();
+
   private int trials;
 
   /**
@@ -146,14 +151,16 @@ public final class SourceCurrents {
     int last = 0;
     for (int step = 1; step <= model.time().steps(); step++) {
       if (window.samples(step)) {
+        double[] decay = decays.computeIfAbsent(step - last, this::decays);
         for (int i = 0; i < current.length; i++) {
-          current[i] *= decay(i, step - last);
+          current[i] *= decay[i];
         }
         for (; next < spikes.length && (spikes[next] >>> 32) + constants.delaySteps() <= step; next++) {
           int neuron = (int) spikes[next];
           int since = step - (int) (spikes[next] >>> 32) - constants.delaySteps();
+          decay = decays.computeIfAbsent(since, this::decays);
           for (int synapse = begin[neuron]; synapse < begin[neuron + 1]; synapse++) {
-            current[column[synapse]] += charge[synapse] * decay(column[synapse], since);
+            current[column[synapse]] += charge[synapse] * decay[column[synapse]];
           }
         }
         average.add(step, current);
@@ -164,10 +171,11 @@ public final class SourceCurrents {
     addRows(averages);
   }
 
-  /** Factor by which a current decreases in some steps. */
-  private double decay(int column, int steps) {
+  /** Factors by which the current of each column decreases in some steps. */
+  private double[] decays(int steps) {
     SynapseConstants constants = model.constants().synapses();
-    return StrictMath.pow(1 - constants.dtMs() / constants.tauPlasMs()[chosen[column % chosen.length]], steps);
+    return IntStream.range(0, areas.size() * chosen.length)
+        .mapToDouble(i -> StrictMath.pow(1 - constants.dtMs() / constants.tauPlasMs()[chosen[i % chosen.length]], steps)).toArray();
   }
 
   private synchronized void addRows(double[][] averages) {
