@@ -114,13 +114,22 @@ final class BinnedSpikes {
 
   /** Covariance over the bins. */
   static double covariance(double[] x, double[] y) {
-    double meanX = Arrays.stream(x).average().orElse(0);
-    double meanY = Arrays.stream(y).average().orElse(0);
+    double meanX = mean(x);
+    double meanY = mean(y);
     double sum = 0;
     for (int i = 0; i < x.length; i++) {
       sum += (x[i] - meanX) * (y[i] - meanY);
     }
     return sum / x.length;
+  }
+
+  /** Sums differences from the first value, so that the mean of a constant series is exact. */
+  private static double mean(double[] values) {
+    double sum = 0;
+    for (double value : values) {
+      sum += value - values[0];
+    }
+    return values.length == 0 ? 0 : values[0] + sum / values.length;
   }
 
   /** The correlation of two series; NaN if one of them is constant. */
