@@ -134,15 +134,19 @@ final class ExpectedCounts {
     }).toArray(double[][]::new);
   }
 
-  /** Spikes of a trial less those that are expected, {@code [neuron][bin]}. */
-  double[][] fluctuation(int trial) {
-    double[][] counts = new double[trials.neurons()][trials.bins()];
-    trials.counts().get(trial).addTo(counts, 1);
+  /** Spikes of a neuron in the bins of a trial, less those that are expected. */
+  double[] fluctuation(int trial, int neuron) {
+    double[] counts = new double[trials.bins()];
+    trials.counts().get(trial).addTo(counts, neuron, 1);
     for (Component component : components) {
       if (component.ofTrial[trial] != 0) {
-        component.counts.addTo(counts, -component.ofTrial[trial]);
+        component.counts.addTo(counts, neuron, -component.ofTrial[trial]);
       }
     }
     return counts;
+  }
+
+  int neurons() {
+    return trials.neurons();
   }
 }

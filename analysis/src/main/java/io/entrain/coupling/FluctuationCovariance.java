@@ -1,9 +1,8 @@
 package io.entrain.coupling;
 
-import java.util.ArrayList;
+import io.entrain.linalg.SparseProductKernel;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,12 +11,14 @@ import java.util.stream.Stream;
  * traces follow from those of traces and spikes, because a trace is the decayed trace of the bin before and its spikes.
  */
 final class FluctuationCovariance {
-  /** Postsynaptic neurons that a thread computes together. */
-  private static final int TOGETHER = 16;
+  private static final int COLUMNS = SparseProductKernel.COLUMNS;
 
   private final int bins;
-  private final List<SpikeCounts> added;
-  private final List<SpikeCounts> subtracted;
+
+  /** The products of the first {@link #added} ones are added, and those of the others, the expected responses, subtracted. */
+  private final List<SpikeCounts> terms;
+
+  private final int added;
   private final double samples;
   private final double[][] ofCounts;
 
@@ -29,10 +30,11 @@ final class FluctuationCovariance {
   /** The same, with what stimulations change in the mean responses. */
   FluctuationCovariance(ExpectedCounts expected, int bins, List<SpikeCounts> changes) {
     this.bins = bins;
-    added = Stream.concat(expected.fittedCounts().stream(), changes.stream()).toList();
-    subtracted = expected.components().stream().map(ExpectedCounts.Component::counts).toList();
+    added = expected.fittedTrials().length + changes.size();
+    List<SpikeCounts> subtracted = expected.components().stream().map(ExpectedCounts.Component::counts).toList();
+    terms = Stream.of(expected.fittedCounts(), changes, subtracted).flatMap(List::stream).toList();
     samples = expected.fluctuatingBins() + (double) changes.size() * bins;
-    ofCounts = products(counts -> counts);
+    ofCounts = meanProducts(terms, bins, this::fillWithCounts);
   }
 
   /** Number of bins whose fluctuations were averaged. */
@@ -74,23 +76,27 @@ final class FluctuationCovariance {
   /** Computes the covariances at a time constant. */
   OfTraces ofTraces(double tauMs) {
     SpikeTrace trace = new SpikeTrace(tauMs);
-    List<double[]> last = new ArrayList<>();
-    double[][] withCounts = products(counts -> {
-      last.add(trace.apply(counts));
-      return counts;
+    int neurons = ofCounts.length;
+    double[][] last = new double[neurons][terms.size()];
+    double[][] withCounts = meanProducts(terms, bins, (term, first, tile) -> {
+      fillWithCounts(term, first, tile);
+      double[] next = trace.applyToColumns(tile, COLUMNS);
+      for (int neuron = first; neuron < Math.min(neurons, first + COLUMNS); neuron++) {
+        last[neuron][term] = next[neuron - first];
+      }
     });
-    int neurons = withCounts.length;
-    double[][] rows = last.toArray(double[][]::new);
-    int[] all = IntStream.range(0, rows.length).toArray();
-    double[][] ofTraces = new double[neurons][neurons];
+    double[][] ofTraces = meanProducts(List.of(SpikeCounts.of(last)), terms.size(), (_, first, tile) -> {
+      for (int neuron = first; neuron < Math.min(neurons, first + COLUMNS); neuron++) {
+        for (int term = 0; term < terms.size(); term++) {
+          tile[term * COLUMNS + neuron - first] = -sign(term) * last[neuron][term];
+        }
+      }
+    });
     IntStream.range(0, neurons).parallel().forEach(i -> {
-      double[] factors = IntStream.range(0, rows.length).mapToDouble(k -> k < added.size() ? -rows[k][i] : rows[k][i]).toArray();
-      double[] sum = ofTraces[i];
-      RowSums.add(sum, rows, all, factors, 0, factors.length);
       for (int j = 0; j < neurons; j++) {
         double products =
             trace.decay * trace.ofSpike * (withCounts[i][j] + withCounts[j][i]) + trace.ofSpike * trace.ofSpike * ofCounts[i][j];
-        sum[j] = (products + sum[j] / samples) / (1 - trace.decay * trace.decay);
+        ofTraces[i][j] = (products + ofTraces[i][j]) / (1 - trace.decay * trace.decay);
       }
     });
     for (double[] row : withCounts) {
@@ -99,40 +105,46 @@ final class FluctuationCovariance {
     return new OfTraces(trace, ofTraces, withCounts);
   }
 
-  /** Mean over the bins of the count of each neuron (first index), multiplied by a function of the counts of each other. */
-  private double[][] products(Function<double[][], double[][]> function) {
-    int neurons = added.getFirst().neurons();
-    double[][] sums = new double[neurons][neurons];
-    for (SpikeCounts counts : added) {
-      add(counts, 1, function, sums);
-    }
-    for (SpikeCounts counts : subtracted) {
-      add(counts, -1, function, sums);
-    }
-    for (double[] row : sums) {
-      Arrays.setAll(row, i -> row[i] / samples);
-    }
-    return sums;
+  private double sign(int term) {
+    return term < added ? 1 : -1;
   }
 
-  private void add(SpikeCounts counts, double sign, Function<double[][], double[][]> function, double[][] sums) {
-    double[][] dense = new double[sums.length][bins];
-    counts.addTo(dense, 1);
-    double[][] rows = transposed(function.apply(dense), sign);
-    IntStream.rangeClosed(0, (sums.length - 1) / TOGETHER).parallel().forEach(block -> {
-      for (int neuron = block * TOGETHER; neuron < Math.min(sums.length, (block + 1) * TOGETHER); neuron++) {
-        RowSums.add(sums[neuron], rows, counts.bins(), counts.counts(), counts.offsets()[neuron], counts.offsets()[neuron + 1]);
+  private void fillWithCounts(int term, int first, double[] tile) {
+    SpikeCounts counts = terms.get(term);
+    for (int neuron = first; neuron < Math.min(counts.neurons(), first + COLUMNS); neuron++) {
+      for (int i = counts.offsets()[neuron]; i < counts.offsets()[neuron + 1]; i++) {
+        tile[counts.bins()[i] * COLUMNS + neuron - first] = sign(term) * counts.counts()[i];
+      }
+    }
+  }
+
+  /** The second factor of a product. */
+  @FunctionalInterface
+  private interface Tiles {
+    /** Fills a tile of zeros, {@code [bin][neuron]}, for the neurons from {@code first} on. */
+    void fill(int term, int first, double[] tile);
+  }
+
+  /** Mean over the bins of the count of each neuron (first index), multiplied by a value of each other neuron. */
+  private double[][] meanProducts(List<SpikeCounts> factors, int length, Tiles tiles) {
+    int neurons = factors.getFirst().neurons();
+    double[][] means = new double[neurons][neurons];
+    SparseProductKernel kernel = SparseProductKernel.create();
+    IntStream.range(0, Math.ceilDiv(neurons, COLUMNS)).map(i -> i * COLUMNS).parallel().forEach(first -> {
+      double[] tile = new double[length * COLUMNS];
+      double[] sums = new double[neurons * COLUMNS];
+      for (int term = 0; term < factors.size(); term++) {
+        Arrays.fill(tile, 0);
+        tiles.fill(term, first, tile);
+        SpikeCounts counts = factors.get(term);
+        kernel.add(counts.offsets(), counts.bins(), counts.counts(), tile, sums);
+      }
+      for (int i = 0; i < neurons; i++) {
+        for (int j = first; j < Math.min(neurons, first + COLUMNS); j++) {
+          means[i][j] = sums[i * COLUMNS + j - first] / samples;
+        }
       }
     });
-  }
-
-  private double[][] transposed(double[][] values, double factor) {
-    double[][] result = new double[bins][values.length];
-    for (int neuron = 0; neuron < values.length; neuron++) {
-      for (int bin = 0; bin < bins; bin++) {
-        result[bin][neuron] = factor * values[neuron][bin];
-      }
-    }
-    return result;
+    return means;
   }
 }

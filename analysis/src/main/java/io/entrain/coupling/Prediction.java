@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -30,19 +31,24 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         new Prediction(
             new double[trials.length][targets.length], new double[trials.length][targets.length],
             new double[trials.length][targets.length]);
-    List<int[][]> sources =
-        weights.stream().map(each -> Arrays.stream(each.incoming()).map(Prediction::sources).toArray(int[][]::new)).toList();
+    List<List<Inputs>> inputs = weights.stream().map(each -> Arrays.stream(each.incoming()).map(Inputs::of).toList()).toList();
+    int[] needed =
+        IntStream.concat(Arrays.stream(targets), inputs.stream().flatMap(List::stream).flatMapToInt(row -> Arrays.stream(row.sources)))
+            .collect(BitSet::new, BitSet::set, BitSet::or).stream().toArray();
     IntStream.range(0, trials.length).parallel().forEach(trial -> {
-      double[][] actual = expected.fluctuation(trials[trial]);
-      double[][] predicted = new double[targets.length][actual[0].length];
+      double[][] actual = new double[expected.neurons()][];
+      Arrays.stream(needed).forEach(neuron -> actual[neuron] = expected.fluctuation(trials[trial], neuron));
+      double[][] predicted = Arrays.stream(targets).mapToObj(target -> new double[actual[target].length]).toArray(double[][]::new);
       for (int part = 0; part < weights.size(); part++) {
-        double[][] traces = Arrays.stream(actual).map(double[]::clone).toArray(double[][]::new);
-        new SpikeTrace(weights.get(part).tauMs()).apply(traces);
+        SpikeTrace trace = new SpikeTrace(weights.get(part).tauMs());
+        double[][] traces = new double[actual.length][];
+        for (int neuron : needed) {
+          traces[neuron] = actual[neuron].clone();
+          trace.apply(traces[neuron]);
+        }
         for (int i = 0; i < targets.length; i++) {
-          double[] row = weights.get(part).incoming()[i];
-          int[] from = sources.get(part)[i];
-          double[] factors = Arrays.stream(from).mapToDouble(source -> row[source] * SpikeCounts.BIN_MS).toArray();
-          RowSums.add(predicted[i], traces, from, factors, 0, factors.length);
+          Inputs row = inputs.get(part).get(i);
+          RowSums.add(predicted[i], traces, row.sources, row.factors, 0, row.sources.length);
         }
       }
       for (int i = 0; i < targets.length; i++) {
@@ -70,8 +76,12 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     return sums;
   }
 
-  private static int[] sources(double[] row) {
-    return IntStream.range(0, row.length).filter(source -> row[source] != 0).toArray();
+  /** The neurons whose weights onto a target are not 0, and the spikes in a bin that their traces cause. */
+  private record Inputs(int[] sources, double[] factors) {
+    static Inputs of(double[] weights) {
+      int[] sources = IntStream.range(0, weights.length).filter(source -> weights[source] != 0).toArray();
+      return new Inputs(sources, Arrays.stream(sources).mapToDouble(source -> weights[source] * SpikeCounts.BIN_MS).toArray());
+    }
   }
 
   /** The share of the fluctuations that is predicted; below 0 if the prediction is worse than none. */

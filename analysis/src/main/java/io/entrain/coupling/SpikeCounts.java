@@ -1,7 +1,6 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains.Trial;
-import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 
@@ -28,7 +27,12 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
   /** Stores counts {@code [neuron][bin]}. */
   static SpikeCounts of(double[][] dense) {
     int[] offsets = new int[dense.length + 1];
-    int size = (int) Arrays.stream(dense).mapToLong(row -> Arrays.stream(row).filter(count -> count != 0).count()).sum();
+    int size = 0;
+    for (double[] row : dense) {
+      for (double count : row) {
+        size += count != 0 ? 1 : 0;
+      }
+    }
     int[] bins = new int[size];
     double[] counts = new double[size];
     int next = 0;
@@ -67,10 +71,14 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
   /** The same with a factor for each neuron. */
   void addTo(double[][] dense, IntToDoubleFunction ofNeuron) {
     for (int neuron = 0; neuron < neurons(); neuron++) {
-      double factor = ofNeuron.applyAsDouble(neuron);
-      for (int i = offsets[neuron]; i < offsets[neuron + 1]; i++) {
-        dense[neuron][bins[i]] += factor * counts[i];
-      }
+      addTo(dense[neuron], neuron, ofNeuron.applyAsDouble(neuron));
+    }
+  }
+
+  /** The same for one neuron. */
+  void addTo(double[] dense, int neuron, double factor) {
+    for (int i = offsets[neuron]; i < offsets[neuron + 1]; i++) {
+      dense[bins[i]] += factor * counts[i];
     }
   }
 }

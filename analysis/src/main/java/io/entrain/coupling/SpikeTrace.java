@@ -20,18 +20,33 @@ final class SpikeTrace {
     ofSpike = meanOfBin * StrictMath.exp(-SpikeCounts.BIN_MS / 2 / tauMs) / tauMs;
   }
 
-  /** Replaces the counts {@code [neuron][bin]} by traces. Returns the traces of the bin that would follow. */
-  double[] apply(double[][] counts) {
-    double[] last = new double[counts.length];
-    for (int neuron = 0; neuron < counts.length; neuron++) {
-      double trace = 0;
-      for (int bin = 0; bin < counts[neuron].length; bin++) {
-        double count = counts[neuron][bin];
-        counts[neuron][bin] = trace;
-        trace = trace * decay + count * ofSpike;
-      }
-      last[neuron] = trace;
+  /** Replaces the counts {@code [neuron][bin]} by traces. */
+  void apply(double[][] counts) {
+    for (double[] ofNeuron : counts) {
+      apply(ofNeuron);
     }
-    return last;
+  }
+
+  /** Replaces the counts of a neuron by its trace. */
+  void apply(double[] counts) {
+    double trace = 0;
+    for (int bin = 0; bin < counts.length; bin++) {
+      double count = counts[bin];
+      counts[bin] = trace;
+      trace = trace * decay + count * ofSpike;
+    }
+  }
+
+  /** The same for counts that are stored bin by bin, with a column for each neuron. Returns the traces of the bin that would follow. */
+  double[] applyToColumns(double[] counts, int columns) {
+    double[] traces = new double[columns];
+    for (int bin = 0; bin < counts.length; bin += columns) {
+      for (int column = 0; column < columns; column++) {
+        double count = counts[bin + column];
+        counts[bin + column] = traces[column];
+        traces[column] = traces[column] * decay + count * ofSpike;
+      }
+    }
+    return traces;
   }
 }

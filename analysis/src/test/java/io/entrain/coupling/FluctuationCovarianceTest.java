@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FluctuationCovarianceTest {
-  private static final int NEURONS = 4;
+  private static final int NEURONS = 35;
   private static final double TAU_MS = 40;
 
   private final BinnedTrials trials = BinnedTrials.of(new PoissonNetwork(NEURONS).trials(60));
@@ -20,12 +21,16 @@ final class FluctuationCovarianceTest {
     return all;
   }
 
+  private double[][] fluctuations(int trial) {
+    return IntStream.range(0, NEURONS).mapToObj(neuron -> expected.fluctuation(trial, neuron)).toArray(double[][]::new);
+  }
+
   /** Sum of products over all bins, without use of the sparse spikes. */
   private double[][] products(boolean ofTraces) {
     double[][] sums = new double[NEURONS][NEURONS];
     for (int trial = 0; trial < trials.trials(); trial++) {
-      double[][] counts = expected.fluctuation(trial);
-      double[][] traces = expected.fluctuation(trial);
+      double[][] counts = fluctuations(trial);
+      double[][] traces = fluctuations(trial);
       new SpikeTrace(TAU_MS).apply(traces);
       for (int i = 0; i < NEURONS; i++) {
         for (int j = 0; j < NEURONS; j++) {

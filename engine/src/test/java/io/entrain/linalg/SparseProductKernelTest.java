@@ -1,0 +1,32 @@
+package io.entrain.linalg;
+
+import static io.entrain.linalg.SparseProductKernel.COLUMNS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class SparseProductKernelTest {
+  @Test
+  void shouldGiveTheBitsOfASumInTheOrderOfTheEntries() {
+    Random random = new Random(1);
+    int[] offsets = {0, 0, 1, 8, 8, 30};
+    int[] indices = random.ints(30, 0, 11).toArray();
+    double[] values = random.doubles(30, -1, 1).toArray();
+    double[] tile = random.doubles(11 * COLUMNS, -1, 1).toArray();
+    double[] before = random.doubles(5 * COLUMNS).toArray();
+    double[] expected = before.clone();
+    for (int i = 0; i < expected.length; i++) {
+      for (int entry = offsets[i / COLUMNS]; entry < offsets[i / COLUMNS + 1]; entry++) {
+        expected[i] += values[entry] * tile[indices[entry] * COLUMNS + i % COLUMNS];
+      }
+    }
+
+    for (SparseProductKernel kernel : List.of(new ScalarSparseProductKernel(), new VectorSparseProductKernel())) {
+      double[] sums = before.clone();
+      kernel.add(offsets, indices, values, tile, sums);
+      assertThat(sums).as(kernel.getClass().getSimpleName()).isEqualTo(expected);
+    }
+  }
+}
