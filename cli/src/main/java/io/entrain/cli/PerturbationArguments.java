@@ -33,7 +33,7 @@ final class PerturbationArguments {
   @Option(
       names = "--shift",
       paramLabel = "EVENT:TIME",
-      description = "Show the effect of an event that comes later or earlier than in the learned trials, such as 'go: 300ms' or "
+      description = "Show the effect of an event that comes later or earlier than in the training trials, such as 'go: 300ms' or "
           + "'go: -200ms'.")
   @Nullable
   String shift;

@@ -192,7 +192,7 @@ final class SharedOptions {
         paramLabel = "C",
         converter = OptionConverters.NotNegative.class,
         defaultValue = "0",
-        description = "After every C-th loop, run trials without learning and compare them with the targets (default: never). Does not "
+        description = "After every C-th loop, simulate with frozen weights and compare with the targets (default: never). Does not "
             + "change what is learned.")
     private int validateEvery;
 
