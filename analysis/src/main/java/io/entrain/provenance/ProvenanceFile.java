@@ -25,6 +25,9 @@ public final class ProvenanceFile {
   /** File in a data directory with the rates that a fit has estimated from the trials to be learned. */
   public static final String ESTIMATED_RATES = "estimated-rates.h5";
 
+  /** File in a data directory with the verdict and the warnings of a fit. */
+  public static final String FIT_SUMMARY = "fit.json";
+
   private static final Path WORKING_DIRECTORY = Path.of("");
 
   private ProvenanceFile() {}

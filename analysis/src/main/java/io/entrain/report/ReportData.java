@@ -47,7 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReportData {
   private static final String COMPARISON = "comparison-variance.csv";
-  private static final String FIT = "fit.json";
   private static final String STIMULATIONS = "comparison-stimulations.csv";
   private static final String CHANGES = "comparison-changes.csv";
   private static final int MOST_CHANGES = 3000;
@@ -115,8 +114,8 @@ public final class ReportData {
     if (Files.exists(directory.resolve(COMPARISON))) {
       json.set("comparison", table(AttributeCsv.read(directory.resolve(COMPARISON))));
     }
-    if (Files.exists(directory.resolve(FIT))) {
-      json.set("fit", fit(directory.resolve(FIT)));
+    if (Files.exists(directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
+      json.set("fit", fit(directory.resolve(ProvenanceFile.FIT_SUMMARY)));
     }
     if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {
       json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));

@@ -131,8 +131,6 @@ public final class FitJob {
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
       List<Warning> warnings) {}
 
-  private static final String SUMMARY = "fit.json";
-
   private final Request request;
   private final Reporter reporter;
   private final Session session;
@@ -168,7 +166,7 @@ public final class FitJob {
       Summary summary = new Summary(
           1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
           reporter.warnings());
-      AtomicFile.writeText(directory.path().resolve(SUMMARY), Json.of(summary).toPrettyString() + "\n");
+      AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.of(summary).toPrettyString() + "\n");
     });
     return new Result(evaluation, reporter.warnings());
   }
