@@ -40,6 +40,8 @@
     </jvm.flags>
     <!-- Unit tests end before the optimising compiler has paid for itself. Modules that test vector kernels need it, and set 4. -->
     <unit-test.compiler-level>1</unit-test.compiler-level>
+    <!-- Integration tests get the same level if the slow ones are left out. -->
+    <integration-test.compiler-level>4</integration-test.compiler-level>
     <!-- Off is what this code means as it stands: arrays in records, literals with all digits of their source, sentinels compared by ==. -->
     <errorprone.flags>
       -Xep:ArrayRecordComponent:OFF
@@ -317,7 +319,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.flags}</argLine>
+            <argLine>${jvm.flags} -XX:TieredStopAtLevel=${integration-test.compiler-level}</argLine>
             <forkCount>${test.processes}</forkCount>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           </configuration>
@@ -432,6 +434,7 @@
       <id>without-slow-tests</id>
       <properties>
         <excludedGroups>slow</excludedGroups>
+        <integration-test.compiler-level>${unit-test.compiler-level}</integration-test.compiler-level>
       </properties>
     </profile>
     <!-- What the script "entrain" builds for itself: no tests, no checks, and a folder of its own, so that nothing else disturbs it. -->

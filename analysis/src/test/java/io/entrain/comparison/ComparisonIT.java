@@ -14,11 +14,13 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Spikes of a Poisson process, whose rates are known. */
+@Tag("slow")
 class ComparisonIT {
   private static final int NEURONS = 200;
   private static final int BINS = 40;

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the spikes of exported networks, in a Python program, with those of Entrain. */
+@Tag("slow")
 class ExportCommandIT {
   private static final String PYTHON = "/usr/bin/python3";
   /** All that a trial can have, except noise. */
@@ -88,7 +89,6 @@ class ExportCommandIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"lif", "glif1", "glif2", "glif3", "glif4", "glif5"})
-  @Tag("slow")
   void shouldFireTheSameSpikesInBrian2(String model) throws IOException, InterruptedException {
     requirePackage("brian2");
     Files.writeString(folder.resolve("brian_preferences"), "codegen.target = 'numpy'\n"); // without compiling, which takes a minute

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class FitCommandIT {
   private static final Pattern SUMMARY = Pattern.compile("The network explains (-?\\d+) % of .* in trials that it has not learned");
 
@@ -226,7 +227,6 @@ class FitCommandIT {
   }
 
   @Test
-  @Tag("slow")
   void shouldChooseTheSmallPenaltyIfSettingsRuleCouplingsOut() {
     Path session = temporary.resolve("session.h5");
     ExampleSession.write(session, "test");

@@ -7,6 +7,7 @@ import io.entrain.simulation.Backend;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class GpuCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldMeasureDevices() {
     CommandRun measured =
         CommandRun.of(

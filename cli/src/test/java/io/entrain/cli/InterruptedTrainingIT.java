@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
+@Tag("slow")
 class InterruptedTrainingIT {
   private static final int LOOPS = 1_000_000;
   private static final String TABLE_ROW = " +\\d+ +1 .*[0-9a-f]{16}";
@@ -79,7 +80,6 @@ class InterruptedTrainingIT {
 
   /** The output is larger than the buffer of a pipe, so training cannot end before it receives the signal. */
   @Test
-  @Tag("slow")
   void shouldContinueUnderNohupWhenTheTerminalIsClosed() throws IOException, InterruptedException {
     Path directory = TinyNetwork.in(temporary.resolve("data"), "");
     assertThat(CommandRun.of("init", directory).code()).isZero();
@@ -92,7 +92,6 @@ class InterruptedTrainingIT {
   }
 
   @Test
-  @Tag("slow")
   void shouldEndAtOnceOnASecondCtrlC() throws IOException, InterruptedException {
     Path directory = TinyNetwork.in(temporary.resolve("data"), "train_duration = 1600 s\nlearn_every = 1 s\n");
     assertThat(CommandRun.of("init", directory).code()).isZero();

@@ -30,12 +30,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Later jobs agree with what a fitted directory has recorded. Each test has a copy of one fit, which has held out fold 2. */
+@Tag("slow")
 class ProvenanceIT {
   /** Every tenth loop is validated, so the last one cannot be the best. */
   private static final String LOOPS = "--nloops=15";

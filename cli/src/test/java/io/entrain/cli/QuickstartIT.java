@@ -7,6 +7,7 @@ import io.entrain.job.NewParameterFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class QuickstartIT {
   Path temporary;
 
   @Test
+  @Tag("slow")
   void shouldTrainAndDrawAndContinueWhenRunAgain() {
     Path directory = temporary.resolve("first steps");
     CommandRun run = CommandRun.of("quickstart", directory, "-n", 1, "--format", "svg");

@@ -59,6 +59,7 @@ class SweepCommandIT {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("slow")
   void shouldGoOnAfterItWasKilledWithTheSameTable() throws IOException, InterruptedException {
     try (ChildJvm killed = new ChildJvm(List.of(), "sweep", data, "-n", 3, "--ntrials", 2, "--seeds", 4, "-t", 2)) {
       killed.awaitLine("seed=\\d is complete \\(1 of 4\\)");

@@ -25,12 +25,14 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.jfree.chart.plot.ValueMarker;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.Layer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Figures of a network with recorded trials: two conditions, aligned to a tone, with many areas that have long names. */
+@Tag("slow")
 final class NetworkFiguresIT {
   private static final int AREAS = 40;
   private static final String LONG = "anterior lateral motor cortex, layer ";

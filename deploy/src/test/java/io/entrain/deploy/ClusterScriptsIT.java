@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Linux systems have, too.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class ClusterScriptsIT {
   /** A node fails while there is a file NAME.broken. */
   private static final String ENTRAIN =

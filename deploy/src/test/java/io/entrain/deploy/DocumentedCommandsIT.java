@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The nodes use other ports, because a cluster may be running on this machine. The networks are small and learn few loops, except with
  * {@code -Dentrain.docs.fullSize}. The commands for the motor cortex run if {@code -Dentrain.docs.alm} names the folder with its files.
  *
- * <p>The commands of the README, and all at full size, start a JVM each, as they do for users. The others share one for each test.
+ * <p>The commands of a test share one JVM. At full size, and in a slow test of the README, each starts its own, as it does for users.
  */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(3600)
@@ -180,6 +180,13 @@ class DocumentedCommandsIT {
   }
 
   @Test
+  void shouldRunTheCommandsOfTheReadme() throws IOException, InterruptedException {
+    record();
+    check("", "README.md");
+  }
+
+  @Test
+  @Tag("slow")
   void shouldRunTheCommandsOfTheReadmeAndForTheInstallation() throws IOException, InterruptedException {
     record();
     Path downloads = Files.createDirectories(folder.resolve("repository/releases/latest/download"));

@@ -96,6 +96,7 @@ class PythonClientIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldFitAsTheCommandLineAndJavaDo() throws IOException, InterruptedException {
     Path spikes = Files.writeString(folder.resolve("spikes.csv"), spikes());
     ConversionResult converted = Entrain.convert(spikes, folder.resolve("java.h5"), ConvertOptions.defaults().window(0, 0.4).folds(3));

@@ -12,9 +12,11 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Branches, barriers, and what threads of a warp tell each other. */
+@Tag("slow")
 final class ControlFlowIT {
   private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
   private final PtxDriver device = new PtxDriver(3);

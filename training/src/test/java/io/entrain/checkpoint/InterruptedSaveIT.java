@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /** Real processes that are killed, or run out of disk, in the middle of a save. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class InterruptedSaveIT {
   @TempDir
   Path directory;

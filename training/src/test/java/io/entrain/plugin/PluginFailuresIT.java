@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lets each kind of plugin fail while the network of the examples is initialised and trained. */
+@Tag("slow")
 class PluginFailuresIT {
   private static final Path EXAMPLES = Path.of("../examples/plugins");
 

@@ -79,6 +79,7 @@ class LocalTrainerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "sig = 0.4", "LX = 7, wpX = 2, synaptic_delay = 0.3 ms", "PCompute = rows, LX = 3, wpX = 1"})
+  @Tag("slow")
   void shouldGiveTheSameBitsForAnyNumberOfThreads(String more) throws IOException {
     assertSameBitsForAnyNumberOfThreads(more);
   }
@@ -126,6 +127,7 @@ class LocalTrainerIT {
         "FloatPrecision = float64, PPrecision = float64", "PCompute = small, LX = 2, wpX = 1",
         "plastic_wiring.sign = dale, weight_bound = 1.5 ms", "PCompute = rows, weight_bound = 1.5 ms"
       })
+  @Tag("slow")
   void shouldGiveTheSameBitsWithoutTheVectorApi(String more) throws IOException {
     SmallExperiment experiment = experiment("e", more);
     List<Long> vector = SmallExperiment.digests(experiment.train(3, null, 2));
@@ -350,6 +352,7 @@ class LocalTrainerIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveTheSameTestResultsForAnyNumberOfParallelTrials() throws IOException {
     SmallExperiment experiment = experiment("e", "sig = 0.2");
     experiment.train(2, null, 1);

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Training with several shards, in one process or in several that are connected by queues, must give the same bits as local training. */
+@Tag("slow")
 class NetworkTrainerIT {
   private static final int LOOPS = 3;
 
@@ -60,7 +61,6 @@ class NetworkTrainerIT {
       delimiter = '|',
       value = {"2|1|sig = 0.2", "3|1|''", "2|2|K = 0, sig = 0.6", "3|2|synaptic_delay = 0.7 ms, sig = 0.2", "2|1|synaptic_delay = 3 ms",
         "2|2|guided_loops = 2, guidance = 0.7"})
-  @Tag("slow")
   void shouldGiveTheSameBitsForAnyNumberOfProcesses(int processes, int shardsEach, String more) throws Exception {
     List<Long> expected = local(more);
     List<NeuronRange> ranges = new NeuronRange(0, 100).split(processes);

@@ -25,10 +25,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains networks on recordings in which some neurons were stimulated in the last tasks. */
+@Tag("slow")
 class StimulatedTasksIT {
   private static final int NEURONS = 100;
   private static final int ROWS = 20;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trials without learning between the loops, and what follows from their results. */
+@Tag("slow")
 class ValidationIT {
   private static final ValidationInterval EVERY_SECOND = new ValidationInterval(2, 3);
 
@@ -50,7 +51,6 @@ class ValidationIT {
         "sig = 0.3", "LX = 5, wpX = 2, synaptic_delay = 0.3 ms", "PCompute = small", "PPrecision = int16, PScale = 8192",
         "plastic_wiring.plugin = io.entrain.network.SharedPlasticWiring"
       })
-  @Tag("slow")
   void shouldNotChangeWhatIsLearned(String more) throws IOException {
     LocalExperiment network = network(more, 2);
     List<Long> expected = SmallExperiment.digests(train(network, options(5, null, null, null), 1));

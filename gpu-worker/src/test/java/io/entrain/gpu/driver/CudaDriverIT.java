@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls a library that stands in for the driver of NVIDIA: through JCuda, and directly. */
+@Tag("slow")
 final class CudaDriverIT {
   private static final String CLASS_PATH = StandInDriver.CLASS_PATH;
 

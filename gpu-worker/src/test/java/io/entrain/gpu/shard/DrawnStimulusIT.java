@@ -15,9 +15,11 @@ import io.entrain.verify.RandomNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stimulus that is too large to be stored: its rows are drawn once, and stay on the device as long as the task is the same. */
+@Tag("slow")
 class DrawnStimulusIT {
   /** Rows of a table, in an array that is used for all of them, as if they were drawn. */
   private record DrawnRows(StimulusRows table, @Nullable Object source, RealArray shown, List<Integer> drawn) implements StimulusRows {
