@@ -79,6 +79,7 @@ final class SchedulerClient {
   private static Problem refusal(ControlProtocol.Reason reason, String message) {
     return switch (reason) {
       case INVALID -> Problem.of(400, message);
+      case FORBIDDEN -> Problem.of(403, message);
       case NOT_FOUND -> Problem.of(404, message);
       case CONFLICT -> Problem.of(409, message);
       case UNAVAILABLE -> Problem.later(message);

@@ -46,6 +46,7 @@ final class NodeViews {
         address.equals(NodeFacts.text(cluster.selfMember().address())),
         facts.capacity(),
         membership.process(),
+        "",
         shards(facts.name()),
         delays.get(facts.name()));
   }

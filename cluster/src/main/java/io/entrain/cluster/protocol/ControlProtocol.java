@@ -37,8 +37,16 @@ public final class ControlProtocol {
    * @param key chosen by the client
    * @param directory data directory, relative to the root of runs or absolute below it
    * @param priority runs with a higher priority are trained first
+   * @param nodes fixed number of nodes; 0: the run takes the free nodes, and gives some up when other runs wait
+   * @param requester becomes the owner of the run
    */
-  public record Submit(String key, String directory, RunOptions settings, int priority, ActorRef<Reply> replyTo) implements Request {}
+  public record Submit(String key, String directory, RunOptions settings, int priority, int nodes, Requester requester,
+      ActorRef<Reply> replyTo) implements Request {
+    /** A run without a fixed number of nodes, submitted with the cluster's token. */
+    public Submit(String key, String directory, RunOptions settings, int priority, ActorRef<Reply> replyTo) {
+      this(key, directory, settings, priority, 0, Requester.CLUSTER, replyTo);
+    }
+  }
 
   /**
    * Requests the known runs, in the order of the queue.
@@ -52,14 +60,25 @@ public final class ControlProtocol {
   public record GetRun(String run, ActorRef<Reply> replyTo) implements Request {}
 
   /** Changes the priority of a queued run. Answered by {@link Run}. */
-  public record Prioritise(String run, int priority, ActorRef<Reply> replyTo) implements Request {}
+  public record Prioritise(String run, int priority, Requester requester, ActorRef<Reply> replyTo) implements Request {
+    /** A request with the cluster's token. */
+    public Prioritise(String run, int priority, ActorRef<Reply> replyTo) {
+      this(run, priority, Requester.CLUSTER, replyTo);
+    }
+  }
 
   /**
    * Requests an operation on a run.
    *
    * @param idempotencyKey chosen by the client; null: none
    */
-  public record Operate(String run, OperationKind kind, @Nullable String idempotencyKey, ActorRef<Reply> replyTo) implements Request {}
+  public record Operate(String run, OperationKind kind, @Nullable String idempotencyKey, Requester requester, ActorRef<Reply> replyTo)
+      implements Request {
+    /** A request with the cluster's token. */
+    public Operate(String run, OperationKind kind, @Nullable String idempotencyKey, ActorRef<Reply> replyTo) {
+      this(run, kind, idempotencyKey, Requester.CLUSTER, replyTo);
+    }
+  }
 
   /** Requests the state of an operation. */
   public record GetOperation(String id, ActorRef<Reply> replyTo) implements Request {}
@@ -80,7 +99,7 @@ public final class ControlProtocol {
   /** Drains a node: it finishes the current loop, its shards move to other nodes, and it leaves the cluster. */
   public record Drain(String node, ActorRef<Reply> replyTo) implements Request {}
 
-  /** Makes the scheduler save the active run and stop, so that another node can take over. Sent only on the scheduler's own node. */
+  /** Makes the scheduler save the active runs and stop, so that another node can take over. Sent only on the scheduler's own node. */
   public enum HandOver implements WireMessage {
     HAND_OVER
   }
@@ -161,6 +180,8 @@ public final class ControlProtocol {
   public enum Reason {
     /** The request is malformed or not possible with this input. */
     INVALID,
+    /** The run belongs to another person. */
+    FORBIDDEN,
     /** There is no such run, operation or node. */
     NOT_FOUND,
     /** Not possible in the current state, or the key was used for another request. */

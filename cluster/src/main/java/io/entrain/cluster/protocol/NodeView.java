@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param supervises whether the scheduler of runs is on this node
  * @param capacity its hardware for simulation; in JSON, these are fields of the node
  * @param process its process and machine; in JSON, these are fields of the node
- * @param shards ranges of neurons that it holds of the active run, such as {@code 1-2048}; the first neuron is 1
+ * @param run id of the run that has this node; empty: none
+ * @param shards ranges of neurons that it holds of this run, such as {@code 1-2048}; the first neuron is 1
  * @param waitedFor part of the time for which the other nodes wait because of this one, in the last loops; null: not known
  */
 public record NodeView(
@@ -27,5 +28,6 @@ public record NodeView(
     boolean supervises,
     @JsonUnwrapped Capacity capacity,
     @JsonUnwrapped NodeProcess process,
+    String run,
     List<String> shards,
     @Nullable Double waitedFor) {}

@@ -8,7 +8,7 @@ import io.entrain.training.LoopView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run, as shown to users. In JSON, progress and times are fields of the run.
+ * A run, as shown to users. In JSON, progress, times and sharing are fields of the run.
  *
  * @param key key under which it was submitted
  * @param directory data directory, relative to the root of runs
@@ -23,7 +23,25 @@ public record RunView(
     int priority,
     RunOptions settings,
     @JsonUnwrapped Progress progress,
-    @JsonUnwrapped RunTimes times) {
+    @JsonUnwrapped RunTimes times,
+    @JsonUnwrapped Sharing sharing) {
+  /** A run without an owner or a fixed number of nodes, which does not wait. */
+  public RunView(
+      String id, String key, String directory, RunState state, int priority, RunOptions settings, Progress progress, RunTimes times) {
+    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""));
+  }
+
+  /**
+   * How a run shares the cluster with others.
+   *
+   * @param nodes fixed number of nodes; 0: it takes the free nodes
+   * @param owner who submitted it; empty: the holder of the cluster's token, or not known
+   * @param changedBy who last paused, resumed, stopped or cancelled it, or changed its priority; empty: nobody, or as for {@code owner}
+   * @param waitingFor what it waits for; empty: it does not wait
+   * @param advice how it could be trained faster; empty: none. Only the answer to its submission has one
+   */
+  public record Sharing(int nodes, String owner, String changedBy, String waitingFor, String advice) {}
+
   /**
    * How far a run is.
    *

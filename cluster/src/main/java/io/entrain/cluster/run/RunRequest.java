@@ -14,15 +14,24 @@ import org.jspecify.annotations.Nullable;
  * @param directory data directory, relative to the root, with {@code /} between names
  * @param experiment experiment in the directory when the run was submitted; null: not known, as for runs of earlier releases
  * @param options training options
+ * @param nodes fixed number of nodes; 0: the run takes the free nodes
+ * @param owner who submits the run; empty: the holder of the cluster's token, or not known
  */
-public record RunRequest(SubmitKey key, String directory, @Nullable ExperimentIdentity experiment, RunOptions options) {
+public record RunRequest(
+    SubmitKey key, String directory, @Nullable ExperimentIdentity experiment, RunOptions options, int nodes, String owner) {
   /**
-   * @throws ConfigException if the directory is absolute, outside the root, or used by Entrain itself
+   * @throws ConfigException if the directory is absolute, outside the root, or used by Entrain itself, or if nodes is negative
    */
   public RunRequest {
     if (!directory.equals(".") && !isBelow(directory)) {
       throw new ConfigException("directory = " + SafeText.quoted(directory) + ": must be a path below the root, such as runs/first");
     }
+    ConfigException.requireAtLeast(0, "nodes", nodes);
+  }
+
+  /** Creates a request without an owner or a fixed number of nodes. */
+  public RunRequest(SubmitKey key, String directory, @Nullable ExperimentIdentity experiment, RunOptions options) {
+    this(key, directory, experiment, options, 0, "");
   }
 
   /** Creates a request without the experiment, before the directory has been read. */
@@ -31,7 +40,7 @@ public record RunRequest(SubmitKey key, String directory, @Nullable ExperimentId
   }
 
   public RunRequest withExperiment(ExperimentIdentity held) {
-    return new RunRequest(key, directory, held, options);
+    return new RunRequest(key, directory, held, options, nodes, owner);
   }
 
   private static boolean isBelow(String path) {
@@ -41,7 +50,7 @@ public record RunRequest(SubmitKey key, String directory, @Nullable ExperimentId
         && path.chars().noneMatch(c -> c == '\\' || Character.isISOControl(c));
   }
 
-  /** Describes the differences from another request. */
+  /** Describes the differences from another request. The number of nodes and the owner change no result, and do not count. */
   public List<String> differences(RunRequest other) {
     List<String> differences = new ArrayList<>();
     RunOptions.compare(differences, "directory", directory, other.directory);

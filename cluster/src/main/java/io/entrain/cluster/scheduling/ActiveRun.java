@@ -156,7 +156,7 @@ final class ActiveRun {
           operations.failed(operation, detail, Instant.now());
         }
       }
-      case TrainingEvent.Ended(RunState end) -> end(end, endCause(end), "the run is " + end);
+      case TrainingEvent.Ended(RunState end) -> end(end, endCause(end), describe(end, endCause(end)));
       case TrainingEvent.Failed(Failure failure) -> onFailure(failure);
     }
   }
@@ -177,13 +177,17 @@ final class ActiveRun {
     if (now != state && !now.ended()) {
       state = now;
       queue.recordStatus(entry);
-      event(Kind.STATE, cause, why.isEmpty() ? "the run is " + state : "the run is " + state + ": " + why);
+      event(Kind.STATE, cause, describe(state, cause) + (why.isEmpty() ? "" : ": " + why));
       queue.waitBecause(obstacle());
       if (state == RunState.PAUSED) {
         queue.firstQueued()
             .ifPresent(next -> events.add(next, queue.directory(next), Kind.WAITING, Cause.USER, RunState.QUEUED, obstacle(), null));
       }
     }
+  }
+
+  private String describe(RunState now, Cause cause) {
+    return "the run is " + now + (cause == Cause.USER ? RunViews.by(queue.changedBy(entry)) : "");
   }
 
   private static Cause endCause(RunState end) {

@@ -1,10 +1,10 @@
 package io.entrain.cluster.scheduling;
 
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
-import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.run.RunState;
@@ -133,14 +133,16 @@ final class RunQueue {
    * @throws io.entrain.config.ConfigException if the directory, or its parameters cannot be used
    * @throws io.entrain.cluster.run.store.SubmitConflictException if the key was used for another request
    */
-  Submission submit(String key, String directory, RunOptions options, int priority) {
-    Path resolved = roots.resolve(directory);
-    if (options.initTasks() > 0) {
+  Submission submit(ControlProtocol.Submit submit) {
+    Path resolved = roots.resolve(submit.directory());
+    if (submit.settings().initTasks() > 0) {
       ConfigLoader.loadOrDrawSeed(resolved);
     } else {
       ConfigLoader.load(resolved);
     }
-    return registry.submit(new RunRequest(new SubmitKey(key), relative(directory), options), priority, Instant.now());
+    RunRequest request = new RunRequest(
+        new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
+    return registry.submit(request, submit.priority(), Instant.now());
   }
 
   /**
@@ -190,12 +192,34 @@ final class RunQueue {
    *
    * @throws ConfigException if the run is not queued
    */
-  RunEntry prioritise(RunEntry entry, int priority) {
+  RunEntry prioritise(RunEntry entry, int priority, String person) {
     RunState state = status(entry).record().state();
     if (state != RunState.QUEUED) {
       throw new ConfigException("priority: the run is " + state + "; only a queued run can be moved");
     }
-    return registry.index().prioritise(entry.id(), priority);
+    registry.index().prioritise(entry.id(), priority);
+    return registry.index().recordChangedBy(entry.id(), person);
+  }
+
+  /** Records who asks for a command, if it changes the state of the run. The command is carried out even if this cannot be written. */
+  void recordRequester(RunEntry entry, RunCommand command, String person) {
+    try {
+      RunState state = status(entry).record().state();
+      if (!person.equals(entry.changedBy()) && state.after(command).orElse(state) != state) {
+        registry.index().recordChangedBy(entry.id(), person);
+      }
+    } catch (DataFileException e) {
+      LOG.warn("run {}: who has changed it cannot be written to the index", entry.id(), e);
+    }
+  }
+
+  /** Who has last changed a run; empty if there is no name. */
+  String changedBy(RunEntry entry) {
+    try {
+      return registry.index().find(entry.id()).orElse(entry).changedBy();
+    } catch (DataFileException _) {
+      return "";
+    }
   }
 
   /** Remembers a warning about the learning of a run, which its view shows. */
@@ -219,7 +243,7 @@ final class RunQueue {
   RunView view(RunRegistry.RunStatus run) {
     String id = run.entry().id().value();
     String warning = run.record().state() == RunState.QUEUED ? obstacle : warnings.getOrDefault(id, "");
-    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning);
+    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, "");
   }
 
   /** The run, with its experiment assigned if it was submitted to an earlier release. */

@@ -4,6 +4,7 @@ import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reason;
 import io.entrain.cluster.protocol.ControlProtocol.Refused;
 import io.entrain.cluster.protocol.ControlProtocol.Reply;
+import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Cause;
@@ -63,6 +64,8 @@ final class RunRequestHandler {
       }
     } catch (NotFoundException e) {
       request.replyTo().tell(new Refused(Reason.NOT_FOUND, String.valueOf(e.getMessage())));
+    } catch (ForbiddenException e) {
+      request.replyTo().tell(new Refused(Reason.FORBIDDEN, String.valueOf(e.getMessage())));
     } catch (SubmitConflictException | RunStateException | OperationConflictException | RunLockedException | ClaimLostException e) {
       request.replyTo().tell(new Refused(Reason.CONFLICT, String.valueOf(e.getMessage())));
     } catch (ConfigException | PathRefusedException e) {
@@ -78,8 +81,8 @@ final class RunRequestHandler {
   private Reply reply(ControlProtocol.Request request, @Nullable ActiveRun active) {
     return switch (request) {
       case ControlProtocol.Submit submit -> submit(submit, active == null ? "" : active.obstacle());
-      case ControlProtocol.Prioritise(String run, int priority, var _) ->
-          new ControlProtocol.Run(queue.view(queue.prioritise(known(run), priority)));
+      case ControlProtocol.Prioritise(String run, int priority, Requester requester, var _) ->
+          new ControlProtocol.Run(queue.view(queue.prioritise(changeable(run, requester), priority, requester.name())));
       case ControlProtocol.GetRun(String run, var _) -> new ControlProtocol.Run(queue.view(known(run)));
       case ControlProtocol.Operate operate -> new ControlProtocol.OperationIs(RunViews.of(operate(operate, active)));
       case ControlProtocol.GetOperation(String id, var _) ->
@@ -120,11 +123,11 @@ final class RunRequestHandler {
 
   /** {@code obstacle}: why queued runs do not start; empty: none. */
   private Reply submit(ControlProtocol.Submit submit, String obstacle) {
-    Submission submission = queue.submit(submit.key(), submit.directory(), submit.settings(), submit.priority());
+    Submission submission = queue.submit(submit);
     RunEntry entry = submission.entry();
     if (submission.isNew()) {
-      LOG.info("run {} was submitted for {}", entry.id(), entry.request().directory());
-      String text = "submitted for " + entry.request().directory();
+      String text = "submitted for " + entry.request().directory() + RunViews.by(entry.request().owner());
+      LOG.info("run {} was {}", entry.id(), text);
       events.add(entry, queue.directory(entry), Kind.QUEUED, Cause.USER, RunState.QUEUED, text, null);
       if (!obstacle.isEmpty()) {
         events.add(entry, queue.directory(entry), Kind.WAITING, Cause.USER, RunState.QUEUED, obstacle, null);
@@ -134,10 +137,13 @@ final class RunRequestHandler {
   }
 
   private Operation operate(ControlProtocol.Operate operate, @Nullable ActiveRun active) {
-    RunEntry entry = known(operate.run());
+    RunEntry entry = changeable(operate.run(), operate.requester());
     Operation operation = operations.begin(operate.idempotencyKey(), operate.kind(), entry.id(), Instant.now());
     if (operation.state() != Operation.State.PENDING) {
       return operation;
+    }
+    if (operation.kind() != OperationKind.CHECKPOINT) {
+      queue.recordRequester(entry, command(operation.kind()), operate.requester().name());
     }
     if (active != null && active.entry().id().equals(entry.id())) {
       active.request(operation.kind(), operation.id());
@@ -169,7 +175,8 @@ final class RunRequestHandler {
     try {
       RunRecord changed = queue.change(entry, command(operation.kind()), "");
       operations.done(operation.id(), "the run is " + changed.state(), Instant.now());
-      events.add(entry, queue.directory(entry), Kind.STATE, Cause.USER, changed.state(), "the run is " + changed.state(), null);
+      String text = "the run is " + changed.state() + RunViews.by(queue.changedBy(entry));
+      events.add(entry, queue.directory(entry), Kind.STATE, Cause.USER, changed.state(), text, null);
     } catch (RuntimeException e) {
       operations.failed(operation.id(), String.valueOf(e.getMessage()), Instant.now());
       throw e;
@@ -200,6 +207,17 @@ final class RunRequestHandler {
     }
   }
 
+  private RunEntry changeable(String run, Requester requester) {
+    RunEntry entry = known(run);
+    String owner = entry.request().owner();
+    if (!requester.mayChange(owner)) {
+      throw new ForbiddenException(
+          "run %s was submitted %s; the token of %s may change only the runs that were submitted with it"
+              .formatted(run, owner.isEmpty() ? "without a personal token" : "by " + owner, requester.name()));
+    }
+    return entry;
+  }
+
   private static RunCommand command(OperationKind kind) {
     return switch (kind) {
       case PAUSE -> RunCommand.PAUSE;
@@ -208,6 +226,15 @@ final class RunRequestHandler {
       case CANCEL -> RunCommand.CANCEL;
       case CHECKPOINT -> throw new ConfigException("checkpoint: the run is not training, so there is nothing new to save");
     };
+  }
+
+  /** The run belongs to another person. */
+  private static final class ForbiddenException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    ForbiddenException(String message) {
+      super(message);
+    }
   }
 
   /** The requested run or operation does not exist. */

@@ -18,8 +18,9 @@ final class RunViews {
    *
    * @param loop result of the last loop; null: not known
    * @param warning shown as the reason if the record has none; may be empty
+   * @param waitingFor what the run waits for; may be empty
    */
-  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning) {
+  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor) {
     RunProgress progress = record.progress();
     int completed = Math.max(progress.completedLoop(), loop == null ? 0 : loop.loop());
     return new RunView(
@@ -36,7 +37,13 @@ final class RunViews {
             record.recoveries().total(),
             record.reason().isEmpty() ? warning : record.reason(),
             loop),
-        record.times());
+        record.times(),
+        new RunView.Sharing(entry.request().nodes(), entry.request().owner(), entry.changedBy(), waitingFor, ""));
+  }
+
+  /** What is added to the text of an event to name the person who caused it; empty if the name is. */
+  static String by(String person) {
+    return person.isEmpty() ? "" : " (by " + person + ")";
   }
 
   static OperationView of(Operation operation) {

@@ -71,10 +71,10 @@ class RunQueueTest {
     RunEntry first = QueuedRuns.submit(root, "1");
     RunEntry second = QueuedRuns.submit(root, "2");
     RunQueue queue = QueuedRuns.queue(root);
-    queue.prioritise(second, 1);
+    queue.prioritise(second, 1, "");
     assertThat(queue.nextRun().map(RunEntry::id)).contains(second.id());
     queue.change(first, RunCommand.STOP, "");
-    assertThatThrownBy(() -> queue.prioritise(first, 2)).hasMessageContaining("the run is stopped; only a queued run can be moved");
+    assertThatThrownBy(() -> queue.prioritise(first, 2, "")).hasMessageContaining("the run is stopped; only a queued run can be moved");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reason;
 import io.entrain.cluster.protocol.ControlProtocol.Refused;
 import io.entrain.cluster.protocol.OperationView;
+import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunOptions;
@@ -120,6 +121,46 @@ class RunRequestHandlerTest {
     handler.continueOperations(null);
     assertThat(state(run.id())).isEqualTo(RunState.STOPPED);
     assertThat(operations.pending()).isEmpty();
+  }
+
+  private ControlProtocol.Submitted submitAs(String person, int nodes) {
+    RunOptions settings = new RunOptions(TrainOptions.ofLoops(10), 0);
+    return (ControlProtocol.Submitted) ask(
+        replyTo -> new ControlProtocol.Submit("key", "data", settings, 0, nodes, new Requester(person, true), replyTo));
+  }
+
+  private ControlProtocol.Reply cancel(String run, Requester requester) {
+    return ask(replyTo -> new ControlProtocol.Operate(run, OperationKind.CANCEL, null, requester, replyTo));
+  }
+
+  @Test
+  void shouldKeepOwnerAndNodesOfTheFirstSubmission() {
+    submitAs("ada", 2);
+    ControlProtocol.Submitted again = submitAs("bob", 1);
+    assertThat(again.created()).isFalse();
+    assertThat(again.run().sharing()).extracting("owner", "nodes").containsExactly("ada", 2);
+  }
+
+  @Test
+  void shouldLetAPersonalTokenChangeOnlyItsOwnRuns() {
+    String run = submitAs("ada", 0).run().id();
+    Requester bob = new Requester("bob", true);
+    assertRefused(cancel(run, bob), Reason.FORBIDDEN);
+    assertRefused(ask(replyTo -> new ControlProtocol.Prioritise(run, 1, bob, replyTo)), Reason.FORBIDDEN);
+    assertThat(state(run)).isEqualTo(RunState.QUEUED);
+    cancel(run, new Requester("ada", true));
+    assertThat(state(run)).isEqualTo(RunState.CANCELLED);
+  }
+
+  @Test
+  void shouldSayWhoHasSubmittedAndWhoHasCancelledARun() {
+    String run = submitAs("ada", 0).run().id();
+    cancel(run, new Requester("bob", false));
+    assertThat(((ControlProtocol.Events) ask(replyTo -> new ControlProtocol.GetEvents(run, 0, 10, 0, replyTo))).events()).extracting("text")
+        .containsExactly("submitted for data (by ada)", "the run is cancelled (by bob)");
+    cancel(run, new Requester("eve", false));
+    assertThat(((ControlProtocol.Run) ask(replyTo -> new ControlProtocol.GetRun(run, replyTo))).run().sharing().changedBy())
+        .isEqualTo("bob");
   }
 
   @Test

@@ -20,15 +20,16 @@ import java.util.Optional;
  * @param priority runs with a higher priority are trained first
  * @param order position among those with the same priority; lower numbers come first
  * @param lastKnown last known state of the run; also available when the data directory was removed or replaced
+ * @param changedBy who last changed its state or priority; empty: nobody, the holder of the cluster's token, or not known
  */
-public record RunEntry(RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown) {
+public record RunEntry(RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy) {
   /** Order of the queue. Runs with the same position are ordered by id. */
   public static final Comparator<RunEntry> BY_ORDER =
       Comparator.comparingInt(RunEntry::priority).reversed().thenComparingLong(RunEntry::order).thenComparing(entry -> entry.id().value());
 
   /** Creates the entry of a new run. */
   public RunEntry(RunId id, RunRequest request, long order, Instant submitted) {
-    this(id, request, 0, order, submitted, RunRecord.queued(id, request.key(), request.options(), submitted));
+    this(id, request, 0, order, submitted, RunRecord.queued(id, request.key(), request.options(), submitted), "");
   }
 
   /** The state of the run before it starts. */
@@ -52,15 +53,19 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
   }
 
   RunEntry withPriority(int newPriority) {
-    return new RunEntry(id, request, newPriority, order, submitted, lastKnown);
+    return new RunEntry(id, request, newPriority, order, submitted, lastKnown, changedBy);
+  }
+
+  RunEntry withChangedBy(String person) {
+    return new RunEntry(id, request, priority, order, submitted, lastKnown, person);
   }
 
   RunEntry withExperiment(ExperimentIdentity experiment) {
-    return new RunEntry(id, request.withExperiment(experiment), priority, order, submitted, lastKnown);
+    return new RunEntry(id, request.withExperiment(experiment), priority, order, submitted, lastKnown, changedBy);
   }
 
   RunEntry withLastKnown(RunRecord record) {
-    return new RunEntry(id, request, priority, order, submitted, record);
+    return new RunEntry(id, request, priority, order, submitted, record, changedBy);
   }
 
   String render() {
@@ -72,6 +77,9 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
     }
     json.put("priority", priority);
     json.put("order", order);
+    json.put("nodes", request.nodes());
+    json.put("owner", request.owner());
+    json.put("changed_by", changedBy);
     return ChecksummedJson.render(json);
   }
 
@@ -84,14 +92,16 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
     return ChecksummedJson.read(file).map(RunEntry::of);
   }
 
-  /** Entries written by earlier releases have no priority, and some have neither the experiment nor the last known state. */
+  /** Entries written by earlier releases lack the fields that are optional here. */
   private static RunEntry of(JsonFields fields) {
     RunId id = fields.read("run", RunId::new);
     ExperimentIdentity experiment = fields.has("experiment") ? fields.read("experiment", ExperimentIdentity::of) : null;
-    RunRequest request =
-        new RunRequest(fields.read("submit_key", SubmitKey::new), fields.text("directory"), experiment, RunRecordJson.options(fields));
+    RunRequest request = new RunRequest(
+        fields.read("submit_key", SubmitKey::new), fields.text("directory"), experiment, RunRecordJson.options(fields),
+        fields.has("nodes") ? fields.integer("nodes") : 0, fields.has("owner") ? fields.text("owner") : "");
     RunEntry entry = new RunEntry(id, request, fields.longInteger("order"), fields.instant("submitted"))
-        .withPriority(fields.has("priority") ? fields.integer("priority") : 0);
+        .withPriority(fields.has("priority") ? fields.integer("priority") : 0)
+        .withChangedBy(fields.has("changed_by") ? fields.text("changed_by") : "");
     return fields.has("state") ? entry.withLastKnown(RunRecordJson.get(fields)) : entry;
   }
 }

@@ -120,6 +120,15 @@ public final class RunIndex {
   }
 
   /**
+   * Stores who has last changed a run.
+   *
+   * @throws DataFileException if the run is not in the index, or the entry cannot be written
+   */
+  public RunEntry recordChangedBy(RunId run, String person) {
+    return change(run, entry -> entry.withChangedBy(person));
+  }
+
+  /**
    * Stores the last known state of a run.
    *
    * @throws DataFileException if the run is not in the index, or the entry cannot be written
