@@ -67,6 +67,11 @@ abstract class ClientCommand extends BaseCommand {
     String id(ControlClient client) {
       return RunChoice.of(client, name);
     }
+
+    /** The same, if any run of the selected data directory will do. */
+    String idOfDirectory(ControlClient client) {
+      return RunChoice.ofDirectory(client, name);
+    }
   }
 
   /** Creates the client that the options describe. It keeps track of which node answers, so a command needs only one. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.client.ControlClient;
+import io.entrain.client.DirectorySender;
 import io.entrain.cluster.run.SubmitKey;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,9 @@ import picocli.CommandLine.Parameters;
     name = "submit",
     description = {
       "Submit a run to a cluster.",
-      "It is queued, and trained by the cluster even after this command has ended."
+      "It is queued, and trained by the cluster even after this command has ended.",
+      "If only this machine has DIR, it is sent to the cluster first: up to 16 GiB, without links and plugins. 'entrain fetch' brings "
+          + "the results back."
     },
     exitCodeList = {
       "0:submitted; with --wait: completed", "1:rejected; with --wait: failed, stopped or cancelled",
@@ -28,6 +31,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  entrain submit my-data -n 1000",
       "  entrain submit my-data --until 1000                 the same for the first start and after an interruption",
+      "  entrain submit my-data -n 1000 --as my-data-2       if the cluster has another my-data",
       "  entrain submit large-data -n 100 --init",
       "  entrain submit my-data -n 1000 -r latest --wait --address http://n1:25580,http://n2:25580"
     })
@@ -37,8 +41,15 @@ final class SubmitCommand extends ClientCommand {
 
   @Parameters(
       paramLabel = "DIR",
-      description = "Data directory, relative to the root directory of the nodes. It must be initialised, unless --init is given.")
+      description = "Data directory, relative to the root directory of the nodes, or else on this machine. It must be initialised, unless "
+          + "--init is given.")
   private String directory;
+
+  @Option(
+      names = "--as",
+      paramLabel = "NAME",
+      description = "Send the local DIR under this name (default: its own name, and only if the nodes do not have DIR).")
+  private @Nullable String as;
 
   @Option(
       names = "--key",
@@ -77,6 +88,9 @@ final class SubmitCommand extends ClientCommand {
     ObjectNode body = body();
     String idempotencyKey = key == null ? UUID.randomUUID().toString() : new SubmitKey(key).value();
     ControlClient client = connect();
+    try (TransferProgress progress = new TransferProgress(screen(json()))) {
+      body.put("directory", new DirectorySender(client, progress).provide(directory, as, init));
+    }
     JsonNode run = client.post("/api/v1/runs", idempotencyKey, body);
     String id = run.path("id").asText();
     if (!json()) {
@@ -96,7 +110,7 @@ final class SubmitCommand extends ClientCommand {
   }
 
   private ObjectNode body() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", directory).put("priority", priority);
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("priority", priority);
     body.set("settings", SharedOptions.runOptions(training, initTasks()).toJson());
     return body;
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.client.ControlException.Kind;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.ClientTrust;
+import io.entrain.cluster.transfer.Parts;
 import io.entrain.config.ConfigException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +59,13 @@ public final class ControlClient {
   /** A request to any node. {@code body}: null for GET. */
   private record Request(String path, Map<String, String> headers, byte @Nullable [] body) {}
 
-  private record Answer(int status, String body) {}
+  /** {@code checksum}: of a part of a file; null for other bodies. */
+  private record Answer(int status, byte[] body, @Nullable String checksum) {}
+
+  /** Reads a successful answer. If it fails, the next node is asked. */
+  private interface Reading<T> {
+    T of(Answer answer) throws IOException;
+  }
 
   /**
    * Creates a client. Does blocking I/O.
@@ -83,6 +92,11 @@ public final class ControlClient {
     return encoded.matches("\\.+") ? encoded.replace(".", "%2E") : encoded; // "." and ".." would mean directories
   }
 
+  /** Encodes the value of a query parameter. */
+  static String value(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
   public static String runPath(String run) {
     return "/api/v1/runs/" + segment(run);
   }
@@ -107,7 +121,38 @@ public final class ControlClient {
         new Request(path, Map.of(KEY, key, "Content-Type", "application/json"), body.toString().getBytes(StandardCharsets.UTF_8)));
   }
 
+  /** Sends a part of a file. */
+  void postPart(String path, byte[] part) {
+    send(new Request(path, Map.of("Content-Type", "application/octet-stream"), part));
+  }
+
+  /** Fetches a part of a file, and compares it with its checksum. */
+  byte[] getPart(String path) {
+    return send(new Request(path, Map.of(), null), answer -> {
+      if (!Parts.checksum(answer.body).equals(answer.checksum)) {
+        throw new IOException("a part of a file has arrived with a wrong checksum");
+      }
+      return answer.body;
+    });
+  }
+
+  /** The result of a request; empty if its target does not exist, or its state does not allow it. */
+  static <T> Optional<T> unlessRefused(Supplier<T> request) {
+    try {
+      return Optional.of(request.get());
+    } catch (ControlException e) {
+      if (e.kind() != Kind.REFUSED) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
   private JsonNode send(Request request) {
+    return send(request, answer -> JSON.readTree(answer.body));
+  }
+
+  private <T> T send(Request request, Reading<T> reading) {
     List<String> problems = new ArrayList<>();
     for (URI address : List.copyOf(addresses)) {
       if (Thread.currentThread().isInterrupted()) {
@@ -117,7 +162,8 @@ public final class ControlClient {
         Answer answer = exchange(address, request);
         if (answer.status < SERVER_ERROR) {
           prefer(address);
-          return content(answer);
+          requireSuccess(answer);
+          return reading.of(answer);
         }
         problems.add(address + ": " + detail(answer));
       } catch (IOException e) {
@@ -147,7 +193,7 @@ public final class ControlClient {
     }
     int status = connection.getResponseCode();
     try (InputStream body = status < BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
-      return new Answer(status, body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+      return new Answer(status, body == null ? new byte[0] : body.readAllBytes(), connection.getHeaderField(Parts.CHECKSUM_HEADER));
     }
   }
 
@@ -157,10 +203,10 @@ public final class ControlClient {
     addresses.addFirst(address);
   }
 
-  private static JsonNode content(Answer answer) throws IOException {
+  private static void requireSuccess(Answer answer) {
     int status = answer.status;
     if (status >= OK && status < OK + 100) {
-      return JSON.readTree(answer.body);
+      return;
     }
     String detail = detail(answer);
     throw switch (status) {
@@ -171,8 +217,9 @@ public final class ControlClient {
   }
 
   private static String detail(Answer answer) {
+    String body = new String(answer.body, StandardCharsets.UTF_8);
     try {
-      return JSON.readTree(answer.body).path("detail").asText(answer.body);
+      return JSON.readTree(body).path("detail").asText(body);
     } catch (JsonProcessingException _) {
       return "status " + answer.status;
     }

@@ -2,8 +2,9 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,14 +27,26 @@ public final class RunChoice {
    * @throws ControlException if no run matches, or more than one; the message lists the runs
    */
   public static String of(ControlClient client, @Nullable String named) {
+    return of(client, named, false);
+  }
+
+  /** As {@link #of}, if only the data directory matters: of several runs of one directory, takes the last one that was submitted. */
+  public static String ofDirectory(ControlClient client, @Nullable String named) {
+    return of(client, named, true);
+  }
+
+  private static String of(ControlClient client, @Nullable String named, boolean anyOfDirectory) {
     if (named != null && NAME.matcher(named).matches()) {
       return named;
     }
-    List<JsonNode> runs = runs(client, named == null ? "" : "&directory=" + URLEncoder.encode(named, StandardCharsets.UTF_8));
+    List<JsonNode> runs = runs(client, named == null ? "" : "&directory=" + ControlClient.value(named));
     List<JsonNode> open = runs.stream().filter(run -> !ended(run.path("state").asText())).toList();
     List<JsonNode> matching = open.isEmpty() ? runs : open;
     if (matching.size() == 1) {
       return matching.getFirst().path("id").asText();
+    }
+    if (anyOfDirectory && matching.stream().map(run -> run.path("directory")).distinct().count() == 1) {
+      return Collections.max(matching, Comparator.comparing(run -> Instant.parse(run.path("submitted").asText()))).path("id").asText();
     }
     if (!matching.isEmpty()) {
       String of = named == null ? "" : " of " + named;

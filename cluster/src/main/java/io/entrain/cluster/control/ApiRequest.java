@@ -47,6 +47,19 @@ record ApiRequest(HttpRequest http, Map<String, String> path, Map<String, String
   }
 
   /**
+   * Returns a query parameter.
+   *
+   * @throws Problem with status 400, if it is missing
+   */
+  String required(String name) {
+    String value = query.get(name);
+    if (value == null) {
+      throw Problem.of(400, name + ": is missing");
+    }
+    return value;
+  }
+
+  /**
    * Returns a query parameter as a number.
    *
    * @throws Problem with status 400, if it is not a number or out of range

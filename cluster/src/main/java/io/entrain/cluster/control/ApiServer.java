@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,13 +68,14 @@ public final class ApiServer {
     SchedulerClient client = new SchedulerClient(system, scheduler, localNode, setup.limits().answer());
     SharedKillSwitch streams = KillSwitches.shared("control-streams");
     MetricsPage metrics = new MetricsPage(client, localNode);
-    ResultsPage page =
-        new ResultsPage(
-            client, setup.roots(), "Entrain " + localNode.version(), system.dispatchers().lookup(DispatcherSelector.blocking()));
+    Executor files = system.dispatchers().lookup(DispatcherSelector.blocking());
+    ResultsPage page = new ResultsPage(client, setup.roots(), "Entrain " + localNode.version(), files);
     Authentication authentication =
         new Authentication(setup.access(), new Sessions(System::nanoTime), setup.tls().isPresent());
     List<Route> routes =
-        Routes.all(authentication, new RunHandlers(client), new EventStreams(client, setup.limits(), streams), page, metrics, localNode);
+        Routes.all(
+            authentication, new RunHandlers(client), new TransferHandlers(client, setup.roots(), files),
+            new EventStreams(client, setup.limits(), streams), page, metrics, localNode);
     RequestFilter filter = new RequestFilter(system, routes, setup, authentication, new AuditLog(AUDIT::info, System::nanoTime));
     ServerSettings settings = settings(ServerSettings.create(Adapter.toClassic(system)), setup.limits());
     FirstRequest.answer(system, settings, Flow.of(HttpRequest.class).mapAsync(1, filter::handle));

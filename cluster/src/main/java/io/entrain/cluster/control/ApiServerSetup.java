@@ -53,6 +53,9 @@ public record ApiServerSetup(
             4096,
             64);
 
+    /** Longest time for a client to send a part of a file, or a list of files. */
+    static final Duration LONG_BODY = Duration.ofMinutes(2);
+
     /** Longest time a client may wait for new events in one request. */
     static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
   }

@@ -16,11 +16,14 @@ import akka.http.scaladsl.model.ErrorInfo;
 import akka.http.scaladsl.model.StatusCode;
 import akka.http.scaladsl.settings.ServerSettings;
 import akka.stream.javadsl.Sink;
+import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.Route.Access;
 import io.entrain.cluster.control.Route.Body;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
+import io.entrain.cluster.transfer.Parts;
 import io.entrain.files.SafeText;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +97,7 @@ final class RequestFilter {
     CompletionStage<HttpResponse> response =
         body(request, match.route())
             .thenCompose(body -> match.route().handler().handle(new ApiRequest(request, match.values(), query, body)));
-    if (match.route().changes()) {
+    if (match.route().changes() && match.route().body() != Body.PART) {
       String name = caller.name();
       return response.whenComplete(
           (answer, failure) -> audit.changed(
@@ -127,19 +130,20 @@ final class RequestFilter {
 
   private CompletionStage<byte[]> body(HttpRequest request, Route route) {
     RequestEntity entity = request.entity();
-    int limit = setup.limits().bodyBytes();
+    int limit = route.body().isLong() ? Parts.BYTES : setup.limits().bodyBytes();
+    Duration time = route.body().isLong() ? Limits.LONG_BODY : setup.limits().body();
     if (entity.getContentLengthOption().orElse(0) > limit) {
       throw tooLong(limit);
     }
     boolean json = entity.getContentType().mediaType().toString().equals("application/json");
-    if (route.body() == Body.JSON && !json) {
+    if (route.body().isJson() && !json) {
       String received =
           entity.isKnownEmpty() ? "there is no body" : "Content-Type is " + SafeText.ascii(entity.getContentType().toString());
       throw Problem.of(415, received + ": must be application/json").with("Accept", "application/json").andClose();
     }
-    return entity.toStrict(setup.limits().body().toMillis(), limit, system).handle((strict, failure) -> {
+    return entity.withSizeLimit(limit).toStrict(time.toMillis(), limit, system).handle((strict, failure) -> {
       if (failure != null) {
-        throw bodyProblem(failure, limit);
+        throw bodyProblem(failure, limit, time);
       }
       if (route.body() == Body.NONE && !strict.getData().isEmpty()) {
         throw Problem.of(400, "the request has a body: must have none");
@@ -148,11 +152,10 @@ final class RequestFilter {
     });
   }
 
-  private Problem bodyProblem(Throwable failure, int limit) {
+  private static Problem bodyProblem(Throwable failure, int limit, Duration time) {
     return switch (cause(failure)) {
       case EntityStreamSizeException _ -> tooLong(limit);
-      case TimeoutException _ ->
-          Problem.of(408, "the body did not arrive within " + setup.limits().body().toSeconds() + " s").andClose();
+      case TimeoutException _ -> Problem.of(408, "the body did not arrive within " + time.toSeconds() + " s").andClose();
       case Throwable other -> Problem.of(400, "the body cannot be read: " + SafeText.ascii(String.valueOf(other.getMessage()))).andClose();
     };
   }
@@ -175,7 +178,7 @@ final class RequestFilter {
       return response.addHeader(CLOSE);
     }
     if (!request.entity().isStrict()) {
-      request.entity().discardBytes(system);
+      request.entity().withSizeLimit(Parts.BYTES).discardBytes(system);
     }
     return response;
   }

@@ -36,7 +36,19 @@ record Route(HttpMethod method, String template, Access access, Set<String> quer
   /** Expected body of a request. */
   enum Body {
     NONE,
-    JSON
+    JSON,
+    /** JSON that can be as long as a part of a file. */
+    LONG_JSON,
+    /** A part of a file. */
+    PART;
+
+    boolean isJson() {
+      return this == JSON || this == LONG_JSON;
+    }
+
+    boolean isLong() {
+      return this == LONG_JSON || this == PART;
+    }
   }
 
   /** Handles a request. Must not block. */

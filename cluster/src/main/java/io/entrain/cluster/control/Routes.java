@@ -27,8 +27,8 @@ final class Routes {
   private Routes() {}
 
   static List<Route> all(
-      Authentication authentication, RunHandlers runs, EventStreams streams, ResultsPage page, MetricsPage metrics,
-      LocalNodeStatus localNode) {
+      Authentication authentication, RunHandlers runs, TransferHandlers transfers, EventStreams streams, ResultsPage page,
+      MetricsPage metrics, LocalNodeStatus localNode) {
     List<Route> routes = new ArrayList<>();
     routes.add(Route.post(RUNS, Body.JSON, runs::submit));
     routes.add(Route.get(RUNS, runs::list, "directory", "limit"));
@@ -36,6 +36,11 @@ final class Routes {
     routes.add(Route.get(RUNS + "/{id}/events", runs::events, "after", "limit", "wait"));
     routes.add(Route.get(RUNS + "/{id}/stream", streams::ofRun, "after"));
     routes.add(Route.get(RUNS + "/{id}/results", page::results));
+    routes.add(Route.get(RUNS + "/{id}/files", transfers::list));
+    routes.add(Route.get(RUNS + "/{id}/file", transfers::read, "name", "size", "modified", "offset"));
+    routes.add(Route.get(BASE + "/directory", transfers::directory, "name"));
+    routes.add(Route.post(BASE + "/uploads", Body.LONG_JSON, transfers::offer));
+    routes.add(Route.post(BASE + "/uploads/{id}/parts/{part}", Body.PART, transfers::receive));
     routes.add(Route.get(BASE + "/stream", streams::ofAll, "after"));
     for (OperationKind kind : OperationKind.values()) {
       routes.add(Route.post(RUNS + "/{id}/" + kind, Body.NONE, request -> runs.operate(kind, request)));

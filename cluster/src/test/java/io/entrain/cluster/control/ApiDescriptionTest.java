@@ -17,6 +17,10 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.Operation;
 import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.transfer.FileTree;
+import io.entrain.cluster.transfer.RootFiles;
+import io.entrain.cluster.transfer.Upload;
+import io.entrain.cluster.transfer.Uploads;
 import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
@@ -54,7 +58,8 @@ class ApiDescriptionTest {
     MetricsPage metrics = new MetricsPage(null, new NodeInTest(() -> false));
     metrics.close();
     return Routes.all(
-        new Authentication(null, null, true), new RunHandlers(null), new EventStreams(null, null, null),
+        new Authentication(null, null, true), new RunHandlers(null), new TransferHandlers(null, null, Runnable::run),
+        new EventStreams(null, null, null),
         new ResultsPage(null, null, "", Runnable::run), metrics, new NodeInTest(() -> false));
   }
 
@@ -99,7 +104,7 @@ class ApiDescriptionTest {
   @MethodSource("routes")
   void shouldDescribeBodyAndAuthenticationOfEachRoute(Route route) {
     JsonNode operation = operation(route);
-    assertThat(operation.has("requestBody")).as("has a body").isEqualTo(route.body() == Body.JSON);
+    assertThat(operation.has("requestBody")).as("has a body").isEqualTo(route.body() != Body.NONE);
     boolean open = operation.has("security") && operation.path("security").isEmpty();
     assertThat(open).as("needs no token").isEqualTo(route.access() == Access.ANYBODY);
   }
@@ -119,7 +124,13 @@ class ApiDescriptionTest {
         Arguments.of("RunEvent", RunEvent.class),
         Arguments.of("Operation", OperationView.class),
         Arguments.of("Node", NodeView.class),
-        Arguments.of("NodeLog", NodeLogs.NodeLog.class));
+        Arguments.of("NodeLog", NodeLogs.NodeLog.class),
+        Arguments.of("Directory", RootFiles.Directory.class),
+        Arguments.of("Upload", Upload.class),
+        Arguments.of("SentFile", Upload.SentFile.class),
+        Arguments.of("UploadState", Uploads.State.class),
+        Arguments.of("FileList", FileTree.class),
+        Arguments.of("ListedFile", FileTree.Entry.class));
   }
 
   @ParameterizedTest

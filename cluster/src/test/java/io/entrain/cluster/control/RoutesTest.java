@@ -32,7 +32,8 @@ class RoutesTest {
     try (MetricsPage metrics = new MetricsPage(scheduler, NODE)) {
       return Routes
           .all(
-              new Authentication(null, null, true), new RunHandlers(scheduler), streams,
+              new Authentication(null, null, true), new RunHandlers(scheduler), new TransferHandlers(scheduler, null, Runnable::run),
+              streams,
               new ResultsPage(scheduler, null, "", Runnable::run), metrics, NODE)
           .stream()
           .map(route -> describe(route.method().value(), route.template(), route.query(), route.access()))

@@ -1,0 +1,91 @@
+package io.entrain.cluster.transfer;
+
+import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.security.PathRefusedException;
+import io.entrain.cluster.transfer.TransferException.Reason;
+import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
+import io.entrain.files.SafeText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** What clients can read of the directories below the root. */
+public final class RootFiles {
+  private final ConfinedRoots roots;
+
+  /**
+   * What a client must know to decide whether it sends a directory.
+   *
+   * @param exists whether the nodes have a directory of this name
+   * @param sent whether it has come from an upload
+   * @param network as {@link FileTree#network}
+   * @param maxUploadBytes maximum size of an upload
+   */
+  public record Directory(boolean exists, boolean sent, Map<String, String> network, long maxUploadBytes) {}
+
+  public RootFiles(ConfinedRoots roots) {
+    this.roots = roots;
+  }
+
+  /** Describes a directory. {@code name}: any text; what is not below the root does not exist. */
+  public Directory describe(String name) {
+    Directory absent = new Directory(false, false, Map.of(), Upload.MAX_BYTES);
+    try {
+      Path directory = roots.resolve(name);
+      return Files.isDirectory(directory)
+          ? new Directory(true, Uploads.wasSent(directory), FileTree.network(directory), Upload.MAX_BYTES)
+          : absent;
+    } catch (PathRefusedException _) {
+      return absent;
+    }
+  }
+
+  /** Lists the data directory of a run. */
+  public FileTree list(String directory) {
+    Path path = roots.resolve(directory);
+    if (!Files.isDirectory(path)) {
+      throw new TransferException(Reason.CONFLICT, "the data directory " + SafeText.quoted(directory) + " no longer exists");
+    }
+    return FileTree.of(path);
+  }
+
+  /**
+   * Reads a part of a file as it was listed. Of a file to which a run appends lines, this is its beginning.
+   *
+   * @throws TransferException if the directory has no such file any more
+   */
+  public byte[] read(String directory, FileTree.Entry listed, long offset) {
+    Path file = FileTree.resolve(roots.resolve(directory), listed.name());
+    int length = Parts.length(listed.size(), offset);
+    try {
+      boolean plain = Files.isRegularFile(file) && file.toRealPath().equals(file); // no link on the way
+      if (plain && !FileTree.isLock(listed.name())) {
+        byte[] part = Parts.read(file, offset, length);
+        if (part.length == length && isUnchanged(file, listed)) {
+          return part;
+        }
+      }
+    } catch (IOException e) {
+      requireGone(file, IoFailures.reading(file, e));
+    } catch (DataFileException e) {
+      requireGone(file, e);
+    }
+    throw new TransferException(Reason.CONFLICT, SafeText.printable(listed.name()) + ": is not the file that was listed");
+  }
+
+  private static boolean isUnchanged(Path file, FileTree.Entry listed) throws IOException {
+    boolean grows = listed.name().endsWith(".csv") || listed.name().endsWith(".jsonl");
+    long size = Files.size(file);
+    return (grows && size > listed.size()) || (size == listed.size() && Files.getLastModifiedTime(file).toMillis() == listed.modified());
+  }
+
+  /** A run deletes old checkpoints at any time. */
+  private static void requireGone(Path file, DataFileException failure) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw failure;
+    }
+  }
+}

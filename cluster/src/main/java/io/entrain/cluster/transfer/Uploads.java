@@ -1,0 +1,210 @@
+package io.entrain.cluster.transfer;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.transfer.TransferException.Reason;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import io.entrain.files.Json;
+import io.entrain.files.SafeText;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Receives uploads. Each is staged in a folder of {@code ROOT/.entrain/uploads}, and renamed into the root when all parts have arrived. All
+ * state is on disk, so that any node can continue an upload. Thread-safe.
+ */
+public final class Uploads {
+  /** An upload that has received nothing for this time is deleted when another one is offered. */
+  static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+  private static final String STAGING = ".entrain/uploads";
+  /** In the folder of an upload: its description, the future directory, and an empty file for each part that has arrived. */
+  private static final String DESCRIPTION = "upload.json";
+  private static final String FILES = "files";
+  private static final String ARRIVED = "arrived";
+  /** In a directory that was sent: the id of its upload. */
+  private static final String MARK = ".upload";
+
+  private final ConfinedRoots roots;
+
+  /**
+   * How far an upload is.
+   *
+   * @param missing numbers of the parts that have not arrived; empty: the directory is in the root
+   */
+  public record State(String id, String directory, List<Integer> missing) {}
+
+  public Uploads(ConfinedRoots roots) {
+    this.roots = roots;
+  }
+
+  /** Whether a directory has come from an upload. */
+  static boolean wasSent(Path directory) {
+    return Files.exists(directory.resolve(MARK));
+  }
+
+  /**
+   * Begins or continues an upload, or completes it if all parts have arrived. Can be repeated, also afterwards.
+   *
+   * @throws TransferException if the name is taken, or the files are too large
+   * @throws ConfigException if the parameters of a data directory are invalid or not allowed; the upload is then deleted
+   * @throws DataFileException if the root cannot be written
+   */
+  public State offer(Upload upload, Instant now) {
+    String description = Json.of(upload).toString();
+    String id = Parts.checksum(description.getBytes(StandardCharsets.UTF_8));
+    Path folder = roots.resolve(STAGING).resolve(id);
+    Path target = FileTree.resolve(roots.roots().getFirst(), upload.directory());
+    removeAbandoned(now);
+    try {
+      if (isPublished(target, id)) {
+        return new State(id, upload.directory(), List.of());
+      }
+      if (!Files.exists(folder.resolve(DESCRIPTION))) {
+        requireRoom(upload);
+        begin(upload, folder);
+        AtomicFile.writeText(folder.resolve(FILES).resolve(MARK), id);
+        AtomicFile.writeText(folder.resolve(DESCRIPTION), description);
+      }
+      Set<String> arrived = Set.copyOf(Directories.names(folder.resolve(ARRIVED)));
+      List<Integer> missing = IntStream.range(0, upload.parts().size()).filter(part -> !arrived.contains("" + part)).boxed().toList();
+      if (missing.isEmpty()) {
+        publish(upload, folder, target);
+      }
+      return new State(id, upload.directory(), missing);
+    } catch (IOException e) {
+      throw IoFailures.writing(folder, e);
+    }
+  }
+
+  private static boolean isPublished(Path target, String id) throws IOException {
+    if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    if (wasSent(target) && Files.readString(target.resolve(MARK)).equals(id)) {
+      return true;
+    }
+    throw new TransferException(
+        Reason.CONFLICT, "the cluster has another " + SafeText.quoted(String.valueOf(target.getFileName())) + "; choose another name");
+  }
+
+  private void requireRoom(Upload upload) throws IOException {
+    long free = Files.getFileStore(roots.roots().getFirst()).getUsableSpace();
+    if (upload.bytes() > Math.min(Upload.MAX_BYTES, free)) {
+      String limit = free < Upload.MAX_BYTES ? free + ", which are free in the root" : Long.toString(Upload.MAX_BYTES);
+      throw new TransferException(Reason.TOO_LARGE, "the files have " + upload.bytes() + " bytes: must be at most " + limit);
+    }
+  }
+
+  private static void begin(Upload upload, Path folder) throws IOException {
+    Files.createDirectories(folder.resolve(ARRIVED));
+    for (Upload.SentFile each : upload.files()) {
+      Path file = FileTree.resolve(folder.resolve(FILES), each.name());
+      Files.createDirectories(Directories.of(file));
+      FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+    }
+  }
+
+  private static void publish(Upload upload, Path folder, Path target) throws IOException {
+    Path files = folder.resolve(FILES);
+    List<Path> paths = upload.files().stream().map(file -> FileTree.resolve(files, file.name())).toList();
+    try {
+      paths.stream()
+          .filter(path -> String.valueOf(path.getFileName()).equalsIgnoreCase(ConfigLoader.FILE_NAME))
+          .map(Directories::of)
+          .forEach(SentParameters::check);
+    } catch (ConfigException | DataFileException e) {
+      discard(folder);
+      throw new ConfigException(String.valueOf(e.getMessage()).replace(files.toString(), upload.directory()), e);
+    }
+    for (Path directory : paths.stream().map(Directories::of).distinct().toList()) {
+      AtomicFile.forceDirectory(directory);
+    }
+    Files.move(files, target, StandardCopyOption.ATOMIC_MOVE); // can replace only an empty folder
+    AtomicFile.forceDirectory(Directories.of(target));
+    discard(folder);
+  }
+
+  /**
+   * Stores a part. Can be repeated.
+   *
+   * @throws TransferException if there is no such upload
+   * @throws ConfigException if it has no such part, or the content is not what was announced
+   * @throws DataFileException if the part cannot be written
+   */
+  public void receive(String id, int number, byte[] content) {
+    if (!ID.matcher(id).matches()) {
+      throw unknown(id);
+    }
+    Path folder = roots.resolve(STAGING).resolve(id);
+    try {
+      List<Upload.Part> parts = Json.read(JSON.readTree(Files.readString(folder.resolve(DESCRIPTION))), Upload.class).parts();
+      if (number >= parts.size()) {
+        throw new ConfigException("part = " + number + ": must be less than " + parts.size());
+      }
+      Upload.Part part = parts.get(number);
+      if (content.length != part.length() || !Parts.checksum(content).equals(part.sha256())) {
+        throw new ConfigException(SafeText.printable(part.file()) + ": has another checksum than announced; it has changed or was damaged");
+      }
+      try (FileChannel file = FileChannel.open(FileTree.resolve(folder.resolve(FILES), part.file()), StandardOpenOption.WRITE)) {
+        AtomicFile.writeFully(file.position(part.offset()), ByteBuffer.wrap(content));
+        file.force(true);
+      }
+      Files.write(folder.resolve(ARRIVED).resolve(Integer.toString(number)), new byte[0]);
+    } catch (NoSuchFileException _) {
+      throw unknown(id);
+    } catch (IOException e) {
+      throw IoFailures.writing(folder, e);
+    }
+  }
+
+  private static TransferException unknown(String id) {
+    return new TransferException(Reason.NOT_FOUND, "there is no upload " + SafeText.ascii(id) + "; it may be complete, or abandoned");
+  }
+
+  private void removeAbandoned(Instant now) {
+    Path staging = roots.resolve(STAGING);
+    for (String id : Directories.names(staging)) {
+      Path folder = staging.resolve(id);
+      try {
+        Path changing = Files.exists(folder.resolve(ARRIVED)) ? folder.resolve(ARRIVED) : folder;
+        if (Files.getLastModifiedTime(changing).toInstant().isBefore(now.minus(ABANDONED_AFTER))) {
+          discard(folder);
+        }
+      } catch (IOException e) {
+        LOG.debug("{} cannot be deleted", folder, e); // another node may be deleting it
+      }
+    }
+  }
+
+  /** The order ensures that no part counts as arrived whose content is gone, even after a crash. */
+  private static void discard(Path folder) throws IOException {
+    Files.deleteIfExists(folder.resolve(DESCRIPTION));
+    FileTree.delete(folder.resolve(ARRIVED));
+    FileTree.delete(folder);
+  }
+}
