@@ -8,13 +8,15 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Gives people access to a cluster. */
 @Command(
     name = "access",
     description = {
-      "Give a person access to a cluster, with an own token.",
+      "Give a person access to a cluster, with a personal token.",
+      "The person may see all runs, submit runs, and control those runs, but not the runs of others.",
       "The person is added to the file 'people' beside the token of the cluster. Copy it to the other nodes; it takes effect at once.",
       "The log of the nodes names the person for each change."
     },
@@ -31,6 +33,9 @@ final class AccessCommand extends BaseCommand {
 
   @Option(names = "--read", description = "The person may not change anything.")
   private boolean read;
+
+  @Option(names = "--all", description = "The person may also control the runs of others, and drain nodes.")
+  private boolean all;
 
   @Option(
       names = "--save",
@@ -49,6 +54,9 @@ final class AccessCommand extends BaseCommand {
 
   @Override
   public Integer call() {
+    if (read && all) {
+      throw new ParameterException(spec().commandLine(), "--read and --all: give only one of them");
+    }
     Path file = ClientCommand.token(spec(), token);
     if (remove) {
       boolean removed = AccessList.dismiss(file, name);
@@ -63,7 +71,7 @@ final class AccessCommand extends BaseCommand {
     } else {
       created.saveTo(saved);
     }
-    AccessList.admit(file, name, read ? Level.READ : Level.COMMAND, created);
+    AccessList.admit(file, name, read ? Level.READ : all ? Level.COMMAND : Level.OWN, created);
     return ExitCode.OK;
   }
 }

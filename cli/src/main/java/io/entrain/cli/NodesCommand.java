@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Lists nodes. */
 @Command(
     name = "nodes",
-    description = "List the nodes of a cluster and their parts of the active run.",
+    description = "List the nodes of a cluster and their parts of the runs.",
     footer = "  entrain nodes")
 final class NodesCommand extends ClientCommand {
   private static final double GIB = 1L << 30;
@@ -25,7 +25,7 @@ final class NodesCommand extends ClientCommand {
 
   private void printTable(JsonNode answer) {
     Instant now = Instant.now();
-    TextTable table = new TextTable("NODE", "STATUS", "LEADS", "CORES", "GPUS", "HEAP (GiB)", "NEURONS", "API", "AGE", "WAITED FOR");
+    TextTable table = new TextTable("NODE", "STATUS", "LEADS", "CORES", "GPUS", "HEAP (GiB)", "NEURONS", "API", "AGE", "WAITED FOR", "RUN");
     for (JsonNode node : answer.path("nodes")) {
       table.add(
           node.path("name").asText(),
@@ -37,7 +37,8 @@ final class NodesCommand extends ClientCommand {
           words(node.path("shards")),
           node.path("api").asText(),
           RunText.age(node.path("started"), now),
-          share(node.path("waited_for")));
+          share(node.path("waited_for")),
+          node.path("run").asText());
     }
     table.lines().forEach(out()::println);
     answer.path("problems").forEach(problem -> out().println(problem.asText()));

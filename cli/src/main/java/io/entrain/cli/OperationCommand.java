@@ -49,7 +49,7 @@ abstract class OperationCommand extends ClientCommand {
       name = "pause",
       description = {
         "Pause a run after its current loop, and save a checkpoint.",
-        "Queued runs do not start until it is resumed or ended."
+        "Other runs can use its nodes until it is resumed."
       },
       footer = "  entrain pause")
   public static final class Pause extends OperationCommand {}

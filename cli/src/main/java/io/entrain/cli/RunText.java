@@ -25,6 +25,17 @@ final class RunText {
         : "0/" + run.path("settings").path("loops").asInt();
   }
 
+  /** Who submitted a run, and who stopped or cancelled it if that was somebody else; empty if no personal token was used. */
+  static String owner(JsonNode run) {
+    String owner = run.path("owner").asText();
+    String state = run.path("state").asText();
+    String other = run.path("changed_by").asText();
+    if (other.equals(owner) || !(state.equals("cancelled") || state.equals("stopped"))) {
+      return owner;
+    }
+    return (owner.isEmpty() ? "-" : owner) + " (" + state + (other.isEmpty() ? " with the cluster's token" : " by " + other) + ")";
+  }
+
   static String correlation(JsonNode loop) {
     return correlation(loop.path("correlation").asDouble(Double.NaN));
   }

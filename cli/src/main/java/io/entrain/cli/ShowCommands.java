@@ -26,7 +26,7 @@ final class ShowCommands {
 
     private void printTable(JsonNode answer) {
       answer.path("problems").forEach(problem -> err().println("entrain: " + problem.asText()));
-      TextTable table = new TextTable("RUN", "STATE", "LOOPS", "CORRELATION", "LEFT", "AGE", "DIRECTORY");
+      TextTable table = new TextTable("RUN", "STATE", "LOOPS", "CORRELATION", "LEFT", "AGE", "OWNER", "DIRECTORY");
       Instant now = Instant.now();
       for (JsonNode run : answer.path("runs")) {
         table.add(
@@ -36,9 +36,17 @@ final class ShowCommands {
             RunText.correlation(run.path("last_loop_result")),
             RunText.timeLeft(run),
             RunText.age(run.path("submitted"), now),
+            RunText.owner(run),
             run.path("directory").asText());
       }
+      table.omitIfEmpty("OWNER");
       table.lines().forEach(out()::println);
+      out().flush();
+      for (JsonNode run : answer.path("runs")) {
+        if (!run.path("waiting_for").asText().isEmpty()) {
+          err().println("entrain: " + run.path("directory").asText() + " " + run.path("waiting_for").asText());
+        }
+      }
     }
   }
 
@@ -64,8 +72,11 @@ final class ShowCommands {
       JsonNode loop = view.path("last_loop_result");
       line("run", view.path("id").asText());
       line("directory", view.path("directory").asText());
+      line("owner", RunText.owner(view));
       line("state", view.path("state").asText() + " for " + RunText.age(view.path("changed"), now));
+      line("changed by", view.path("changed_by").asText());
       line("reason", view.path("reason").asText());
+      line("nodes", view.path("nodes").asInt() > 0 ? view.path("nodes").asText() : "");
       line("loops", RunText.loops(view));
       line("time left", RunText.timeLeft(view));
       if (loop.isObject()) {

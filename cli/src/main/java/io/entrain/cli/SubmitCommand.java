@@ -61,8 +61,16 @@ final class SubmitCommand extends ClientCommand {
       names = "--priority",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Runs with a higher priority are trained first (default: ${DEFAULT-VALUE}). The active run is not interrupted.")
+      description = "Runs with a higher priority are trained first (default: ${DEFAULT-VALUE}).")
   private int priority;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      converter = OptionConverters.Positive.class,
+      description = "Train on exactly N nodes (default: on the free nodes, some of which the run gives up when others wait). Small "
+          + "networks are fastest on one.")
+  private @Nullable Integer nodes;
 
   @Option(
       names = "--init",
@@ -99,6 +107,9 @@ final class SubmitCommand extends ClientCommand {
       out().println(run);
     }
     out().flush();
+    if (!run.path("advice").asText().isEmpty()) {
+      screen(json()).notice(run.path("advice").asText());
+    }
     return wait ? follow(client, id, 0) : ExitCode.OK;
   }
 
@@ -112,6 +123,6 @@ final class SubmitCommand extends ClientCommand {
   private ObjectNode body() {
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("priority", priority);
     body.set("settings", SharedOptions.runOptions(training, initTasks()).toJson());
-    return body;
+    return nodes == null ? body : body.put("nodes", nodes);
   }
 }

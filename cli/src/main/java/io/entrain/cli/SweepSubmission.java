@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Gives the networks of a sweep to the queue of a cluster.
+ * Gives the networks of a sweep to the queue of a cluster. Each takes one node, so that several are trained at once.
  *
  * @param root root directory of the nodes, as this machine sees it
  */
@@ -50,7 +50,8 @@ record SweepSubmission(ControlClient client, Path root, Screen screen) {
   private JsonNode submit(String directory, int loops) {
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", directory);
     body.set("settings", new RunOptions(TrainOptions.ofLoops(loops), 0, true).toJson());
-    return client.post("/api/v1/runs", "sweep-" + Sha256.fingerprint(body.toString()), body);
+    String key = "sweep-" + Sha256.fingerprint(body.toString()); // without the nodes, as in earlier releases
+    return client.post("/api/v1/runs", key, body.put("nodes", 1));
   }
 
   /** The directory as the nodes name it. */

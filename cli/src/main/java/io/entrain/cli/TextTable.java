@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Formats rows of text as aligned columns. */
 final class TextTable {
@@ -20,6 +21,14 @@ final class TextTable {
   /** Number of rows without the header. */
   int rows() {
     return rows.size() - 1;
+  }
+
+  /** Leaves out a column if none of its rows has a text. */
+  void omitIfEmpty(String title) {
+    int column = List.of(rows.getFirst()).indexOf(title);
+    if (rows.stream().skip(1).allMatch(row -> row[column].isEmpty())) {
+      rows.replaceAll(row -> IntStream.range(0, row.length).filter(i -> i != column).mapToObj(i -> row[i]).toArray(String[]::new));
+    }
   }
 
   List<String> lines() {

@@ -2,6 +2,7 @@ package io.entrain.cluster.control;
 
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
+import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.files.SafeText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,8 +16,9 @@ import java.util.regex.Pattern;
  * An accepted request.
  *
  * @param http original request; its body has already been read
+ * @param caller who sends it
  */
-record ApiRequest(HttpRequest http, Map<String, String> path, Map<String, String> query, byte[] body) {
+record ApiRequest(HttpRequest http, Caller caller, Map<String, String> path, Map<String, String> query, byte[] body) {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
   /**

@@ -106,7 +106,7 @@ final class Authentication {
 
   /** Creates a code with which a browser can log in as the sender of this request. */
   CompletionStage<HttpResponse> code(ApiRequest request) {
-    String code = sessions.code(caller(request.http()));
+    String code = sessions.code(request.caller());
     return CompletableFuture.completedFuture(ApiJson.response(200, Map.of("code", code, "seconds", Sessions.CODE_LIFE.toSeconds())));
   }
 

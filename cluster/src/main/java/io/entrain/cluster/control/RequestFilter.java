@@ -82,34 +82,32 @@ final class RequestFilter {
   private CompletionStage<HttpResponse> admit(HttpRequest request, Runnable onAuthenticated) {
     String path = request.getUri().getPathString();
     boolean open = routes.stream().anyMatch(route -> route.access() == Access.ANYBODY && route.template().equals(path));
-    Caller caller = ANYBODY;
-    if (!open) {
-      requireHost(request);
-      caller = caller(request);
-      onAuthenticated.run();
-    }
+    Caller caller = open ? ANYBODY : authenticate(request, onAuthenticated);
     Route.Match match = Route.find(routes, request.method(), path);
-    if (match.route().changes() && caller.level() != Level.COMMAND) {
+    if (match.route().changes() && caller.level() == Level.READ) {
       audit.refused(remote(request) + " " + caller.name(), description(request), FORBIDDEN);
       throw Problem.of(FORBIDDEN, caller.name() + " may read, but not change anything");
     }
     Map<String, String> query = ApiRequest.query(request, match.route());
     CompletionStage<HttpResponse> response =
         body(request, match.route())
-            .thenCompose(body -> match.route().handler().handle(new ApiRequest(request, match.values(), query, body)));
+            .thenCompose(body -> match.route().handler().handle(new ApiRequest(request, caller, match.values(), query, body)));
     if (match.route().changes() && match.route().body() != Body.PART) {
-      String name = caller.name();
       return response.whenComplete(
           (answer, failure) -> audit.changed(
-              remote(request), name, description(request), failure == null ? answer.status().intValue() : problem(failure).status()));
+              remote(request), caller.name(), description(request),
+              failure == null ? answer.status().intValue() : problem(failure).status()));
     }
     return open ? response.thenApply(answer -> answer.addHeader(CLOSE)) : response;
   }
 
   /** Who sends a request. Others do not learn which paths exist. */
-  private Caller caller(HttpRequest request) {
+  private Caller authenticate(HttpRequest request, Runnable onAuthenticated) {
+    requireHost(request);
     try {
-      return authentication.caller(request);
+      Caller caller = authentication.caller(request);
+      onAuthenticated.run();
+      return caller;
     } catch (Problem e) {
       throw unauthenticated(request, e);
     }

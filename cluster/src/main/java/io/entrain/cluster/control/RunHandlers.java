@@ -5,8 +5,10 @@ import akka.http.javadsl.model.headers.RawHeader;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.OperationView;
+import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import java.time.Duration;
@@ -34,8 +36,9 @@ final class RunHandlers {
    *
    * @param directory data directory
    * @param priority runs with a higher priority are trained first; null: 0
+   * @param nodes fixed number of nodes; null or 0: the free ones
    */
-  record SubmitBody(String directory, RunOptions settings, @Nullable Integer priority) {
+  record SubmitBody(String directory, RunOptions settings, @Nullable Integer priority, @Nullable Integer nodes) {
     SubmitBody {
       if (directory == null || directory.isBlank()) {
         throw new ConfigException("directory: is missing");
@@ -54,10 +57,11 @@ final class RunHandlers {
     String key = key(request).orElseGet(() -> UUID.randomUUID().toString());
     SubmitBody body = ApiJson.read(request.body(), SubmitBody.class);
     int priority = Objects.requireNonNullElse(body.priority(), 0);
+    int nodes = Objects.requireNonNullElse(body.nodes(), 0);
     return scheduler
         .ask(
             ControlProtocol.Submitted.class,
-            replyTo -> new ControlProtocol.Submit(key, body.directory(), body.settings(), priority, replyTo))
+            replyTo -> new ControlProtocol.Submit(key, body.directory(), body.settings(), priority, nodes, requester(request), replyTo))
         .thenApply(reply -> withLocation(reply.created() ? 201 : 200, Routes.RUNS + "/" + reply.run().id(), reply.run()));
   }
 
@@ -73,7 +77,7 @@ final class RunHandlers {
   CompletionStage<HttpResponse> prioritise(ApiRequest request) {
     int priority = Objects.requireNonNull(ApiJson.read(request.body(), PriorityBody.class).priority());
     return scheduler
-        .ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.Prioritise(request.path("id"), priority, replyTo))
+        .ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.Prioritise(request.path("id"), priority, requester(request), replyTo))
         .thenApply(reply -> ApiJson.response(200, reply.run()));
   }
 
@@ -105,7 +109,10 @@ final class RunHandlers {
 
   CompletionStage<HttpResponse> operate(OperationKind kind, ApiRequest request) {
     String key = key(request).orElse(null);
-    return scheduler.ask(ControlProtocol.OperationIs.class, replyTo -> new ControlProtocol.Operate(request.path("id"), kind, key, replyTo))
+    return scheduler
+        .ask(
+            ControlProtocol.OperationIs.class,
+            replyTo -> new ControlProtocol.Operate(request.path("id"), kind, key, requester(request), replyTo))
         .thenApply(reply -> {
           OperationView operation = reply.operation();
           return withLocation(202, Routes.OPERATIONS + "/" + operation.id(), operation);
@@ -123,8 +130,15 @@ final class RunHandlers {
   }
 
   CompletionStage<HttpResponse> drain(ApiRequest request) {
+    if (request.caller().level() != Level.COMMAND) {
+      throw Problem.of(403, request.caller().name() + " may not drain nodes: needs the token of the cluster, or one of 'access --all'");
+    }
     return scheduler.ask(ControlProtocol.Draining.class, replyTo -> new ControlProtocol.Drain(request.path("name"), replyTo))
         .thenApply(reply -> withLocation(202, Routes.NODES, Map.of("node", reply.node(), "status", "draining")));
+  }
+
+  private static Requester requester(ApiRequest request) {
+    return new Requester(request.caller().name(), request.caller().level() != Level.COMMAND);
   }
 
   private static Optional<String> key(ApiRequest request) {

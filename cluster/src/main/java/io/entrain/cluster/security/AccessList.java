@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class AccessList {
   private static final String FILE = "people";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
-  private static final Pattern LINE = Pattern.compile("(\\S+) (read|command) ([0-9a-f]{64})");
+  private static final Pattern LINE = Pattern.compile("(\\S+) (read|own|command) ([0-9a-f]{64})");
 
   private final AccessToken token;
   private final Path file;
@@ -41,7 +41,9 @@ public final class AccessList {
   public enum Level {
     /** See everything. */
     READ,
-    /** Also change something. */
+    /** Also send directories, submit runs, and change these runs. */
+    OWN,
+    /** Also change the runs of others, and drain nodes. */
     COMMAND
   }
 
@@ -149,7 +151,7 @@ public final class AccessList {
       Matcher parts = LINE.matcher(line);
       if (!parts.matches()) {
         throw new ConfigException(
-            file + ": line " + (people.size() + 1) + ": must be a name, 'read' or 'command', and the hash of a token");
+            file + ": line " + (people.size() + 1) + ": must be a name, 'read', 'own' or 'command', and the hash of a token");
       }
       people.add(new Person(new Caller(parts.group(1), Level.valueOf(parts.group(2).toUpperCase(Locale.ROOT))), parts.group(3)));
     }
