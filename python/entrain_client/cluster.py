@@ -1,5 +1,7 @@
 """Runs on a cluster, over the control API."""
 
+import hashlib
+import http.client
 import json
 import os
 import ssl
@@ -9,15 +11,17 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
-from typing import Iterable, Iterator, List, Mapping, Optional, Union
+from typing import Callable, Iterable, Iterator, List, Mapping, Optional, TypeVar, Union
 
-from .command import EntrainError
+from . import transfer
+from .command import EntrainError, warn
 from .record import Record
 
 _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
 _TIMEOUT_S = 30
 _WAIT_S = 15
 _RETRY_S = 60
+_T = TypeVar("_T")
 
 
 def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, None] = None, ca: Union[str, Path, None] = None) -> "Cluster":
@@ -70,21 +74,31 @@ class Cluster:
         *,
         until: Optional[int] = None,
         priority: Optional[int] = None,
+        nodes: Optional[int] = None,
+        send_as: Optional[str] = None,
         **settings: object,
     ) -> "Run":
         """Submits a run and returns it.
 
-        ``directory``: data directory, relative to the root of the cluster. ``key``: submissions with the same key create only one run.
+        ``directory``: data directory, relative to the root of the cluster. If only this machine has it, it is sent first, under its own
+        name or as ``send_as``: up to 16 GiB, without links and plugins. ``key``: submissions with the same key create only one run.
         ``until``, in place of ``loops``: train up to this loop, from the latest checkpoint. Runs with a higher ``priority`` go first.
-        ``settings``: as in the control API, such as ``checkpoint_loops=10`` or ``restore="latest"``.
+        ``nodes``: train on exactly so many (default: on the free ones).
+        ``settings``: as in the control API, such as ``checkpoint_loops=10``, ``init_tasks=1`` or ``restore="latest"``.
         """
         if (loops is None) == (until is None):
             raise EntrainError("submit: needs either loops or until")
         settings = {"loops": loops, **settings} if until is None else {"loops": until, "total": True, **settings}
-        body: "dict[str, object]" = {"directory": str(directory), "settings": settings}
+        name = transfer.provide(self, str(directory), send_as, bool(settings.get("init_tasks")))
+        body: "dict[str, object]" = {"directory": name, "settings": settings}
         if priority is not None:
             body["priority"] = priority
-        return Run(self, self.request("POST", "runs", body, key)["id"])
+        if nodes is not None:
+            body["nodes"] = nodes
+        run = self.request("POST", "runs", body, key)
+        if run.get("advice"):
+            warn(run["advice"].replace("--nodes ", "nodes="))
+        return Run(self, run["id"])
 
     def run(self, name: str) -> "Run":
         """The run with this name."""
@@ -100,21 +114,32 @@ class Cluster:
 
         Requests that change something carry a key, so that they take effect once even if they are sent to several nodes.
         """
-        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
+        headers = {"Content-Type": "application/json"}
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
-        data = None if body is None else json.dumps(body).encode()
+        return self._send(method, path, headers, None if body is None else json.dumps(body).encode(), _record)
+
+    def _post_part(self, path: str, part: bytes) -> None:
+        self._send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
+
+    def _get_part(self, path: str) -> bytes:
+        return self._send("GET", path, {}, None, _checked)
+
+    def _send(
+        self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes], read: Callable[[http.client.HTTPResponse], _T]
+    ) -> _T:
+        headers = {"Authorization": f"Bearer {self._token}", **headers}
         problems = []
         for address in list(self._addresses):
             request = urllib.request.Request(f"{address}/api/v1/{path}", data=data, headers=headers, method=method)
             try:
                 with urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context) as response:
-                    answer = json.load(response, object_hook=Record)
+                    answer = read(response)
             except urllib.error.HTTPError as e:
                 if e.code < 500:
-                    raise EntrainError(_detail(e)) from None
+                    raise (transfer.RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
                 problems.append(f"{address}: {_detail(e)}")
-            except (OSError, ValueError) as e:
+            except (OSError, ValueError, http.client.HTTPException) as e:
                 problems.append(f"{address}: {getattr(e, 'reason', None) or e}")
             else:
                 self._addresses.remove(address)
@@ -125,6 +150,17 @@ class Cluster:
 
 class NoNodeAnswersError(EntrainError):
     """No node of the cluster can be reached at the moment."""
+
+
+def _record(response: http.client.HTTPResponse) -> Record:
+    return json.load(response, object_hook=Record)
+
+
+def _checked(response: http.client.HTTPResponse) -> bytes:
+    part = response.read()
+    if hashlib.sha256(part).hexdigest() != response.headers["Entrain-Sha256"]:
+        raise ValueError("a part of a file has arrived with a wrong checksum")
+    return part
 
 
 def _detail(error: urllib.error.HTTPError) -> str:
@@ -147,7 +183,7 @@ class Run:
         return f"run {self.name}"
 
     def status(self) -> Record:
-        """State and progress of the run."""
+        """State and progress of the run, its ``owner``, and what it is ``waiting_for``."""
         return self._cluster.request("GET", self._path)
 
     def events(self) -> Iterator[Record]:
@@ -196,6 +232,15 @@ class Run:
                 f"run {self.name} has {'failed' if status['state'] == 'failed' else 'lost its directory'}: {status['reason']}"
             )
         return status
+
+    def fetch(self, to: Union[str, Path, None] = None, replace: bool = False) -> Path:
+        """Copies the data directory of the run to this machine, and returns the copy. No file changes until all have arrived.
+
+        ``to``: a new directory, or one with the same network, such as the one that was sent (default: the name of the data directory of
+        the run, in the working directory). ``replace``: replace local files that differ, and delete local checkpoints that the cluster
+        lacks. Other files are kept.
+        """
+        return transfer.fetch(self._cluster, self._path, None if to is None else Path(to), replace)
 
     def prioritise(self, priority: int) -> Record:
         """Changes the priority of a queued run, and returns its state."""

@@ -1,0 +1,75 @@
+"""Tests of sending and fetching. They need the entrain command, and a node in $ENTRAIN_ADDRESS and $ENTRAIN_TOKEN."""
+
+import os
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import entrain_client as entrain
+
+PARAMETERS = "seed = 11, Ncells = 64, K = 8, L = 4, train_duration = 100 ms, stim_on = 30 ms, stim_off = 40 ms, u0_skip_time = 50 ms\n"
+
+
+class TransferTest(unittest.TestCase):
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name).resolve()
+        self.cluster = entrain.connect()
+
+    def network(self, name: str) -> Path:
+        directory = self.folder / name
+        directory.mkdir()
+        (directory / "entrain.conf").write_text(PARAMETERS)
+        return directory
+
+    def test_fetches_what_a_local_training_gives(self) -> None:
+        sent, local = self.network("py-sent"), entrain.open(self.network("local"))
+        large = os.urandom(5 << 20)
+        (sent / "notes").mkdir()
+        (sent / "notes" / "two parts+ä.bin").write_bytes(large)
+        run = self.cluster.submit(sent, 3, init_tasks=1, nodes=1)
+        self.assertEqual((run.wait().directory, run.status().nodes), ("py-sent", 1))
+        local.init()
+        digests = [loop.digest for loop in local.train(3)]
+        self.assertEqual(entrain.open(run.fetch(sent)).learning_curve().digest.tolist(), digests)
+        self.assertEqual((run.fetch(self.folder / "copy") / "notes" / "two parts+ä.bin").read_bytes(), large)
+
+    def test_replaces_files_only_if_it_is_allowed(self) -> None:
+        sent = self.network("py-twice")
+        run = self.cluster.submit(sent, 1, init_tasks=1)
+        run.wait()
+        run.fetch(sent)
+        (sent / "mine.txt").write_text("kept")
+        with self.assertWarnsRegex(entrain.EntrainWarning, "nothing is sent"):
+            self.cluster.submit(sent, until=2).wait()
+        with self.assertRaisesRegex(entrain.EntrainError, "would be replaced.*replace=True"):
+            run.fetch(sent)
+        self.assertEqual(entrain.open(run.fetch(sent, replace=True)).learning_curve().loop.tolist(), [1, 2])
+        self.assertEqual((sent / "mine.txt").read_text(), "kept")
+        (sent / "entrain.conf").write_text(PARAMETERS + "sig = 0.5\n")
+        with self.assertRaisesRegex(entrain.EntrainError, "another network.*send_as"):
+            self.cluster.submit(sent, 1)
+        with self.assertRaisesRegex(entrain.EntrainError, "another network than the run"):
+            run.fetch(sent, replace=True)
+
+    def test_leaves_nothing_if_a_checksum_is_wrong(self) -> None:
+        run = self.cluster.submit(self.network("data"), 1, init_tasks=1, send_as="py-damaged")
+        run.wait()
+        with mock.patch("entrain_client.cluster.hashlib"), self.assertRaisesRegex(entrain.EntrainError, "wrong checksum"):
+            run.fetch(self.folder / "copy")
+        self.assertFalse((self.folder / "copy").exists())
+
+    def test_sends_neither_links_nor_plugins(self) -> None:
+        sent = self.network("py-refused")
+        (sent / "Mine.java").write_text("class Mine {}")
+        with self.assertRaisesRegex(entrain.EntrainError, "Mine.java: plugins cannot be sent"):
+            self.cluster.submit(sent, 1, init_tasks=1)
+        (sent / "link").symlink_to(sent / "entrain.conf")
+        with self.assertRaisesRegex(entrain.EntrainError, "no links: link"):
+            self.cluster.submit(sent, 1, init_tasks=1)
+
+
+if __name__ == "__main__":
+    unittest.main()
