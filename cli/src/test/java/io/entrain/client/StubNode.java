@@ -2,6 +2,7 @@ package io.entrain.client;
 
 import com.sun.net.httpserver.HttpServer;
 import io.entrain.cluster.security.AccessToken;
+import io.entrain.cluster.transfer.Parts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -16,6 +17,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node that gives prepared answers in order, and then repeats the last one. */
 final class StubNode implements AutoCloseable {
+  /** An answer that does not match its checksum. */
+  static final String DAMAGED = "200 bad";
+
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final HttpServer server;
 
@@ -25,8 +29,10 @@ final class StubNode implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> {
       requests.add(exchange.getRequestURI().toString());
-      String[] answer = (left.size() > 1 ? left.remove() : left.element()).split(" ", 2);
+      String next = left.size() > 1 ? left.remove() : left.element();
+      String[] answer = next.split(" ", 2);
       byte[] body = answer[1].getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().add(Parts.CHECKSUM_HEADER, Parts.checksum(next.equals(DAMAGED) ? new byte[0] : body));
       exchange.sendResponseHeaders(Integer.parseInt(answer[0]), body.length);
       try (OutputStream out = exchange.getResponseBody()) {
         out.write(body);

@@ -1,0 +1,89 @@
+package io.entrain.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sends to and fetches from a node with prepared answers. */
+class TransfersTest implements TransferListener {
+  private static final String RUN = "200 {\"directory\": \"data\", \"state\": \"running\"}";
+  private static final String OTHER_NETWORK = "200 {\"exists\": true, \"sent\": false, \"network\": {}}";
+
+  private final List<String> notices = new ArrayList<>();
+
+  @TempDir
+  Path folder;
+
+  @Override
+  public void advanced(String phase, long done, long total) {}
+
+  @Override
+  public void notice(String text) {
+    notices.add(text);
+  }
+
+  /** A listing of files of three bytes. */
+  private static String listing(String... names) {
+    List<String> files = List.of(names).stream().map("{\"name\": \"%s\", \"size\": 3, \"modified\": 1000}"::formatted).toList();
+    return "200 {\"files\": " + files + "}";
+  }
+
+  private void fetch(String... answers) throws IOException {
+    try (StubNode node = new StubNode(answers)) {
+      new DirectoryFetcher(node.client(folder), this).fetch("r1", folder.resolve("copy"), false);
+    }
+  }
+
+  /** Submits the folder, which gets parameters. */
+  private String provide(String... answers) throws IOException {
+    Path data = Files.createDirectory(folder.resolve("data"));
+    Files.writeString(data.resolve("entrain.conf"), "seed = 1");
+    try (StubNode node = new StubNode(answers)) {
+      return new DirectorySender(node.client(folder), this).provide(data.toString(), null, true);
+    }
+  }
+
+  @Test
+  void shouldListAgainIfTheRunDeletesAFile() throws IOException {
+    fetch(RUN, listing("a", "old"), OTHER_NETWORK, "200 aaa", "409 {}", listing("a", "new"), "200 nnn");
+    assertThat(folder.resolve("copy/a")).hasContent("aaa");
+    assertThat(folder.resolve("copy/new")).hasContent("nnn");
+    assertThat(folder.resolve("copy/old")).doesNotExist();
+  }
+
+  @Test
+  void shouldLeaveNothingIfAPartIsDamaged() {
+    assertThatThrownBy(() -> fetch(RUN, listing("a", "b"), OTHER_NETWORK, "200 aaa", StubNode.DAMAGED))
+        .hasMessageContaining("wrong checksum");
+    assertThat(folder.resolve("copy")).doesNotExist();
+  }
+
+  @Test
+  void shouldWriteNothingOutsideOfTheDestination() {
+    assertThatThrownBy(() -> fetch(RUN, listing("../../a"), OTHER_NETWORK, "200 aaa")).hasMessageContaining("must be a relative path");
+    assertThat(folder.resolve("a")).doesNotExist();
+  }
+
+  @Test
+  void shouldPreferADirectoryThatWasPutIntoTheRootButSayThatItDiffers() throws IOException {
+    assertThat(provide(OTHER_NETWORK)).isEqualTo(folder.resolve("data").toString());
+    assertThat(notices).singleElement().asString().contains("trains its own", "--as");
+  }
+
+  @Test
+  void shouldSendNothingToNodesOfAnEarlierRelease() throws IOException {
+    assertThat(provide("404 {}")).isEqualTo(folder.resolve("data").toString());
+  }
+
+  @Test
+  void shouldRefuseADirectoryAboveTheLimitOfTheNodes() {
+    assertThatThrownBy(() -> provide("200 {\"exists\": false, \"max_upload_bytes\": 7}")).hasMessageContaining("must have at most");
+  }
+}
