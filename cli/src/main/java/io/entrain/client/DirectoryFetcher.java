@@ -60,7 +60,8 @@ public final class DirectoryFetcher {
     } catch (IOException e) {
       throw IoFailures.writing(target, e);
     }
-    return new Fetched(run, view.path("state").asText(), target, files.size(), files.stream().mapToLong(Entry::size).sum());
+    Path shown = to == null ? Path.of(lastName(remote)) : to;
+    return new Fetched(run, view.path("state").asText(), shown, files.size(), files.stream().mapToLong(Entry::size).sum());
   }
 
   private JsonNode describe(String directory) {

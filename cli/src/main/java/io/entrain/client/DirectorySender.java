@@ -72,7 +72,11 @@ public final class DirectorySender {
     if (!init && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
       throw new ConfigException(given + ": is not initialised; run 'entrain init " + SafeText.shellWord(given) + "' first, or add --init");
     }
-    send(local, name, there.path("max_upload_bytes").asLong());
+    Upload upload = upload(local, name, there.path("max_upload_bytes").asLong());
+    send(local, upload);
+    listener.notice(
+        "sent " + given + " to the cluster" + (name.equals(given) ? "" : " as " + name) + " ("
+            + amount(upload.files().size(), upload.bytes()) + ")");
     return name;
   }
 
@@ -124,8 +128,7 @@ public final class DirectorySender {
   }
 
   /** Sends the parts that the nodes lack. */
-  private void send(Path local, String name, long limit) {
-    Upload upload = upload(local, name, limit);
+  private void send(Path local, Upload upload) {
     List<Upload.Part> parts = upload.parts();
     JsonNode state = client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload));
     while (!state.path("missing").isEmpty()) {
@@ -139,7 +142,6 @@ public final class DirectorySender {
       }
       state = client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload));
     }
-    listener.notice("sent " + local + " to the cluster as " + name + " (" + amount(upload.files().size(), upload.bytes()) + ")");
   }
 
   /** Refuses what cannot be sent before it reads any file. */

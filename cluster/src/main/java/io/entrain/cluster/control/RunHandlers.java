@@ -77,7 +77,8 @@ final class RunHandlers {
   CompletionStage<HttpResponse> prioritise(ApiRequest request) {
     int priority = Objects.requireNonNull(ApiJson.read(request.body(), PriorityBody.class).priority());
     return scheduler
-        .ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.Prioritise(request.path("id"), priority, requester(request), replyTo))
+        .ask(
+            ControlProtocol.Run.class, replyTo -> new ControlProtocol.Prioritise(request.path("id"), priority, requester(request), replyTo))
         .thenApply(reply -> ApiJson.response(200, reply.run()));
   }
 

@@ -64,7 +64,8 @@ public record Upload(String directory, List<SentFile> files) {
    */
   public static void requireDirectory(String name) {
     if (name == null || !FileTree.isName(name) || name.contains("/")) {
-      throw new ConfigException("directory = " + SafeText.quoted("" + name) + ": must be a name without '/' that does not begin with a dot");
+      throw new ConfigException(
+          "directory = " + SafeText.quoted("" + name) + ": must be a name without '/' that does not begin with a dot");
     }
   }
 
@@ -94,7 +95,8 @@ public record Upload(String directory, List<SentFile> files) {
     }
     for (SentFile file : files) {
       if (!taken.add(file.name().toLowerCase(Locale.ROOT))) {
-        throw new ConfigException("name = " + SafeText.quoted(file.name()) + ": must differ from other files and folders by more than case");
+        throw new ConfigException(
+            "name = " + SafeText.quoted(file.name()) + ": must differ from other files and folders by more than case");
       }
     }
   }
