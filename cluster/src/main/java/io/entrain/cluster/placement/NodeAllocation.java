@@ -1,5 +1,6 @@
 package io.entrain.cluster.placement;
 
+import io.entrain.cluster.placement.Lease.Phase;
 import io.entrain.cluster.placement.MembershipProbe.Decision;
 import io.entrain.cluster.placement.NodeTable.Node;
 import io.entrain.cluster.protocol.Failure;
@@ -9,7 +10,7 @@ import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,77 +18,34 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes the active run gets, when they are asked, and when they may leave the cluster. It gets what {@link NodeDirectory}
- * learns, and returns the effects that the directory must carry out, in this order. It has no clock, files or actors of its own. Not
- * thread-safe.
+ * Decides which nodes the runs get, when they are asked, and when they may leave the cluster. {@link NodePlan} says which run should have
+ * which node. A run that holds other nodes is told to release them at a checkpoint, and a run gets its nodes when no other run holds them.
+ * The allocation gets what {@link NodeDirectory} learns, and returns the effects that the directory must carry out, in this order. It has
+ * no clock, files or actors of its own. Not thread-safe.
  *
  * @param <M> reference to the actor that manages a node
  */
 final class NodeAllocation<M> {
-  /** The run is told about nodes with which its loops take so many times longer, and again after they have been faster. */
+  /** A run is told about nodes with which its loops take so many times longer, and again after they have been faster. */
   private static final double REPORTED_FACTOR = 2;
 
   private static final double FORGOTTEN_FACTOR = 1.5;
 
   private final PlacementSettings settings;
+  private final String root;
   private final NodeTable<M> nodes;
+  private final Leases leases = new Leases();
   private final List<Effect<M>> effects = new ArrayList<>();
-  private final SlowNodes slowNodes = new SlowNodes();
-  private Phase phase = Idle.IDLE;
-  /** A question to the nodes that they have not all answered. */
-  private @Nullable WritingTest writingTest;
-  /** The nodes about which the run was told that they are slow. */
-  private final Set<String> reportedSlow = new HashSet<>();
+  /** By the ids of runs, in the order of the queue. */
+  private final Map<String, Demand> demands = new LinkedHashMap<>();
+  private NodePlan plan = NodePlan.EMPTY;
+  private Schedule reported = new Schedule(List.of(), Map.of(), 0);
 
-  /** Creates an allocation without nodes. {@code self}: address of this node, which counts as up. */
-  NodeAllocation(String self, PlacementSettings settings) {
+  /** Creates an allocation without nodes. {@code self}: address of this node, which counts as up; {@code root}: contains all runs. */
+  NodeAllocation(String self, PlacementSettings settings, String root) {
     this.settings = settings;
+    this.root = root;
     nodes = new NodeTable<>(self);
-  }
-
-  /** What the directory must do. */
-  sealed interface Effect<M> {
-    /** Ask nodes to describe themselves. */
-    record Describe<M>(List<M> managers) implements Effect<M> {}
-
-    /** Ask nodes to describe themselves and whether they see the file of the probe, and wait for the answers for a limited time. */
-    record Ask<M>(MembershipProbe probe, List<M> managers) implements Effect<M> {}
-
-    /** Delete the file of the probe, and do not wait for answers any more. */
-    record EndProbe<M>(MembershipProbe probe) implements Effect<M> {}
-
-    /** Give these nodes to the run. */
-    record Grant<M>(List<Node<M>> granted) implements Effect<M> {}
-
-    /** Send another answer to the run. */
-    record Answer<M>(NodeProtocol.Answer answer) implements Effect<M> {}
-
-    /** Call {@link #rebalance} after {@link PlacementSettings#rebalanceAfter}. */
-    record RebalanceLater<M>() implements Effect<M> {}
-
-    /** Ask nodes whether they can write to the directory of the run, or to the root if there is none, and wait for a limited time. */
-    record TestWriting<M>(List<M> managers) implements Effect<M> {}
-
-    /** End this node, so that another one leads the runs. */
-    record HandOver<M>(String reason) implements Effect<M> {}
-
-    /** Make nodes leave the cluster. They hold no shards. */
-    record Dismiss<M>(List<M> managers) implements Effect<M> {}
-  }
-
-  private sealed interface Phase {}
-
-  private enum Idle implements Phase {
-    /** No run needs nodes. */
-    IDLE
-  }
-
-  /** The nodes were asked, and their answers do not suffice yet. */
-  private record Asking(MembershipProbe probe) implements Phase {}
-
-  /** The run has its nodes. */
-  private enum Allocated implements Phase {
-    ALLOCATED
   }
 
   /** The nodes that have described themselves. */
@@ -95,249 +53,357 @@ final class NodeAllocation<M> {
     return nodes;
   }
 
-  /** A run needs nodes; an earlier request ends. {@code probe}: new question for the nodes, whose file exists. */
-  List<Effect<M>> request(MembershipProbe probe) {
-    endRequest();
-    phase = new Asking(probe);
-    ask(probe);
-    return takeEffects();
+  /** What the runs hold. */
+  Leases leases() {
+    return leases;
   }
 
-  /** The run needs no nodes any more. */
-  List<Effect<M>> release() {
-    endRequest();
-    return takeEffects();
+  /** These runs want nodes from now on, in this order. Other runs get none. */
+  List<Effect<M>> demand(List<Demand> queue) {
+    demands.clear();
+    queue.forEach(demand -> demands.put(demand.run(), demand));
+    return settle();
+  }
+
+  /** A run needs nodes; its earlier request ends. {@code probe}: new question for the nodes, whose file exists. */
+  List<Effect<M>> request(String run, MembershipProbe probe) {
+    Lease lease = leases.open(run);
+    endRequest(lease);
+    lease.probe = probe;
+    ask(lease);
+    return settle();
+  }
+
+  /** A run holds no shards any more. The plan keeps its nodes for its next epoch, as long as it has a demand. */
+  List<Effect<M>> release(String run) {
+    leases.find(run).ifPresent(this::endRequest);
+    return settle();
+  }
+
+  /** The supervisor of a run has stopped. */
+  List<Effect<M>> end(String run) {
+    leases.find(run).ifPresent(this::endRequest);
+    leases.remove(run);
+    return settle();
   }
 
   /** The managers of all nodes that can be reached have changed. */
   List<Effect<M>> register(Collection<M> managers) {
     List<M> unknown = nodes.register(managers);
+    leases.retainNodes(node -> nodes.get(node) != null);
     if (!unknown.isEmpty()) {
       effects.add(new Effect.Describe<>(unknown));
     }
-    return takeEffects();
+    return settle();
   }
 
   /** A node has described itself. {@code now}: time of a monotonic clock. */
   List<Effect<M>> described(NodeFacts facts, M manager, Duration now) {
-    boolean becameAvailable = nodes.describe(facts, manager);
-    if (phase instanceof Asking(MembershipProbe probe) && probe.asked().contains(facts.name())) {
-      probe.described(facts.name());
-      evaluate(probe, now, false);
-    } else if (becameAvailable) {
-      onNewcomer();
+    if (nodes.describe(facts, manager)) {
+      onNewcomer(facts.name());
+      return settle();
+    }
+    for (Lease lease : leases.in(Phase.ASKING)) {
+      if (lease.requireProbe().asked().contains(facts.name())) {
+        lease.requireProbe().described(facts.name());
+        evaluate(lease, now, false);
+      }
     }
     return takeEffects();
   }
 
-  /** A node has looked for the file of a probe. */
-  List<Effect<M>> read(String node, SharedDirectoryProbe.Reading reading, Duration now) {
-    if (phase instanceof Asking(MembershipProbe probe)) {
-      probe.read(node, reading);
-      evaluate(probe, now, false);
+  /** A node has looked for the file of the probe with this nonce. */
+  List<Effect<M>> read(String node, String nonce, SharedDirectoryProbe.Reading reading, Duration now) {
+    for (Lease lease : leases.in(Phase.ASKING)) {
+      if (lease.requireProbe().nonce().equals(nonce)) {
+        lease.requireProbe().read(node, reading);
+        evaluate(lease, now, false);
+      }
     }
     return takeEffects();
   }
 
-  /** The time for answers is over. */
-  List<Effect<M>> timeout(Duration now) {
-    if (phase instanceof Asking(MembershipProbe probe)) {
-      evaluate(probe, now, true);
-    }
+  /** The time for answers to the probe of a run is over. */
+  List<Effect<M>> timeout(String run, Duration now) {
+    leases.find(run).filter(lease -> lease.phase == Phase.ASKING).ifPresent(lease -> evaluate(lease, now, true));
     return takeEffects();
   }
 
   List<Effect<M>> up(String address) {
+    Set<String> before = nodes.available().keySet();
     if (nodes.up(address)) {
-      onNewcomer();
+      nodes.available().keySet().stream().filter(node -> !before.contains(node)).forEach(this::onNewcomer);
     }
-    return takeEffects();
+    return settle();
   }
 
   /** The node at an address has left the cluster or was removed from it. */
-  void removed(String address) {
+  List<Effect<M>> removed(String address) {
     nodes.removed(address);
+    return settle();
   }
 
-  /** Some time has passed since a node joined while a run had its nodes. */
-  List<Effect<M>> rebalance() {
-    if (phase == Allocated.ALLOCATED && !nodes.unused().isEmpty()) {
-      answer(new NodeProtocol.Changed(String.join(", ", nodes.unused()) + " joined", Cause.PROGRESS));
-    }
+  /** Some time has passed since the plan has given more nodes to a run than it holds. */
+  List<Effect<M>> rebalance(String run) {
+    leases.find(run).filter(lease -> lease.phase == Phase.ALLOCATED).ifPresent(lease -> {
+      List<String> more = gains(lease);
+      if (!leases.holdersOf(more).isEmpty()) {
+        effects.add(new Effect.RebalanceLater<>(run));
+      } else if (!more.isEmpty()) {
+        change(lease, String.join(", ", more) + (lease.joined.containsAll(more) ? " joined" : " became free"), Cause.PROGRESS);
+      }
+    });
     return takeEffects();
   }
 
   /** A known node must leave the cluster as soon as it holds no shards. */
   List<Effect<M>> drain(String node) {
     nodes.drain(node);
-    if (nodes.isReserved(node)) {
-      answer(new NodeProtocol.Changed(node + " is being drained", Cause.PREEMPTED));
-    } else {
-      dismissDrained();
-    }
-    return takeEffects();
+    leases.holderOf(node).ifPresentOrElse(lease -> change(lease, node + " is being drained", Cause.PREEMPTED), this::dismissDrained);
+    return settle();
   }
 
   /**
-   * Asks all nodes whether they can write.
-   *
-   * @param failure why the files of the run could not be written; null: as a precaution. The run then gets an answer only if nodes change
+   * Asks all nodes as a precaution whether they can write to the directories of the runs, or to the root if no run has nodes. A run gets an
+   * answer only if its nodes change.
    */
-  List<Effect<M>> testWriting(@Nullable Failure failure) {
-    if (failure != null || writingTest == null) {
-      var asked = nodes.staying();
-      writingTest = new WritingTest(asked.keySet(), failure);
-      effects.add(new Effect.TestWriting<>(asked.values().stream().map(Node::manager).toList()));
+  List<Effect<M>> testWriting() {
+    for (Lease lease : leases.tested()) {
+      if (lease.writingTest == null) {
+        beginWritingTest(lease, lease.phase == Phase.IDLE ? root : lease.requireProbe().directory(), null);
+      }
     }
     return takeEffects();
   }
 
-  /** A node can write, or cannot because of {@code problem}. */
-  List<Effect<M>> writingTested(String node, String problem) {
-    if (writingTest != null) {
-      writingTest.answered(node, problem);
-      if (writingTest.isComplete()) {
-        endWritingTest(writingTest);
+  /** Asks all nodes whether they can write to the root. {@code failure}: why the files of the run could not be written. */
+  List<Effect<M>> testWriting(String run, Failure failure) {
+    beginWritingTest(leases.open(run), root, failure);
+    return takeEffects();
+  }
+
+  /** A node can write to a directory, or cannot because of {@code problem}. */
+  List<Effect<M>> writingTested(String node, String directory, String problem) {
+    for (Lease lease : leases.all()) {
+      WritingTest test = lease.writingTest;
+      if (test != null && test.directory().equals(directory)) {
+        test.answered(node, problem);
+        if (test.isComplete()) {
+          endWritingTest(lease, test);
+          adjust();
+        }
       }
     }
     return takeEffects();
   }
 
   /** The time for answers to {@link Effect.TestWriting} is over. */
-  List<Effect<M>> writingTimeout() {
-    if (writingTest != null) {
-      endWritingTest(writingTest);
-    }
+  List<Effect<M>> writingTimeout(String run) {
+    leases.find(run).ifPresent(lease -> {
+      if (lease.writingTest != null) {
+        endWritingTest(lease, lease.writingTest);
+        adjust();
+      }
+    });
     return takeEffects();
   }
 
-  private void endWritingTest(WritingTest test) {
-    writingTest = null;
+  private void beginWritingTest(Lease lease, String directory, @Nullable Failure failure) {
+    var asked = nodes.staying();
+    lease.writingTest = new WritingTest(directory, asked.keySet(), failure);
+    effects.add(new Effect.TestWriting<>(lease.run, directory, asked.values().stream().map(Node::manager).toList()));
+  }
+
+  private void endWritingTest(Lease lease, WritingTest test) {
+    lease.writingTest = null;
     Map<String, String> problems = test.problems();
     String leader = nodes.leader().filter(problems::containsKey).orElse(null);
     if (leader != null && test.writing().stream().anyMatch(nodes::mayLead)) {
       String message = "%s leads the runs, but it %s; another node takes over".formatted(leader, problems.get(leader));
-      answer(new NodeProtocol.Waiting(message));
+      answer(lease, new NodeProtocol.Waiting(message));
       effects.add(new Effect.HandOver<>(message));
       return;
     }
-    boolean readmitted = test.writing().stream().filter(nodes::readmit).count() > 0;
+    test.writing().forEach(lease::readmit);
     Map<String, String> added = new TreeMap<>();
     problems.forEach((node, problem) -> {
-      if (exclude(node, "it " + problem)) {
+      if (lease.excluded.put(node, "it " + problem) == null) {
         added.put(node, "it " + problem);
+        noticeLeftOut(lease, node, "it " + problem);
       }
     });
     if (test.failure().isPresent()) {
-      answer(
-          problems.isEmpty()
-              ? new NodeProtocol.Unusable(test.failure().get())
-              : new NodeProtocol.LeftOut(test.failure().get().message()));
-    } else if (phase == Allocated.ALLOCATED && added.keySet().stream().anyMatch(nodes::isReserved)) {
-      answer(new NodeProtocol.Changed(NodeTable.leftOut(added), Cause.DISK));
-    } else if (phase == Allocated.ALLOCATED && readmitted) {
-      effects.add(new Effect.RebalanceLater<>());
+      Failure failure = test.failure().get();
+      answer(lease, problems.isEmpty() ? new NodeProtocol.Unusable(failure) : new NodeProtocol.LeftOut(failure.message()));
+    } else if (added.keySet().stream().anyMatch(lease.held::contains)) {
+      change(lease, NodeTable.leftOut(added), Cause.DISK);
     }
   }
 
-  /** Excludes a node, and says so if this is new. */
-  private boolean exclude(String node, String reason) {
-    boolean isNew = nodes.exclude(node, reason);
-    if (isNew) {
-      answer(new NodeProtocol.Noticed(NodeTable.leftOut(Map.of(node, reason)), Cause.DISK));
-    }
-    return isNew;
+  private void noticeLeftOut(Lease lease, String node, String reason) {
+    answer(lease, new NodeProtocol.Noticed(NodeTable.leftOut(Map.of(node, reason)), Cause.DISK));
   }
 
-  /** The nodes of the run have completed a loop. */
-  List<Effect<M>> waited(LoopWaits loop) {
-    slowNodes.add(loop);
-    slowNodes.delays().forEach((node, delay) -> {
-      double factor = SlowNodes.factor(delay);
-      if (factor >= REPORTED_FACTOR && reportedSlow.add(node)) {
-        String message = "the other nodes wait for %s in %.0f %% of the time; without it, loops could be %.1f times as fast"
-            .formatted(node, 100 * delay, factor);
-        answer(new NodeProtocol.Noticed(message, Cause.PROGRESS));
-      } else if (factor < FORGOTTEN_FACTOR) {
-        reportedSlow.remove(node);
-      }
-      if (settings.slowestFactor() > 0 && factor >= settings.slowestFactor() && nodes.canSpare(node, settings.minNodes())) {
-        String reason = "loops take %.1f times longer with it, and at most %s is allowed; restart it to use it again"
-            .formatted(factor, settings.slowestFactor());
-        nodes.leaveOut(node, reason);
-        answer(new NodeProtocol.Changed(NodeTable.leftOut(Map.of(node, reason)), Cause.PROGRESS));
-      }
+  /** The nodes of a run have completed a loop. */
+  List<Effect<M>> waited(String run, LoopWaits loop) {
+    leases.find(run).ifPresent(lease -> {
+      lease.slowNodes.add(loop);
+      lease.slowNodes.delays().forEach((node, delay) -> onDelay(lease, node, delay));
     });
     return takeEffects();
   }
 
-  /** For each node of the run, the part of the time for which the others wait because of it; empty if it is not known. */
-  Map<String, Double> delays() {
-    return slowNodes.delays();
+  private void onDelay(Lease lease, String node, double delay) {
+    double factor = SlowNodes.factor(delay);
+    if (factor >= REPORTED_FACTOR && lease.reportedSlow.add(node)) {
+      String message = "the other nodes wait for %s in %.0f %% of the time; without it, loops could be %.1f times as fast"
+          .formatted(node, 100 * delay, factor);
+      answer(lease, new NodeProtocol.Noticed(message, Cause.PROGRESS));
+    } else if (factor < FORGOTTEN_FACTOR) {
+      lease.reportedSlow.remove(node);
+    }
+    if (settings.slowestFactor() > 0 && factor >= settings.slowestFactor() && canSpare(lease, node)) {
+      String reason = "loops take %.1f times longer with it, and at most %s is allowed; restart it to use it again"
+          .formatted(factor, settings.slowestFactor());
+      nodes.leaveOut(node, reason);
+      change(lease, NodeTable.leftOut(Map.of(node, reason)), Cause.PROGRESS);
+      adjust();
+    }
   }
 
-  private void endRequest() {
-    if (phase instanceof Asking(MembershipProbe probe)) {
-      effects.add(new Effect.EndProbe<>(probe));
+  /** Whether a run holds a node, and the cluster has enough others for it. */
+  private boolean canSpare(Lease lease, String node) {
+    Demand demand = demands.get(lease.run);
+    long usable = nodes.available().keySet().stream().filter(lease::canUse).count();
+    return lease.held.contains(node) && usable > Math.max(settings.minNodes(), demand == null ? 0 : demand.nodes());
+  }
+
+  private void endRequest(Lease lease) {
+    if (lease.isWaiting()) {
+      effects.add(new Effect.EndProbe<>(lease.run, lease.requireProbe()));
     }
-    phase = Idle.IDLE;
-    nodes.release();
+    leases.release(lease);
     dismissDrained();
   }
 
-  private void ask(MembershipProbe probe) {
+  private void ask(Lease lease) {
     var available = nodes.available();
-    probe.begin(available.keySet());
-    effects.add(new Effect.Ask<>(probe, available.values().stream().map(Node::manager).toList()));
+    lease.phase = Phase.ASKING;
+    lease.requireProbe().begin(available.keySet());
+    effects.add(new Effect.Ask<>(lease.run, lease.requireProbe(), available.values().stream().map(Node::manager).toList()));
   }
 
-  private void onNewcomer() {
-    switch (phase) {
-      case Idle _ -> {}
-      case Asking(MembershipProbe probe) -> ask(probe);
-      case Allocated _ -> effects.add(new Effect.RebalanceLater<>());
+  private void onNewcomer(String node) {
+    for (Lease lease : leases.all()) {
+      lease.silent.remove(node);
+      lease.joined.add(node);
+      if (lease.phase == Phase.ASKING) {
+        ask(lease);
+      }
     }
   }
 
-  private void evaluate(MembershipProbe probe, Duration now, boolean timedOut) {
-    switch (probe.decide(nodes.available().keySet(), nodes.excluded(), settings, now, timedOut)) {
+  private void evaluate(Lease lease, Duration now, boolean timedOut) {
+    MembershipProbe probe = lease.requireProbe();
+    switch (probe.decide(nodes.available().keySet(), lease.excluded.keySet(), settings, now, timedOut)) {
       case Decision.Pending _ -> {}
-      case Decision.Granted(Set<String> granted, Map<String, String> excluded) -> {
-        effects.add(new Effect.EndProbe<>(probe));
-        phase = Allocated.ALLOCATED;
-        slowNodes.clear();
-        granted.forEach(nodes::readmit);
-        excluded.forEach((node, reason) -> {
-          nodes.exclude(node, reason);
-          answer(new NodeProtocol.Noticed(NodeTable.leftOut(Map.of(node, reason)), Cause.DISK));
-        });
-        effects.add(new Effect.Grant<>(nodes.reserve(granted)));
-      }
+      case Decision.Granted(Set<String> usable, Map<String, String> excluded) -> onAnswers(lease, usable, excluded);
       case Decision.Waiting(String reason, boolean isNew) -> {
         if (isNew) {
-          answer(new NodeProtocol.Waiting(reason));
-        }
-        if (timedOut) {
-          ask(probe);
+          answer(lease, new NodeProtocol.Waiting(reason));
         }
       }
       case Decision.Refused(Failure failure) -> {
-        effects.add(new Effect.EndProbe<>(probe));
-        phase = Idle.IDLE;
-        answer(new NodeProtocol.Unusable(failure));
+        endRequest(lease);
+        answer(lease, new NodeProtocol.Unusable(failure));
+        adjust();
+      }
+    }
+    if (timedOut && lease.phase == Phase.ASKING) {
+      ask(lease);
+    }
+  }
+
+  /** Gives a run its nodes if they are free. While it waits, nodes that it cannot use are asked again and again. */
+  private void onAnswers(Lease lease, Set<String> usable, Map<String, String> excluded) {
+    usable.forEach(lease::readmit);
+    lease.excluded.putAll(excluded);
+    Set<String> available = nodes.available().keySet();
+    available.stream().filter(node -> !usable.contains(node) && !excluded.containsKey(node)).forEach(lease.silent::add);
+    replan();
+    if (isFree(lease)) {
+      excluded.forEach((node, reason) -> noticeLeftOut(lease, node, reason));
+      effects.add(new Effect.EndProbe<>(lease.run, lease.requireProbe()));
+      lease.allocate(plan.nodesOf(lease.run));
+      effects.add(new Effect.Grant<>(lease.run, nodes.known().stream().filter(node -> lease.held.contains(node.facts().name())).toList()));
+    } else if (usable.containsAll(available)) {
+      lease.phase = Phase.QUEUED;
+    }
+    adjust();
+  }
+
+  /** Whether the plan has nodes for a run, and no run holds them. */
+  private boolean isFree(Lease lease) {
+    Set<String> planned = plan.nodesOf(lease.run);
+    return !planned.isEmpty() && leases.holdersOf(planned).isEmpty();
+  }
+
+  /** The nodes that the plan has for a run, and that it does not hold. */
+  private List<String> gains(Lease lease) {
+    return plan.nodesOf(lease.run).stream().filter(node -> !lease.held.contains(node)).toList();
+  }
+
+  /** Renews the plan. Runs grow after a while, so that nodes that join or become free together cause only one interruption. */
+  private void replan() {
+    NodePlan before = plan;
+    plan = plan.next(leases.needs(demands.values(), nodes.available().values().stream().map(Node::facts).toList()));
+    for (Lease lease : leases.in(Phase.ALLOCATED)) {
+      if (!before.nodesOf(lease.run).containsAll(gains(lease))) {
+        effects.add(new Effect.RebalanceLater<>(lease.run));
       }
     }
   }
 
-  private void answer(NodeProtocol.Answer answer) {
-    effects.add(new Effect.Answer<>(answer));
+  /** Renews the plan, and takes the steps towards it that are possible now. A run without a demand is about to release its nodes. */
+  private void adjust() {
+    replan();
+    Set<String> available = nodes.available().keySet();
+    for (Lease lease : leases.in(Phase.ALLOCATED)) {
+      Set<String> planned = plan.nodesOf(lease.run);
+      List<String> lost = available.stream().filter(node -> lease.held.contains(node) && !planned.contains(node)).toList();
+      if (!lost.isEmpty() && demands.containsKey(lease.run)) {
+        List<String> takers = lost.stream().flatMap(node -> plan.ownerOf(node).stream()).distinct().toList();
+        change(lease, "it gives up " + String.join(", ", lost) + (takers.isEmpty() ? "" : " for " + NodePlan.named(takers)), Cause.PROGRESS);
+      }
+    }
+    leases.in(Phase.QUEUED).stream().filter(this::isFree).forEach(this::ask);
+    Schedule schedule = leases.schedule(plan, available.size(), settings.minNodes());
+    if (!schedule.equals(reported)) {
+      reported = schedule;
+      effects.add(new Effect.Report<>(schedule));
+    }
+  }
+
+  /** Tells a run to release its nodes at a checkpoint. */
+  private void change(Lease lease, String reason, Cause cause) {
+    lease.phase = Phase.RELEASING;
+    answer(lease, new NodeProtocol.Changed(reason, cause));
+  }
+
+  private void answer(Lease lease, NodeProtocol.Answer answer) {
+    effects.add(new Effect.Answer<>(lease.run, answer));
   }
 
   private void dismissDrained() {
-    List<M> drained = nodes.drained();
+    List<M> drained = nodes.drained(leases.held());
     if (!drained.isEmpty()) {
       effects.add(new Effect.Dismiss<>(drained));
     }
+  }
+
+  private List<Effect<M>> settle() {
+    adjust();
+    return takeEffects();
   }
 
   private List<Effect<M>> takeEffects() {

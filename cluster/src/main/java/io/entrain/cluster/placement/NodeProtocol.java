@@ -10,27 +10,30 @@ public final class NodeProtocol {
   private NodeProtocol() {}
 
   /** A request of a run. */
-  public sealed interface Request {}
+  public sealed interface Request extends NodeDirectory.Command {
+    /** Id of the run. */
+    String run();
+  }
 
   /**
-   * Requests the nodes that can hold shards. {@link Reserved} follows as soon as there are enough of them. After that, {@link Changed}
-   * reports other available nodes, until {@link Release}.
+   * Requests nodes for the shards of a run. {@link Reserved} follows as soon as enough of them are free. After that, {@link Changed}
+   * reports that the run should have other nodes, until {@link Release}.
    *
    * @param directory data directory of the run, which all nodes must see
    */
-  public record Reserve(String directory, ActorRef<Answer> replyTo) implements Request {}
+  public record Reserve(String run, String directory, ActorRef<Answer> replyTo) implements Request {}
 
   /** The run holds no shards any more. */
-  public record Release() implements Request {}
+  public record Release(String run) implements Request {}
 
   /**
    * The files of the run could not be written. Finds out whether this is the fault of single nodes. The answer is {@link LeftOut},
    * {@link Unusable}, or {@link Waiting} if another node takes over the lead.
    */
-  public record TestWriting(Failure failure, ActorRef<Answer> replyTo) implements Request {}
+  public record TestWriting(String run, Failure failure, ActorRef<Answer> replyTo) implements Request {}
 
   /** For whom the nodes of the run have waited in its last loop. */
-  public record Waited(LoopWaits waits) implements Request {}
+  public record Waited(String run, LoopWaits waits) implements Request {}
 
   /** An answer to the run. */
   public sealed interface Answer {}
@@ -50,6 +53,6 @@ public final class NodeProtocol {
   /** Something that concerns the run, but does not change it. {@code message}: names the node. */
   public record Noticed(String message, Cause cause) implements Answer {}
 
-  /** The available nodes are no longer those that were reserved. {@code reason} names the nodes that joined or are being drained. */
+  /** The run must release its nodes at a checkpoint, and ask again. {@code reason} names the nodes that it gains or loses. */
   public record Changed(String reason, Cause cause) implements Answer {}
 }

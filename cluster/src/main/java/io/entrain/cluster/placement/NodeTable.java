@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of the cluster, by name: which of them can hold shards, which do, and which are being drained. A node can hold shards if it is
+ * The nodes of the cluster, by name: which of them can hold shards, and which are being drained. A node can hold shards if it is
  * a worker, has described itself, is up, and is not being drained. A restarted node joins under the address of the node that was lost.
  * Until it is up, it must not be used: Akka would report at once that its actors have terminated.
  *
@@ -27,9 +27,6 @@ final class NodeTable<M> {
   private final TreeMap<String, Node<M>> known = new TreeMap<>();
   private final Set<String> up = new HashSet<>();
   private final Set<String> draining = new HashSet<>();
-  private final Set<String> reserved = new HashSet<>();
-  /** Why nodes cannot use the directory of the run. They are asked again for each epoch. */
-  private final Map<String, String> excluded = new TreeMap<>();
   /** Why nodes are too slow to take part, until they are restarted. */
   private final Map<String, String> tooSlow = new TreeMap<>();
 
@@ -46,7 +43,6 @@ final class NodeTable<M> {
   List<M> register(Collection<M> managers) {
     known.values().removeIf(node -> !managers.contains(node.manager()));
     draining.retainAll(known.keySet());
-    excluded.keySet().retainAll(known.keySet());
     tooSlow.keySet().retainAll(known.keySet());
     List<M> unknown = new ArrayList<>(managers);
     unknown.removeAll(known.values().stream().map(Node::manager).toList());
@@ -91,7 +87,7 @@ final class NodeTable<M> {
     return known.get(name);
   }
 
-  /** The nodes that can hold shards, by name. Those that could not use the directory of the run are included, because this may change. */
+  /** The nodes that can hold shards, by name. Those that could not use the directory of a run are included, because this may change. */
   SortedMap<String, Node<M>> available() {
     SortedMap<String, Node<M>> available = staying();
     available.values().removeIf(node -> !has(node.facts(), NodeFacts.WORKER));
@@ -107,53 +103,13 @@ final class NodeTable<M> {
     return staying;
   }
 
-  /** Names of the nodes that can hold shards but are not reserved. */
-  List<String> unused() {
-    return available().keySet().stream().filter(name -> !reserved.contains(name) && !excluded.containsKey(name)).toList();
-  }
-
-  /** Reserves known nodes for the active run, and returns them in the order of their names. */
-  List<Node<M>> reserve(Set<String> names) {
-    reserved.addAll(names);
-    return known.values().stream().filter(node -> names.contains(node.facts().name())).toList();
-  }
-
-  /** Ends the reservation: no node holds shards. */
-  void release() {
-    reserved.clear();
-  }
-
-  /** Whether a node holds shards, and at least {@code minNodes} others could hold them. */
-  boolean canSpare(String name, int minNodes) {
-    return reserved.contains(name) && available().keySet().stream().filter(node -> !excluded.containsKey(node)).count() > minNodes;
-  }
-
-  boolean isReserved(String name) {
-    return reserved.contains(name);
-  }
-
-  /** Excludes a node that cannot use the directory of the run. Returns whether it was not excluded before. */
-  boolean exclude(String name, String reason) {
-    return excluded.put(name, reason) == null;
-  }
-
-  /** A node can use the directory of the run. Returns whether it was excluded before. */
-  boolean readmit(String name) {
-    return excluded.remove(name) != null;
-  }
-
-  /** The nodes that cannot use the directory of the run. */
-  Set<String> excluded() {
-    return excluded.keySet();
-  }
-
   /** Leaves a node out until it is restarted, because the others wait for it. */
   void leaveOut(String name, String reason) {
     tooSlow.put(name, reason);
   }
 
-  /** Why nodes take no part in runs, as messages that name them. */
-  List<String> problems() {
+  /** Why nodes take no part in runs, as messages that name them. {@code excluded}: further reasons, by the names of nodes. */
+  List<String> problems(Map<String, String> excluded) {
     return Stream.of(excluded, tooSlow).flatMap(reasons -> reasons.entrySet().stream().map(NodeTable::leftOut)).toList();
   }
 
@@ -189,11 +145,11 @@ final class NodeTable<M> {
     return draining.contains(name);
   }
 
-  /** Managers of the nodes that are being drained and hold no shards. */
-  List<M> drained() {
+  /** Managers of the nodes that are being drained and hold no shards. {@code held}: names of those that hold some. */
+  List<M> drained(Set<String> held) {
     return known.values()
         .stream()
-        .filter(node -> draining.contains(node.facts().name()) && !reserved.contains(node.facts().name()))
+        .filter(node -> draining.contains(node.facts().name()) && !held.contains(node.facts().name()))
         .map(Node::manager)
         .toList();
   }

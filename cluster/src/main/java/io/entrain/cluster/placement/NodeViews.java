@@ -12,24 +12,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /** Creates the descriptions of nodes that users see, from the state of the cluster. */
 final class NodeViews {
   private final Cluster cluster;
   private final NodeTable<?> nodes;
-  private final List<NodeShare> shares;
-  private final Map<String, Double> delays;
+  private final Map<String, List<NodeShare>> shares;
+  private final Leases leases;
 
-  private NodeViews(Cluster cluster, NodeAllocation<?> allocation, List<NodeShare> shares) {
+  private NodeViews(Cluster cluster, NodeAllocation<?> allocation, Map<String, List<NodeShare>> shares) {
     this.cluster = cluster;
     nodes = allocation.nodes();
-    delays = allocation.delays();
+    leases = allocation.leases();
     this.shares = shares;
   }
 
-  /** Describes all known nodes. {@code shares}: what each of them holds. */
-  static List<NodeView> of(Cluster cluster, NodeAllocation<?> allocation, List<NodeShare> shares) {
+  /** Describes all known nodes. {@code shares}: what the nodes of each run hold, by the ids of runs. */
+  static List<NodeView> of(Cluster cluster, NodeAllocation<?> allocation, Map<String, List<NodeShare>> shares) {
     NodeViews views = new NodeViews(cluster, allocation, shares);
     return allocation.nodes().known().stream().map(node -> views.of(node.facts())).toList();
   }
@@ -37,6 +38,7 @@ final class NodeViews {
   private NodeView of(NodeFacts facts) {
     Membership membership = Objects.requireNonNull(facts.membership());
     String address = membership.address();
+    Optional<Lease> holder = leases.holderOf(facts.name());
     return new NodeView(
         facts.name(),
         address,
@@ -46,9 +48,9 @@ final class NodeViews {
         address.equals(NodeFacts.text(cluster.selfMember().address())),
         facts.capacity(),
         membership.process(),
-        "",
-        shards(facts.name()),
-        delays.get(facts.name()));
+        holder.map(lease -> lease.run).orElse(""),
+        holder.map(lease -> shards(lease.run, facts.name())).orElse(List.of()),
+        holder.map(lease -> lease.slowNodes.delays().get(facts.name())).orElse(null));
   }
 
   private String status(String name, String address) {
@@ -67,8 +69,8 @@ final class NodeViews {
     return status.toString().toLowerCase(Locale.ROOT);
   }
 
-  private List<String> shards(String name) {
-    return shares.stream()
+  private List<String> shards(String run, String name) {
+    return shares.getOrDefault(run, List.of()).stream()
         .filter(share -> share.name().equals(name))
         .flatMap(share -> share.shards().stream())
         .map(NodeViews::text)

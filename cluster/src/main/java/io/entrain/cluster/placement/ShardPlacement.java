@@ -25,8 +25,11 @@ public final class ShardPlacement {
 
   /** Divides the neurons of a network among nodes. */
   public static Placement place(ExperimentConfig config, List<NodeFacts> nodes) {
-    boolean gpusPossible = Backend.named(Backend.GPU).flatMap(gpus -> gpus.unsupported(config)).isEmpty();
-    return place(config.population().neurons(), nodes, gpusPossible, NeuronMemory.of(config));
+    return place(config.population().neurons(), nodes, gpusPossible(config), NeuronMemory.of(config));
+  }
+
+  static boolean gpusPossible(ExperimentConfig config) {
+    return Backend.named(Backend.GPU).flatMap(gpus -> gpus.unsupported(config)).isEmpty();
   }
 
   /**

@@ -14,8 +14,8 @@ public final class SingleNodeDirectory {
     return Behaviors.receiveMessage(
         request -> {
           switch (request) {
-            case NodeProtocol.Reserve(String _, var replyTo) -> replyTo.tell(new NodeProtocol.Reserved(List.of(member)));
-            case NodeProtocol.TestWriting(Failure failure, var replyTo) -> replyTo.tell(new NodeProtocol.Unusable(failure));
+            case NodeProtocol.Reserve(String _, String _, var replyTo) -> replyTo.tell(new NodeProtocol.Reserved(List.of(member)));
+            case NodeProtocol.TestWriting(String _, Failure failure, var replyTo) -> replyTo.tell(new NodeProtocol.Unusable(failure));
             case NodeProtocol.Release _, NodeProtocol.Waited _ -> {}
           }
           return Behaviors.same();

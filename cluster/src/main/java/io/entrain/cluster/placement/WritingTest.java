@@ -10,15 +10,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the answers of nodes to the question whether they can write to a directory. Not thread-safe. */
 final class WritingTest {
+  private final String directory;
   private final @Nullable Failure failure;
   private final Set<String> missing;
   private final Set<String> writing = new HashSet<>();
   private final Map<String, String> problems = new TreeMap<>();
 
   /** {@code failure}: why the question is asked; null: as a precaution. */
-  WritingTest(Set<String> asked, @Nullable Failure failure) {
+  WritingTest(String directory, Set<String> asked, @Nullable Failure failure) {
+    this.directory = directory;
     this.failure = failure;
     missing = new HashSet<>(asked);
+  }
+
+  String directory() {
+    return directory;
   }
 
   Optional<Failure> failure() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key key under which it was submitted
  * @param directory data directory, relative to the root of runs
- * @param priority queued runs with a higher priority are trained first
+ * @param priority runs with a higher priority are trained first
  * @param settings as submitted
  */
 public record RunView(
@@ -29,6 +29,11 @@ public record RunView(
   public RunView(
       String id, String key, String directory, RunState state, int priority, RunOptions settings, Progress progress, RunTimes times) {
     this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""));
+  }
+
+  public RunView withAdvice(String advice) {
+    Sharing advised = new Sharing(sharing.nodes(), sharing.owner(), sharing.changedBy(), sharing.waitingFor(), advice);
+    return new RunView(id, key, directory, state, priority, settings, progress, times, advised);
   }
 
   /**
@@ -48,7 +53,7 @@ public record RunView(
    * @param completedLoop highest completed loop; 0: none
    * @param lastLoop loop after which the run is complete; 0: not known before the run starts
    * @param checkpointLoop loop of its newest checkpoint; 0: none
-   * @param reason why it failed, is paused or is recovering, or the last warning about its learning; empty: none
+   * @param reason why it failed, is paused, is recovering or waits, or the last warning about its learning; empty: none
    * @param lastLoopResult result of the last completed loop; null: not known
    */
   public record Progress(

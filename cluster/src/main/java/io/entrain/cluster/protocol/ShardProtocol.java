@@ -53,10 +53,10 @@ public final class ShardProtocol {
   public record Described(NodeFacts facts, ActorRef<Order> manager) implements WireMessage {}
 
   /** Answer to {@link Probe}. */
-  public record Probed(String node, SharedDirectoryProbe.Reading reading) implements WireMessage {}
+  public record Probed(String node, String nonce, SharedDirectoryProbe.Reading reading) implements WireMessage {}
 
   /** Answer to {@link TestWriting}. {@code problem}: why the node cannot write to the directory; empty if it can. */
-  public record WritingTested(String node, String problem) implements WireMessage {}
+  public record WritingTested(String node, String directory, String problem) implements WireMessage {}
 
   /** Answer to {@link AwaitIdle}: the node holds no shards. */
   public enum Idle implements WireMessage {

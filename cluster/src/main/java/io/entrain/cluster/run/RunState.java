@@ -6,11 +6,11 @@ import java.util.Optional;
 
 /** State of a run. For the transitions see {@link RunTransitions}. */
 public enum RunState {
-  /** Waits until no other run is active. */
+  /** Waits for nodes, or for an earlier run of its data directory. */
   QUEUED,
-  /** Is being trained. */
+  /** Is being trained, or has given its nodes to runs that are ahead of it. */
   RUNNING,
-  /** Stays the active run, but is not trained until it is resumed. */
+  /** Holds no nodes, and is not trained until it is resumed. */
   PAUSED,
   /** An epoch was lost, and the next one has not started. */
   RECOVERING,
@@ -35,7 +35,7 @@ public enum RunState {
     };
   }
 
-  /** Whether the run is active. A cluster has one active run at a time. */
+  /** Whether the run is active: it has started, and has not ended. */
   public boolean active() {
     return !ended() && this != QUEUED;
   }

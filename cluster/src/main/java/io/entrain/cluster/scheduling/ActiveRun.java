@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The active run: turns the events of its supervisor into events and results of operations for users. Used only by {@link RunScheduler}.
+ * A run that has a supervisor: turns the events of its supervisor into events and results of operations for users. Used only by {@link RunScheduler}.
  */
 final class ActiveRun {
   private static final Logger LOG = LoggerFactory.getLogger(ActiveRun.class);
@@ -74,11 +74,8 @@ final class ActiveRun {
     return ended;
   }
 
-  /** Why queued runs wait although no run is trained; empty if there is no reason. */
-  String obstacle() {
-    return state == RunState.PAUSED
-        ? "waits because run %s in %s is paused; resume, stop or cancel that run".formatted(entry.id(), entry.request().directory())
-        : "";
+  RunState state() {
+    return state;
   }
 
   void request(OperationKind kind, String operation) {
@@ -131,14 +128,14 @@ final class ActiveRun {
       case TrainingEvent.Initialised(InitReport report) -> event(Kind.INITIALISED, Cause.PROGRESS, text(report));
       case TrainingEvent.EpochStarted(long epoch, List<NodeShare> nodes) -> {
         shares = nodes;
-        waitingFor = "";
+        waitFor("");
         event(Kind.STARTED, Cause.PROGRESS, "epoch " + epoch + " on " + text(nodes));
       }
       case TrainingEvent.Waiting(String reason, Cause cause) -> {
         if (!reason.equals(waitingFor)) {
           event(Kind.WAITING, cause, reason);
         }
-        waitingFor = reason;
+        waitFor(reason);
       }
       case TrainingEvent.Recovering(Failure failure, var after) -> {
         shares = List.of();
@@ -161,6 +158,11 @@ final class ActiveRun {
     }
   }
 
+  private void waitFor(String reason) {
+    waitingFor = reason;
+    queue.waits().report(entry.id().value(), reason);
+  }
+
   private void onFailure(Failure failure) {
     RunRecord last = queue.recordStatus(entry);
     if (last.state() == RunState.LOST) {
@@ -178,11 +180,6 @@ final class ActiveRun {
       state = now;
       queue.recordStatus(entry);
       event(Kind.STATE, cause, describe(state, cause) + (why.isEmpty() ? "" : ": " + why));
-      queue.waitBecause(obstacle());
-      if (state == RunState.PAUSED) {
-        queue.firstQueued()
-            .ifPresent(next -> events.add(next, queue.directory(next), Kind.WAITING, Cause.USER, RunState.QUEUED, obstacle(), null));
-      }
     }
   }
 
@@ -196,7 +193,6 @@ final class ActiveRun {
 
   private void end(RunState end, Cause cause, String text) {
     ended = true;
-    queue.waitBecause("");
     shares = List.of();
     state = end;
     event(Kind.ENDED, cause, text);

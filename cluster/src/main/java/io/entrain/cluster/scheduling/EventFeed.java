@@ -49,9 +49,14 @@ final class EventFeed {
    */
   void add(
       RunEntry entry, Path directory, RunEvent.Kind kind, Cause cause, RunState state, String text, @Nullable LoopView loop) {
+    observer.accept(entry, addQuietly(entry, directory, kind, cause, state, text, loop));
+  }
+
+  /** Like {@link #add}, but the observer is not told. */
+  RunEvent addQuietly(
+      RunEntry entry, Path directory, RunEvent.Kind kind, Cause cause, RunState state, String text, @Nullable LoopView loop) {
     Path writable = holdsRun(entry, directory) ? directory : null;
     RunEvent event = log.add(writable, number -> new RunEvent(number, Instant.now(), entry.id().value(), kind, cause, state, text, loop));
-    observer.accept(entry, event);
     List<Waiter> served =
         waiters.stream()
             .filter(waiter -> waiter.request.run() == null || waiter.request.run().equals(event.run()))
@@ -63,6 +68,7 @@ final class EventFeed {
           timers.cancel(waiter);
           waiter.request.replyTo().tell(new ControlProtocol.Events(List.of(event), false));
         });
+    return event;
   }
 
   long last() {

@@ -1,6 +1,7 @@
 package io.entrain.cluster.scheduling;
 
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunCommand;
@@ -12,6 +13,7 @@ import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
+import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.training.RunSetup;
 import io.entrain.cluster.training.SubmittedRun;
@@ -19,11 +21,15 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.training.LoopView;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +51,9 @@ final class RunQueue {
   private final Map<String, LoopView> lastLoops = new HashMap<>();
   /** The last warning about the learning of a run. */
   private final Map<String, String> warnings = new HashMap<>();
-  private String obstacle = "";
+  private final RunWaits waits = new RunWaits();
+  /** The problems of the index that were logged. */
+  private Set<String> problems = Set.of();
   /** Runs that could not be started, with the time (of a monotonic clock) when this happened. */
   private final Map<String, Long> postponed = new HashMap<>();
 
@@ -60,21 +68,27 @@ final class RunQueue {
     return registry.overview();
   }
 
+  RunWaits waits() {
+    return waits;
+  }
+
   /**
-   * The run to be trained now: the active run if there is one, or the first one in the queue. Also updates the last known state of all runs
-   * in the index.
+   * The runs that may be trained now. Also updates the last known state of all runs in the index.
+   *
+   * @param supervised the runs that have a supervisor; they keep their place even if their state cannot be read
    */
-  Optional<RunEntry> nextRun() {
+  Candidates candidates(Collection<RunEntry> supervised) {
     RunRegistry.Overview overview = registry.overview();
-    overview.problems().forEach(LOG::warn);
-    overview.runs().forEach(this::recordStatus);
+    overview.problems().stream().filter(problem -> !problems.contains(problem)).forEach(LOG::warn);
+    problems = Set.copyOf(overview.problems());
+    Map<RunId, RunRegistry.RunStatus> runs = new HashMap<>();
+    supervised.forEach(entry -> runs.put(entry.id(), new RunRegistry.RunStatus(entry, entry.queued())));
+    overview.runs().forEach(run -> runs.put(run.entry().id(), new RunRegistry.RunStatus(run.entry(), recordStatus(run))));
     postponed.values().removeIf(since -> System.nanoTime() - since >= POSTPONE_TIME.toNanos());
-    List<RunRegistry.RunStatus> candidates = overview.active().map(List::of).orElseGet(overview::queued);
-    return candidates.stream()
-        .map(RunRegistry.RunStatus::entry)
-        .filter(entry -> !postponed.containsKey(entry.id().value()))
-        .filter(entry -> !recordStatus(entry).state().ended()) // the overview may be slightly old
-        .findFirst();
+    return Candidates.of(
+        runs.values().stream().sorted(Comparator.comparing(RunRegistry.RunStatus::entry, RunEntry.BY_ORDER)).toList(),
+        supervised.stream().map(entry -> entry.id().value()).collect(Collectors.toSet()),
+        postponed.keySet());
   }
 
   /**
@@ -128,18 +142,27 @@ final class RunQueue {
   }
 
   /**
-   * Adds a run. Its data directory must be below the root, with valid parameters.
+   * Checks that the data directory of a new run is below the root, with valid parameters, and returns the size of its network.
    *
    * @throws io.entrain.config.ConfigException if the directory, or its parameters cannot be used
+   */
+  Footprint check(ControlProtocol.Submit submit) {
+    Path resolved = roots.resolve(submit.directory());
+    if (!Files.isDirectory(resolved)) {
+      throw new ConfigException(
+          "directory = %s: the nodes have no such directory below %s; 'entrain submit' sends one that is on your machine and has an %s"
+              .formatted(SafeText.quoted(submit.directory()), roots.roots().getFirst(), ConfigLoader.FILE_NAME));
+    }
+    LoadedConfig loaded = submit.settings().initTasks() > 0 ? ConfigLoader.loadOrDrawSeed(resolved) : ConfigLoader.load(resolved);
+    return Footprint.of(loaded.experiment());
+  }
+
+  /**
+   * Adds a run, after {@link #check}.
+   *
    * @throws io.entrain.cluster.run.store.SubmitConflictException if the key was used for another request
    */
   Submission submit(ControlProtocol.Submit submit) {
-    Path resolved = roots.resolve(submit.directory());
-    if (submit.settings().initTasks() > 0) {
-      ConfigLoader.loadOrDrawSeed(resolved);
-    } else {
-      ConfigLoader.load(resolved);
-    }
     RunRequest request = new RunRequest(
         new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
     return registry.submit(request, submit.priority(), Instant.now());
@@ -175,16 +198,6 @@ final class RunQueue {
   /** Remembers the result of the last loop of a run. */
   void completed(RunEntry entry, LoopView loop) {
     lastLoops.merge(entry.id().value(), loop, (before, now) -> now.after(before));
-  }
-
-  /** Remembers why queued runs do not start, which their views show; empty: they start when the active run has ended. */
-  void waitBecause(String reason) {
-    obstacle = reason;
-  }
-
-  /** The queued run that is trained next. */
-  Optional<RunEntry> firstQueued() {
-    return registry.overview().queued().stream().map(RunRegistry.RunStatus::entry).findFirst();
   }
 
   /**
@@ -242,8 +255,19 @@ final class RunQueue {
 
   RunView view(RunRegistry.RunStatus run) {
     String id = run.entry().id().value();
-    String warning = run.record().state() == RunState.QUEUED ? obstacle : warnings.getOrDefault(id, "");
-    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, "");
+    RunState state = run.record().state();
+    String wait = state.ended() || state == RunState.PAUSED ? "" : waits.of(id);
+    String warning = state == RunState.QUEUED || !wait.isEmpty() ? wait : warnings.getOrDefault(id, "");
+    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait);
+  }
+
+  /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */
+  Footprint footprint(RunEntry entry) {
+    try {
+      return Footprint.of(ConfigLoader.load(directory(entry)).experiment());
+    } catch (RuntimeException _) {
+      return Footprint.UNKNOWN;
+    }
   }
 
   /** The run, with its experiment assigned if it was submitted to an earlier release. */

@@ -1,5 +1,6 @@
 package io.entrain.cluster.scheduling;
 
+import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reason;
 import io.entrain.cluster.protocol.ControlProtocol.Refused;
@@ -11,6 +12,7 @@ import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunCommand;
+import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunStateException;
@@ -21,6 +23,7 @@ import io.entrain.cluster.run.operation.OperationLog;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
+import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.run.store.SubmitConflictException;
 import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.config.ConfigException;
@@ -33,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,13 +56,13 @@ final class RunRequestHandler {
     this.operations = operations;
   }
 
-  /** Answers a request. {@code active}: the active run; null: none. */
-  void answer(ControlProtocol.Request request, @Nullable ActiveRun active) {
+  /** Answers a request. {@code active}: the runs that have a supervisor; {@code nodes}: number of nodes that can hold shards. */
+  void answer(ControlProtocol.Request request, Map<RunId, ActiveRun> active, int nodes) {
     try {
       switch (request) {
         case ControlProtocol.GetEvents get -> events.answer(get, get.run() == null ? null : queue.directory(known(get.run())));
         case ControlProtocol.ListRuns list -> sendRuns(list);
-        default -> request.replyTo().tell(reply(request, active));
+        default -> request.replyTo().tell(reply(request, active, nodes));
       }
     } catch (NotFoundException e) {
       request.replyTo().tell(new Refused(Reason.NOT_FOUND, String.valueOf(e.getMessage())));
@@ -78,9 +80,9 @@ final class RunRequestHandler {
     }
   }
 
-  private Reply reply(ControlProtocol.Request request, @Nullable ActiveRun active) {
+  private Reply reply(ControlProtocol.Request request, Map<RunId, ActiveRun> active, int nodes) {
     return switch (request) {
-      case ControlProtocol.Submit submit -> submit(submit, active == null ? "" : active.obstacle());
+      case ControlProtocol.Submit submit -> submit(submit, nodes);
       case ControlProtocol.Prioritise(String run, int priority, Requester requester, var _) ->
           new ControlProtocol.Run(queue.view(queue.prioritise(changeable(run, requester), priority, requester.name())));
       case ControlProtocol.GetRun(String run, var _) -> new ControlProtocol.Run(queue.view(known(run)));
@@ -121,22 +123,22 @@ final class RunRequestHandler {
     return kept.subList(0, Math.min(kept.size(), limit));
   }
 
-  /** {@code obstacle}: why queued runs do not start; empty: none. */
-  private Reply submit(ControlProtocol.Submit submit, String obstacle) {
+  private Reply submit(ControlProtocol.Submit submit, int nodes) {
+    Footprint network = queue.check(submit);
     Submission submission = queue.submit(submit);
     RunEntry entry = submission.entry();
     if (submission.isNew()) {
       String text = "submitted for " + entry.request().directory() + RunViews.by(entry.request().owner());
       LOG.info("run {} was {}", entry.id(), text);
       events.add(entry, queue.directory(entry), Kind.QUEUED, Cause.USER, RunState.QUEUED, text, null);
-      if (!obstacle.isEmpty()) {
-        events.add(entry, queue.directory(entry), Kind.WAITING, Cause.USER, RunState.QUEUED, obstacle, null);
-      }
     }
-    return new ControlProtocol.Submitted(queue.view(entry), submission.isNew());
+    String advice = submission.isNew() && submit.nodes() == 0 && nodes > 1 && network.isSmall()
+        ? "a network of %d neurons is probably faster on one node than on several".formatted(network.neurons())
+        : "";
+    return new ControlProtocol.Submitted(queue.view(entry).withAdvice(advice), submission.isNew());
   }
 
-  private Operation operate(ControlProtocol.Operate operate, @Nullable ActiveRun active) {
+  private Operation operate(ControlProtocol.Operate operate, Map<RunId, ActiveRun> active) {
     RunEntry entry = changeable(operate.run(), operate.requester());
     Operation operation = operations.begin(operate.idempotencyKey(), operate.kind(), entry.id(), Instant.now());
     if (operation.state() != Operation.State.PENDING) {
@@ -145,8 +147,9 @@ final class RunRequestHandler {
     if (operation.kind() != OperationKind.CHECKPOINT) {
       queue.recordRequester(entry, command(operation.kind()), operate.requester().name());
     }
-    if (active != null && active.entry().id().equals(entry.id())) {
-      active.request(operation.kind(), operation.id());
+    ActiveRun run = active.get(entry.id());
+    if (run != null) {
+      run.request(operation.kind(), operation.id());
       return operation;
     }
     return carryOut(operation, entry);
@@ -156,10 +159,11 @@ final class RunRequestHandler {
    * Continues with the operations that an earlier leading node has accepted and not ended, or that the supervisor of a run has not answered
    * before it failed.
    */
-  void continueOperations(@Nullable ActiveRun active) {
+  void continueOperations(Map<RunId, ActiveRun> active) {
     for (Operation operation : operations.pending()) {
-      if (active != null && active.entry().id().equals(operation.run())) {
-        active.requestOnce(operation.kind(), operation.id());
+      ActiveRun run = active.get(operation.run());
+      if (run != null) {
+        run.requestOnce(operation.kind(), operation.id());
       } else {
         try {
           carryOut(operation, known(operation.run().value()));

@@ -7,41 +7,58 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.NodeDirectory;
-import io.entrain.cluster.placement.NodeProtocol;
+import io.entrain.cluster.placement.Schedule;
+import io.entrain.cluster.placement.Wait;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.RunEvent;
+import io.entrain.cluster.run.Cause;
+import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.OperationLog;
 import io.entrain.cluster.run.store.OperationFile;
 import io.entrain.cluster.run.store.RunEntry;
+import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.shard.NodeManager;
 import io.entrain.cluster.training.RunSetup;
 import io.entrain.cluster.training.TrainingEvent;
 import io.entrain.cluster.training.TrainingSupervisor;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Schedules the runs of the cluster. There is one scheduler in the cluster. It starts a supervisor for one run at a time and answers the
- * requests of clients. All of its persistent state is on disk, so it can be started again on any node. Does blocking I/O, so it must run on
- * the dispatcher for that.
+ * Schedules the runs of the cluster. There is one scheduler in the cluster. It tells {@link NodeDirectory} which runs want nodes, starts a
+ * supervisor for each run that is placed or active, and answers the requests of clients. All of its persistent state is on disk, so it can
+ * be started again on any node. Does blocking I/O, so it must run on the dispatcher for that.
  */
 public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.Command> {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final int OPERATIONS = 1000;
 
   private final RunQueue queue;
+  private final Demands demands;
   private final EventFeed events;
   private final OperationLog operations;
   private final ActorRef<NodeDirectory.Command> directory;
-  private final ActorRef<NodeProtocol.Request> nodes;
   private final RunRequestHandler requests;
-  private final ActorRef<TrainingEvent> trainingEvents;
-  private @Nullable ActiveRun active;
+  /** The runs that have a supervisor. */
+  private final Map<RunId, ActiveRun> active = new HashMap<>();
+  /** Runs whose supervisor has stopped before their end. The next periodic check starts them again. */
+  private final Set<RunId> interrupted = new HashSet<>();
+  /** Earlier leading nodes have announced the waits of the runs that were submitted before this time. */
+  private final Instant started = Instant.now();
+  private Candidates candidates = Candidates.NONE;
+  private Schedule schedule = new Schedule(List.of(), Map.of(), 0);
   private boolean handingOver;
   private int supervisors;
 
@@ -50,18 +67,18 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     context.setLoggerName(RunScheduler.class);
     directory =
         context.spawn(
-            NodeDirectory.create(settings.placement(), settings.root()), "directory",
+            NodeDirectory.create(settings.placement(), settings.root(), context.messageAdapter(Schedule.class, Scheduled::new)),
+            "directory",
             DispatcherSelector.fromConfig(NodeManager.FILE_DISPATCHER));
     context.watch(directory);
     queue = new RunQueue(settings);
+    demands = new Demands(queue::footprint);
     events = new EventFeed(
         timers, EventLog.begin(InstantSource.system(), queue.directories()), new Notifier(settings.notification(), settings.root())::on);
     OperationFile file = new OperationFile(settings.queue());
     operations =
         new OperationLog(Long.toString(System.currentTimeMillis(), Character.MAX_RADIX), OPERATIONS, file.load(OPERATIONS), file::append);
     requests = new RunRequestHandler(queue, events, operations);
-    nodes = context.spawn(forward(directory), "nodes");
-    trainingEvents = context.messageAdapter(TrainingEvent.class, FromSupervisor::new);
     timers.startTimerWithFixedDelay(Tick.CHECK, Duration.ZERO, CHECK_INTERVAL);
   }
 
@@ -71,131 +88,182 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
   /** A request of a client, from the API server of any node. */
   public record FromClient(ControlProtocol.Request request) implements Command {}
 
-  /** Saves the active run and stops, so that another node can take over. */
+  /** Saves the active runs and stops, so that another node can take over. */
   public enum HandOver implements Command {
     HAND_OVER
   }
 
   private enum Tick implements Command {
-    CHECK
+    CHECK, RESCHEDULE
   }
 
-  private record FromSupervisor(TrainingEvent event) implements Command {}
+  private record Scheduled(Schedule schedule) implements Command {}
+
+  private record FromSupervisor(RunId run, TrainingEvent event) implements Command {}
 
   /** The supervisor has stopped. Arrives after all of its events. */
-  private enum SupervisorStopped implements Command {
-    SUPERVISOR_STOPPED
-  }
+  private record SupervisorStopped(RunId run) implements Command {}
 
   /** The maximum waiting time of a client is over. */
   record WaitEnded(EventFeed.Waiter waiter) implements Command {}
 
-  /** Creates the scheduler, which starts the next run at once. */
+  /** Creates the scheduler, which starts the next runs at once. */
   public static Behavior<Command> create(SchedulerSettings settings) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> new RunScheduler(context, timers, settings)));
-  }
-
-  private static Behavior<NodeProtocol.Request> forward(ActorRef<NodeDirectory.Command> directory) {
-    return Behaviors.receiveMessage(
-        request -> {
-          directory.tell(new NodeDirectory.FromRun(request));
-          return Behaviors.same();
-        });
   }
 
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case FromClient(ControlProtocol.Request request) -> onRequest(request);
-      case Tick _ -> {
-        checkActive();
-        startNext();
+      case Tick.CHECK -> {
+        active.values().forEach(this::abandonIfLost);
+        interrupted.clear();
+        reschedule();
         requests.continueOperations(active);
+        queue.waits().check().forEach(this::announce);
       }
-      case FromSupervisor(TrainingEvent event) -> {
-        if (active != null) {
-          active.onEvent(event);
-        }
+      case Tick.RESCHEDULE -> reschedule();
+      case Scheduled(Schedule now) -> {
+        schedule = now;
+        followSchedule();
       }
-      case SupervisorStopped _ -> onSupervisorStopped();
+      case FromSupervisor(RunId id, TrainingEvent event) -> onEvent(Objects.requireNonNull(active.get(id)), event);
+      case SupervisorStopped(RunId id) -> onSupervisorStopped(Objects.requireNonNull(active.remove(id)));
       case WaitEnded(EventFeed.Waiter waiter) -> events.endWait(waiter);
       case HandOver _ -> {
         handingOver = true;
-        if (active != null) {
-          active.handOver();
-        }
+        active.values().forEach(ActiveRun::handOver);
       }
     }
-    return handingOver && active == null ? Behaviors.stopped() : this;
+    return handingOver && active.isEmpty() ? Behaviors.stopped() : this;
   }
 
   private void onRequest(ControlProtocol.Request request) {
     switch (request) {
-      case ControlProtocol.ListNodes(ActorRef<ControlProtocol.Reply> replyTo) ->
-          directory.tell(new NodeDirectory.ListNodes(active == null ? List.of() : active.shares(), replyTo));
+      case ControlProtocol.ListNodes(ActorRef<ControlProtocol.Reply> replyTo) -> {
+        var shares = active.values().stream().collect(Collectors.toMap(run -> run.entry().id().value(), ActiveRun::shares));
+        directory.tell(new NodeDirectory.ListNodes(shares, replyTo));
+      }
       case ControlProtocol.Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) ->
           directory.tell(new NodeDirectory.Drain(node, replyTo));
-      default -> {
-        requests.answer(request, active);
-        startNext();
+      case ControlProtocol.Submit _, ControlProtocol.Prioritise _, ControlProtocol.Operate _ -> {
+        requests.answer(request, active, schedule.nodes());
+        reschedule();
       }
+      default -> requests.answer(request, active, schedule.nodes());
     }
   }
 
-  /** Ends the active run if its data directory was removed or replaced. */
-  private void checkActive() {
-    if (active != null) {
-      RunRecord record = queue.recordStatus(active.entry());
-      if (record.state() == RunState.LOST) {
-        active.abandon(record.reason());
-      }
+  private void onEvent(ActiveRun run, TrainingEvent event) {
+    boolean wasPaused = run.state() == RunState.PAUSED;
+    run.onEvent(event);
+    if (wasPaused != (run.state() == RunState.PAUSED)) {
+      reschedule();
     }
   }
 
-  /** Starts the next run, if none is active. */
-  private void startNext() {
-    if (active != null || handingOver) {
+  /** Ends a run if its data directory was removed or replaced. */
+  private void abandonIfLost(ActiveRun run) {
+    RunRecord record = queue.recordStatus(run.entry());
+    if (record.state() == RunState.LOST) {
+      run.abandon(record.reason());
+    }
+  }
+
+  /** Reads the queue, and tells the directory which runs want nodes. */
+  private void reschedule() {
+    if (handingOver) {
       return;
     }
     try {
-      queue.nextRun().ifPresent(this::start);
+      candidates = queue.candidates(active.values().stream().map(ActiveRun::entry).toList());
     } catch (RuntimeException e) {
       getContext().getLog().warn("the runs under the root cannot be read", e);
+      return;
+    }
+    List<Demand> known = demands.of(candidates);
+    directory.tell(new NodeDirectory.Wanted(known));
+    if (known.size() < candidates.wanting().size()) {
+      getContext().getSelf().tell(Tick.RESCHEDULE);
+    }
+    followSchedule();
+  }
+
+  /** Starts the runs that need a supervisor, and says why others wait. The schedule may be older than the candidates. */
+  private void followSchedule() {
+    if (handingOver) {
+      return;
+    }
+    Set<String> placed = Set.copyOf(schedule.placed());
+    candidates.begun().forEach(this::start);
+    candidates.wanting().stream().filter(entry -> placed.contains(entry.id().value())).forEach(this::start);
+    Map<String, Wait> waits = new HashMap<>(schedule.waits());
+    waits.putAll(candidates.waits());
+    queue.waits().update(waits).forEach(this::announce);
+  }
+
+  /** Adds a wait to the events of its run. The operator is notified only if somebody must act. */
+  private void announce(String id, Wait wait) {
+    RunStatus run = candidates.runs().get(id);
+    if (run == null || (wait.ordinary() && !active.containsKey(run.entry().id()) && run.record().times().changed().isBefore(started))) {
+      return;
+    }
+    RunEntry entry = run.entry();
+    try {
+      RunState state = queue.recordStatus(entry).state();
+      if (wait.ordinary()) {
+        events.addQuietly(entry, queue.directory(entry), RunEvent.Kind.WAITING, Cause.PROGRESS, state, wait.text(), null);
+      } else {
+        events.add(entry, queue.directory(entry), RunEvent.Kind.WAITING, Cause.USER, state, wait.text(), null);
+      }
+    } catch (RuntimeException e) {
+      getContext().getLog().warn("run {} {}, but its directory cannot be used", id, wait.text(), e);
     }
   }
 
+  /** Starts the supervisor of a run, unless it has one. */
   private void start(RunEntry next) {
+    RunId id = next.id();
+    if (active.containsKey(id) || interrupted.contains(id)) {
+      return;
+    }
     RunEntry entry;
     RunSetup setup;
     try {
+      if (queue.recordStatus(next).state().ended()) { // the candidates may be slightly old
+        return;
+      }
       entry = queue.bind(next);
       setup = queue.setup(entry);
     } catch (RuntimeException e) {
       requests.fail(next, e);
+      interrupted.add(id);
+      getContext().getSelf().tell(Tick.RESCHEDULE);
       return;
     }
-    Path data = setup.directory();
-    ActorRef<TrainingSupervisor.Command> supervisor =
-        getContext().spawn(TrainingSupervisor.create(setup, nodes, trainingEvents), "supervisor-" + ++supervisors);
-    getContext().watchWith(supervisor, SupervisorStopped.SUPERVISOR_STOPPED);
-    active = new ActiveRun(entry, data, supervisor, queue, events, operations);
-    getContext().getLog().info("run {} in {} is now the active run", entry.id(), data);
+    demands.forget(id);
+    ActorRef<Command> self = getContext().getSelf();
+    ActorRef<TrainingSupervisor.Command> supervisor = getContext().spawn(
+        TrainingSupervisor.reportingTo(setup, directory.narrow(), event -> self.tell(new FromSupervisor(id, event))),
+        "supervisor-" + ++supervisors);
+    getContext().watchWith(supervisor, new SupervisorStopped(id));
+    active.put(id, new ActiveRun(entry, setup.directory(), supervisor, queue, events, operations));
+    getContext().getLog().info("run {} in {} has a supervisor now", id, setup.directory());
   }
 
-  /**
-   * Starts the next run at once if this one has ended. If only its supervisor has stopped, the next periodic check starts the run again.
-   */
-  private void onSupervisorStopped() {
-    ActiveRun run = active;
-    if (run == null) {
-      return;
-    }
-    getContext().getLog().info("run {}: {}", run.entry().id(), run.ended() ? "the run has ended" : "its supervisor has stopped");
-    active = null;
+  /** Gives the nodes to other runs if this one has ended. If only its supervisor has stopped, the next periodic check starts it again. */
+  private void onSupervisorStopped(ActiveRun run) {
+    RunId id = run.entry().id();
+    getContext().getLog().info("run {}: {}", id, run.ended() ? "the run has ended" : "its supervisor has stopped");
+    queue.waits().report(id.value(), "");
     if (run.ended()) {
       run.failPending();
       queue.finish(run.entry());
-      startNext();
+    } else {
+      interrupted.add(id);
     }
+    reschedule();
+    directory.tell(new NodeDirectory.RunEnded(id.value()));
   }
 }

@@ -70,10 +70,12 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
       case ShardProtocol.Describe(ActorRef<ShardProtocol.Described> replyTo) ->
           replyTo.tell(new ShardProtocol.Described(facts.with(hardware.capacity()), getContext().getSelf()));
       case ShardProtocol.Probe(String root, String nonce, ActorRef<ShardProtocol.Probed> replyTo) ->
-          onFileDispatcher(() -> replyTo.tell(new ShardProtocol.Probed(facts.name(), SharedDirectoryProbe.read(Path.of(root), nonce))));
+          onFileDispatcher(
+              () -> replyTo.tell(new ShardProtocol.Probed(facts.name(), nonce, SharedDirectoryProbe.read(Path.of(root), nonce))));
       case ShardProtocol.TestWriting(String directory, ActorRef<ShardProtocol.WritingTested> replyTo) ->
           onFileDispatcher(
-              () -> replyTo.tell(new ShardProtocol.WritingTested(facts.name(), SharedDirectoryProbe.writingProblem(Path.of(directory)))));
+              () -> replyTo.tell(
+                  new ShardProtocol.WritingTested(facts.name(), directory, SharedDirectoryProbe.writingProblem(Path.of(directory)))));
       case ShardProtocol.AwaitIdle(ActorRef<ShardProtocol.Idle> replyTo) -> {
         idleWaiters.add(replyTo);
         tellIfIdle();

@@ -16,6 +16,7 @@ import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.shard.NodeManager;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Leads a run from the first loop to the last. It starts one epoch after another: after a failure, as often as the retry policy allows, and
@@ -24,9 +25,9 @@ import java.util.List;
  * {@link RunLeader}.
  */
 public final class TrainingSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor.Command> {
-  private final String directory;
+  private final RunSetup setup;
   private final ActorRef<NodeProtocol.Request> nodes;
-  private final ActorRef<TrainingEvent> observer;
+  private final Consumer<TrainingEvent> observer;
   private final TimerScheduler<Command> timers;
   private final ActorRef<JournalActor.Command> journal;
   private final ActorRef<EpochActor.Event> epochEvents;
@@ -39,10 +40,10 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
       TimerScheduler<Command> timers,
       RunSetup setup,
       ActorRef<NodeProtocol.Request> nodes,
-      ActorRef<TrainingEvent> observer) {
+      Consumer<TrainingEvent> observer) {
     super(context);
     context.setLoggerName(TrainingSupervisor.class);
-    this.directory = setup.directory().toString();
+    this.setup = setup;
     this.nodes = nodes;
     this.observer = observer;
     this.timers = timers;
@@ -120,6 +121,11 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
    * @param observer receives all events of the run
    */
   public static Behavior<Command> create(RunSetup setup, ActorRef<NodeProtocol.Request> nodes, ActorRef<TrainingEvent> observer) {
+    return reportingTo(setup, nodes, observer::tell);
+  }
+
+  /** Like {@link #create}. {@code observer} is called by the supervisor, and must not block. */
+  public static Behavior<Command> reportingTo(RunSetup setup, ActorRef<NodeProtocol.Request> nodes, Consumer<TrainingEvent> observer) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new TrainingSupervisor(context, timers, setup, nodes, observer)));
   }
@@ -132,15 +138,15 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
 
   private void perform(Effect effect) {
     switch (effect) {
-      case Effect.Report(TrainingEvent event) -> observer.tell(event);
+      case Effect.Report(TrainingEvent event) -> observer.accept(event);
       case Effect.ToJournal(JournalActor.Command command) -> journal.tell(command);
       case Effect.ToEpoch(EpochActor.Command command) -> epoch.tell(command);
-      case Effect.TestWriting(Failure failure) -> nodes.tell(new NodeProtocol.TestWriting(failure, nodeAnswers));
-      case Effect.ReportWaits(LoopWaits waits) -> nodes.tell(new NodeProtocol.Waited(waits));
+      case Effect.TestWriting(Failure failure) -> nodes.tell(new NodeProtocol.TestWriting(setup.run(), failure, nodeAnswers));
+      case Effect.ReportWaits(LoopWaits waits) -> nodes.tell(new NodeProtocol.Waited(setup.run(), waits));
       case Effect.OpenEpoch(EpochOrder order, List<Member> members) -> openEpoch(order, members);
       case Effect.RecoverAfter(Duration time) -> timers.startSingleTimer(Recover.RECOVER, time);
-      case NodeRequest.RESERVE -> nodes.tell(new NodeProtocol.Reserve(directory, nodeAnswers));
-      case NodeRequest.RELEASE -> nodes.tell(new NodeProtocol.Release());
+      case NodeRequest.RESERVE -> nodes.tell(new NodeProtocol.Reserve(setup.run(), setup.directory().toString(), nodeAnswers));
+      case NodeRequest.RELEASE -> nodes.tell(new NodeProtocol.Release(setup.run()));
     }
   }
 

@@ -7,6 +7,7 @@ import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeProcess;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -63,9 +64,9 @@ class NodeTableTest {
     join("n2", "host2:1", "m2");
     join("n3", "host3:1", "m3");
     nodes.leaveOut("n2", "too slow");
-    assertThat(nodes.problems()).containsExactly("n2 is left out: too slow");
+    assertThat(nodes.problems(Map.of())).containsExactly("n2 is left out: too slow");
     assertThat(nodes.register(List.of("m3", "m4"))).containsExactly("m4");
-    assertThat(nodes.problems()).isEmpty();
+    assertThat(nodes.problems(Map.of())).isEmpty();
     assertThat(nodes.available()).containsOnlyKeys("n3");
     assertThat(nodes.get("n2")).isNull();
   }
@@ -80,24 +81,11 @@ class NodeTableTest {
   }
 
   @Test
-  void shouldNameNodesThatAreNotReserved() {
-    join("n3", "host3:1", "m3");
-    join("n2", "host2:1", "m2");
-    join("n1", "host1:1", "m1");
-    nodes.reserve(Set.of("n2"));
-    assertThat(nodes.unused()).containsExactly("n1", "n3");
-    nodes.release();
-    assertThat(nodes.unused()).containsExactly("n1", "n2", "n3");
-  }
-
-  @Test
   void shouldDismissADrainedNodeOnlyWhenItHoldsNoShards() {
     join("n2", "host2:1", "m2");
-    nodes.reserve(Set.of("n2"));
     nodes.drain("n2");
     assertThat(nodes.available()).isEmpty();
-    assertThat(nodes.drained()).isEmpty();
-    nodes.release();
-    assertThat(nodes.drained()).containsExactly("m2");
+    assertThat(nodes.drained(Set.of("n2"))).isEmpty();
+    assertThat(nodes.drained(Set.of())).containsExactly("m2");
   }
 }

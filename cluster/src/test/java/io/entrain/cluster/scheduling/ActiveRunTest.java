@@ -7,7 +7,6 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.RunView;
-import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunState;
@@ -69,30 +68,9 @@ class ActiveRunTest {
     RunView shown = queue.view(queue.find(entry.id().value()).orElseThrow());
     assertThat(shown.state()).isEqualTo(RunState.FAILED);
     assertThat(shown.progress().reason()).isEqualTo("no space left");
-    assertThat(QueuedRuns.queue(root).nextRun()).as("to be trained by another leading node").isEmpty();
+    assertThat(QueuedRuns.next(QueuedRuns.queue(root))).as("to be trained by another leading node").isEmpty();
     queue.change(entry, RunCommand.RESUME, "");
-    assertThat(queue.nextRun()).map(RunEntry::id).contains(entry.id());
-  }
-
-  @Test
-  void shouldSayInTheNextRunThatItWaitsForAPausedOne() {
-    RunEntry paused = QueuedRuns.submit(root, "1");
-    RunEntry next = QueuedRuns.submit(root, "2");
-    RunQueue queue = QueuedRuns.queue(root);
-    EventFeed events = new EventFeed(null, 0, (_, _) -> {});
-    ActiveRun run =
-        new ActiveRun(
-            paused, root.resolve("1"), kit.<TrainingSupervisor.Command>createTestProbe().ref(), queue, events, operations);
-    queue.change(paused, RunCommand.START, "");
-    queue.change(paused, RunCommand.PAUSE, "");
-    run.onEvent(new TrainingEvent.StateChanged(RunState.PAUSED, "", Cause.USER));
-    String reason = "waits because run " + paused.id() + " in 1 is paused; resume, stop or cancel that run";
-    assertThat(queue.view(next).progress().reason()).isEqualTo(reason);
-    TestProbe<ControlProtocol.Reply> client = kit.createTestProbe();
-    events.answer(new ControlProtocol.GetEvents(next.id().value(), 0, 10, 0, client.ref()), null);
-    assertThat(client.expectMessageClass(ControlProtocol.Events.class).events()).extracting("text").containsExactly(reason);
-    run.onEvent(new TrainingEvent.StateChanged(RunState.RUNNING, "", Cause.USER));
-    assertThat(queue.view(next).progress().reason()).isEmpty();
+    assertThat(QueuedRuns.next(queue)).map(RunEntry::id).contains(entry.id());
   }
 
   @Test

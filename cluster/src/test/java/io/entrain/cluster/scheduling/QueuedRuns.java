@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -26,6 +27,11 @@ final class QueuedRuns {
     return new RunQueue(new SchedulerSettings(root, root, "here", RetryPolicy.DEFAULT, placement, 10, "", Optional.empty(), _ -> false));
   }
 
+  /** The run that gets nodes first. */
+  static Optional<RunEntry> next(RunQueue queue) {
+    return queue.candidates(List.of()).wanting().stream().findFirst();
+  }
+
   /** Submits a run with a new, empty data directory. */
   static RunEntry submit(Path root, String name) {
     try {
@@ -33,8 +39,13 @@ final class QueuedRuns {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    return submit(root, name, name);
+  }
+
+  /** Submits a run for a data directory that exists. */
+  static RunEntry submit(Path root, String directory, String key) {
     RunOptions options = new RunOptions(TrainOptions.ofLoops(8), 0);
-    RunRegistry registry = new RunRegistry(root, new SplittableRandom(name.hashCode()));
-    return registry.submit(new RunRequest(new SubmitKey(name), name, options), 0, Instant.now()).entry();
+    RunRegistry registry = new RunRegistry(root, new SplittableRandom(key.hashCode()));
+    return registry.submit(new RunRequest(new SubmitKey(key), directory, options), 0, Instant.now()).entry();
   }
 }

@@ -3,14 +3,15 @@ package io.entrain.cluster.scheduling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.cluster.placement.Wait;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.SubmittedRun;
-import io.entrain.training.StartingPoint;
-import io.entrain.training.TaskChoice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,24 +24,54 @@ class RunQueueTest {
     RunEntry first = QueuedRuns.submit(root, "1");
     RunEntry second = QueuedRuns.submit(root, "2");
     RunQueue queue = QueuedRuns.queue(root);
-    assertThat(queue.nextRun()).contains(first);
+    assertThat(QueuedRuns.next(queue)).contains(first);
     queue.postpone(first);
-    assertThat(queue.nextRun()).contains(second);
+    assertThat(QueuedRuns.next(queue)).contains(second);
   }
 
-  /** Only one run may be active, and another process may be training this one. */
+  /** Another process may be training it. */
   @Test
-  void shouldSelectNoRunWhenTheActiveRunCannotBeStarted() {
+  void shouldKeepTheDirectoryOfAnActiveRunThatCannotBeStarted() {
     RunEntry first = QueuedRuns.submit(root, "1");
-    QueuedRuns.submit(root, "2");
+    QueuedRuns.submit(root, "1", "again");
+    RunEntry other = QueuedRuns.submit(root, "2");
     RunQueue queue = QueuedRuns.queue(root);
-    try (SubmittedRun run = new SubmittedRun(queue.directory(first), first, "here", _ -> false, _ -> {})) {
-      run.beginEpoch();
-      run.begin(StartingPoint.beginning(1), TaskChoice.inTurn(1));
-    }
-    assertThat(queue.nextRun()).contains(first);
+    queue.change(first, RunCommand.START, "");
     queue.postpone(first);
-    assertThat(queue.nextRun()).isEmpty();
+    assertThat(queue.candidates(List.of()).wanting()).containsExactly(other);
+  }
+
+  @Test
+  void shouldTrainTheRunsOfADirectoryOneAfterTheOther() {
+    RunEntry first = QueuedRuns.submit(root, "1");
+    RunEntry again = QueuedRuns.submit(root, "1", "again");
+    RunEntry other = QueuedRuns.submit(root, "2");
+    RunQueue queue = QueuedRuns.queue(root);
+    assertThat(queue.candidates(List.of()).wanting()).containsExactly(first, other);
+    queue.prioritise(again, 1, "");
+    Candidates candidates = queue.candidates(List.of(first));
+    assertThat(candidates.wanting()).as("the first run has its supervisor").containsExactly(first, other);
+    assertThat(candidates.waits())
+        .containsExactly(Map.entry(again.id().value(), new Wait("waits for the end of run " + first.id() + ", which also trains 1", true)));
+  }
+
+  @Test
+  void shouldLetAPausedRunDelayOnlyTheRunsOfItsDirectory() {
+    RunEntry paused = QueuedRuns.submit(root, "1");
+    RunEntry again = QueuedRuns.submit(root, "1", "again");
+    RunEntry other = QueuedRuns.submit(root, "2");
+    RunQueue queue = QueuedRuns.queue(root);
+    try (SubmittedRun run = new SubmittedRun(queue.directory(paused), paused, "here", _ -> false, _ -> {})) {
+      run.beginEpoch();
+      run.change(RunCommand.START, "");
+      run.change(RunCommand.PAUSE, "");
+    }
+    Candidates candidates = queue.candidates(List.of());
+    assertThat(candidates.wanting()).containsExactly(other);
+    assertThat(candidates.begun()).extracting(RunEntry::id).containsExactly(paused.id());
+    queue.waits().update(candidates.waits());
+    String reason = "waits because run " + paused.id() + " in 1 is paused; resume, stop or cancel that run";
+    assertThat(queue.view(again)).extracting("progress.reason", "sharing.waitingFor").containsOnly(reason);
   }
 
   @Test
@@ -49,11 +80,11 @@ class RunQueueTest {
     RunEntry second = QueuedRuns.submit(root, "2");
     RunQueue queue = QueuedRuns.queue(root);
     queue.finish(first);
-    assertThat(queue.nextRun()).contains(second);
+    assertThat(QueuedRuns.next(queue)).contains(second);
     queue.change(second, RunCommand.STOP, "");
     queue.finish(second);
     queue.change(second, RunCommand.RESUME, "");
-    assertThat(queue.nextRun().map(RunEntry::id)).contains(second.id());
+    assertThat(QueuedRuns.next(queue).map(RunEntry::id)).contains(second.id());
   }
 
   @Test
@@ -63,7 +94,7 @@ class RunQueueTest {
     RunQueue queue = QueuedRuns.queue(root);
     queue.change(first, RunCommand.STOP, "");
     queue.change(first, RunCommand.RESUME, "");
-    assertThat(queue.nextRun().map(RunEntry::id)).contains(first.id());
+    assertThat(QueuedRuns.next(queue).map(RunEntry::id)).contains(first.id());
   }
 
   @Test
@@ -72,7 +103,7 @@ class RunQueueTest {
     RunEntry second = QueuedRuns.submit(root, "2");
     RunQueue queue = QueuedRuns.queue(root);
     queue.prioritise(second, 1, "");
-    assertThat(queue.nextRun().map(RunEntry::id)).contains(second.id());
+    assertThat(QueuedRuns.next(queue).map(RunEntry::id)).contains(second.id());
     queue.change(first, RunCommand.STOP, "");
     assertThatThrownBy(() -> queue.prioritise(first, 2, "")).hasMessageContaining("the run is stopped; only a queued run can be moved");
   }
@@ -82,12 +113,12 @@ class RunQueueTest {
     RunEntry entry = QueuedRuns.submit(root, "1");
     RunQueue queue = QueuedRuns.queue(root);
     Files.move(root.resolve("1"), root.resolve("moved"));
-    assertThat(queue.nextRun()).isEmpty();
+    assertThat(QueuedRuns.next(queue)).isEmpty();
     Files.move(root.resolve("moved"), root.resolve("1"));
-    assertThat(queue.nextRun()).as("nobody has resumed it").isEmpty();
+    assertThat(QueuedRuns.next(queue)).as("nobody has resumed it").isEmpty();
     RunEntry lost = queue.find(entry.id().value()).orElseThrow();
     assertThatThrownBy(() -> queue.change(lost, RunCommand.STOP, "")).hasMessageContaining("cannot stop a run that is lost");
     queue.change(lost, RunCommand.RESUME, "");
-    assertThat(queue.nextRun().map(RunEntry::id)).contains(entry.id());
+    assertThat(QueuedRuns.next(queue).map(RunEntry::id)).contains(entry.id());
   }
 }

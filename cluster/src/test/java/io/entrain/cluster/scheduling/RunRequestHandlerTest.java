@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ class RunRequestHandlerTest {
   Path root;
 
   private RunRequestHandler handler;
+  private int nodes = 1;
 
   @BeforeEach
   void createDirectories() throws IOException {
@@ -48,7 +50,7 @@ class RunRequestHandlerTest {
   }
 
   private ControlProtocol.Reply ask(Function<ActorRef<ControlProtocol.Reply>, ControlProtocol.Request> request) {
-    handler.answer(request.apply(client.getRef()), null);
+    handler.answer(request.apply(client.getRef()), Map.of(), nodes);
     return client.receiveMessage();
   }
 
@@ -81,7 +83,7 @@ class RunRequestHandlerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"key, other, CONFLICT", "new, ../data, INVALID"})
+  @CsvSource({"key, other, CONFLICT", "new, ../data, INVALID", "new, none, INVALID"})
   void shouldRefuseASubmission(String key, String directory, Reason reason) {
     submitted();
     assertRefused(submit(key, directory), reason);
@@ -118,7 +120,7 @@ class RunRequestHandlerTest {
     earlier.begin("key", OperationKind.STOP, new RunId(run.id()), run.times().submitted());
     OperationLog operations = new OperationLog("test", 10, earlier.pending(), _ -> {});
     handler = new RunRequestHandler(QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}), operations);
-    handler.continueOperations(null);
+    handler.continueOperations(Map.of());
     assertThat(state(run.id())).isEqualTo(RunState.STOPPED);
     assertThat(operations.pending()).isEmpty();
   }
@@ -139,6 +141,14 @@ class RunRequestHandlerTest {
     ControlProtocol.Submitted again = submitAs("bob", 1);
     assertThat(again.created()).isFalse();
     assertThat(again.run().sharing()).extracting("owner", "nodes").containsExactly("ada", 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 0, 2, true", "200, 1, 2, false", "200, 0, 1, false", "20000, 0, 2, false"})
+  void shouldAdviseOneNodeForASmallNetwork(int neurons, int asked, int available, boolean advised) throws IOException {
+    Files.writeString(root.resolve("data/entrain.conf"), "seed = 1\nNcells = " + neurons + "\n");
+    nodes = available;
+    assertThat(submitAs("ada", asked).run().sharing().advice().contains("faster on one node")).isEqualTo(advised);
   }
 
   @Test

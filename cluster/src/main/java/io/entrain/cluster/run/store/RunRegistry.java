@@ -71,17 +71,7 @@ public final class RunRegistry {
    * @param problems messages about files that cannot be read, or only from an older copy. Runs that cannot be read at all are missing in
    *        {@code runs}
    */
-  public record Overview(List<RunStatus> runs, List<String> problems) {
-    /** The active run; its supervisor may be lost. If there are several, the first one in the queue. */
-    public Optional<RunStatus> active() {
-      return runs.stream().filter(run -> run.record().state().active()).findFirst();
-    }
-
-    /** The queued runs, the next one first. */
-    public List<RunStatus> queued() {
-      return runs.stream().filter(run -> run.record().state() == RunState.QUEUED).toList();
-    }
-  }
+  public record Overview(List<RunStatus> runs, List<String> problems) {}
 
   /** The index, for changes to the queue. */
   public RunIndex index() {

@@ -47,8 +47,7 @@ class RunRegistryTest {
   void shouldQueueASubmittedRun() {
     RunEntry entry = registry.submit(request("key", 10), 0, NOON).entry();
 
-    assertThat(registry.overview().queued()).containsExactly(new RunStatus(entry, entry.queued()));
-    assertThat(registry.overview().active()).isEmpty();
+    assertThat(registry.overview().runs()).containsExactly(new RunStatus(entry, entry.queued()));
   }
 
   @Test
@@ -69,8 +68,8 @@ class RunRegistryTest {
 
     RunRegistry.Overview overview = new RunRegistry(root, new SplittableRandom(2)).overview();
 
-    assertThat(overview.active().map(RunStatus::entry)).contains(first);
-    assertThat(overview.queued()).extracting(RunStatus::entry).containsExactly(second);
+    assertThat(overview.runs()).extracting(RunStatus::entry).containsExactly(first, second);
+    assertThat(overview.runs()).extracting(run -> run.record().state()).containsExactly(RunState.RUNNING, RunState.QUEUED);
   }
 
   @Test
@@ -112,7 +111,7 @@ class RunRegistryTest {
 
     registry.recordFailure(entry, "no space left", NOON);
 
-    assertThat(registry.overview().active()).isEmpty();
+    assertThat(only().state()).isEqualTo(RunState.FAILED);
     assertThat(registry.record(entry, _ -> {})).extracting(RunRecord::state, RunRecord::reason)
         .containsExactly(RunState.FAILED, "no space left");
   }
@@ -143,7 +142,6 @@ class RunRegistryTest {
 
     assertThat(only().state()).isEqualTo(RunState.LOST);
     assertThat(only().reason()).startsWith(root.resolve("data") + " no longer holds the experiment");
-    assertThat(registry.overview().active()).isEmpty();
   }
 
   @Test
@@ -240,14 +238,15 @@ class RunRegistryTest {
   @Test
   void shouldContinueARunOfAnEarlierRelease() throws IOException {
     RunEntry entry = submitAsEarlierReleasesDid();
-    assertThat(registry.overview().queued()).extracting(RunStatus::entry).containsExactly(entry);
+    assertThat(registry.overview().runs()).containsExactly(new RunStatus(entry, entry.queued()));
     save(entry, RunCommand.START, NOON);
-    assertThat(registry.overview().active()).isPresent();
+    assertThat(only().state()).isEqualTo(RunState.RUNNING);
 
     RunEntry bound = registry.bind(entry);
 
     assertThat(bound.request().experiment().isIn(root.resolve("data"))).isTrue();
-    assertThat(registry.overview().active().map(RunStatus::entry)).contains(bound);
+    assertThat(registry.overview().runs()).extracting(RunStatus::entry).containsExactly(bound);
+    assertThat(only().state()).isEqualTo(RunState.RUNNING);
   }
 
   @Test

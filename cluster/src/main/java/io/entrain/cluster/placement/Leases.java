@@ -1,0 +1,139 @@
+package io.entrain.cluster.placement;
+
+import io.entrain.cluster.placement.Lease.Phase;
+import io.entrain.cluster.placement.NodePlan.Need;
+import io.entrain.cluster.protocol.NodeFacts;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The leases of all runs that have a supervisor. Not thread-safe. */
+final class Leases {
+  /** What is known about the nodes while no run uses them. It belongs to no run. */
+  private final Lease root = new Lease("");
+  private final Map<String, Lease> byRun = new LinkedHashMap<>(Map.of(root.run, root));
+
+  /** The lease of a run. A new one knows the nodes that others cannot use, so the run does not wait for them again. */
+  Lease open(String run) {
+    Lease lease = byRun.get(run);
+    if (lease == null) {
+      lease = new Lease(run);
+      lease.excluded.putAll(excluded());
+      byRun.put(run, lease);
+    }
+    return lease;
+  }
+
+  Optional<Lease> find(String run) {
+    return Optional.ofNullable(byRun.get(run));
+  }
+
+  /** A run holds no nodes any more, and does not ask for them. */
+  void release(Lease lease) {
+    if (lease.phase != Phase.IDLE) {
+      root.excluded.clear();
+      root.excluded.putAll(lease.excluded);
+    }
+    lease.phase = Phase.IDLE;
+    lease.held.clear();
+  }
+
+  void remove(String run) {
+    byRun.remove(run);
+  }
+
+  List<Lease> all() {
+    return List.copyOf(byRun.values());
+  }
+
+  List<Lease> in(Phase phase) {
+    return byRun.values().stream().filter(lease -> lease.phase == phase).toList();
+  }
+
+  /** The leases for which the nodes are tested: those of the runs that have nodes or ask for them, or else that of the root. */
+  List<Lease> tested() {
+    List<Lease> used = byRun.values().stream().filter(lease -> lease.phase != Phase.IDLE && lease.phase != Phase.QUEUED).toList();
+    return used.isEmpty() ? List.of(root) : used;
+  }
+
+  /** Forgets what was wrong with nodes that are not known any more. */
+  void retainNodes(Predicate<String> known) {
+    for (Lease lease : byRun.values()) {
+      lease.excluded.keySet().removeIf(known.negate());
+      lease.silent.removeIf(known.negate());
+      lease.joined.removeIf(known.negate());
+    }
+  }
+
+  /** Why nodes cannot use the directory of some run, by their names. */
+  Map<String, String> excluded() {
+    Map<String, String> excluded = new TreeMap<>();
+    tested().forEach(lease -> excluded.putAll(lease.excluded));
+    return excluded;
+  }
+
+  /** The nodes that hold shards. */
+  Set<String> held() {
+    return byRun.values().stream().flatMap(lease -> lease.held.stream()).collect(Collectors.toSet());
+  }
+
+  Optional<Lease> holderOf(String node) {
+    return byRun.values().stream().filter(lease -> lease.held.contains(node)).findFirst();
+  }
+
+  /** Ids of the runs that hold some of these nodes. */
+  List<String> holdersOf(Collection<String> nodes) {
+    return byRun.values().stream().filter(lease -> !Collections.disjoint(lease.held, nodes)).map(lease -> lease.run).toList();
+  }
+
+  /**
+   * What runs need of the available nodes, of which they prefer the fastest. A run without a lease is not placed on a node that another run
+   * cannot use, because one queued run after the other would be started for that node.
+   */
+  List<Need> needs(Collection<Demand> demands, List<NodeFacts> available) {
+    List<Lease> tested = tested();
+    Predicate<String> trusted = node -> tested.stream().allMatch(lease -> lease.canUse(node));
+    Map<Footprint, Map<String, Integer>> rooms = new HashMap<>();
+    return demands.stream().map(demand -> {
+      Lease lease = byRun.get(demand.run());
+      Map<String, Integer> room = lease == null
+          ? rooms.computeIfAbsent(demand.footprint(), footprint -> room(available, footprint, trusted))
+          : room(available, demand.footprint(), lease::canUse);
+      return new Need(demand.run(), demand.nodes(), demand.footprint().neurons(), room);
+    }).toList();
+  }
+
+  private static Map<String, Integer> room(List<NodeFacts> available, Footprint footprint, Predicate<String> usable) {
+    Map<String, Integer> room = new LinkedHashMap<>();
+    available.stream()
+        .filter(node -> usable.test(node.name()))
+        .sorted(Comparator.comparingLong(node -> -node.capacity().speed(footprint.gpusPossible())))
+        .forEachOrdered(node -> room.put(node.name(), footprint.fitting(node)));
+    return room;
+  }
+
+  /** Which runs are placed, and why others wait. If the cluster has fewer than {@code minNodes}, the probe of a run says so instead. */
+  Schedule schedule(NodePlan plan, int available, int minNodes) {
+    Map<String, Wait> waits = plan.waits();
+    List<String> placed = plan.placed();
+    for (Lease lease : byRun.values()) {
+      List<String> holders = lease.isWaiting() ? holdersOf(plan.nodesOf(lease.run)) : List.of();
+      if (!holders.isEmpty()) {
+        waits.put(lease.run, new Wait("waits for a checkpoint of " + NodePlan.named(holders) + ", after which its nodes are free", true));
+      }
+    }
+    if (available < minNodes) {
+      waits.keySet().removeIf(run -> placed.contains(run) || byRun.containsKey(run));
+    }
+    return new Schedule(placed, waits, available);
+  }
+}
