@@ -97,7 +97,7 @@ class Cluster:
             body["nodes"] = nodes
         run = self.request("POST", "runs", body, key)
         if run.get("advice"):
-            warn(run["advice"].replace("--nodes ", "nodes="))
+            warn(run["advice"] + "; next time, add nodes=1")
         return Run(self, run["id"])
 
     def run(self, name: str) -> "Run":

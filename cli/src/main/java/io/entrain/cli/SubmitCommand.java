@@ -108,7 +108,7 @@ final class SubmitCommand extends ClientCommand {
     }
     out().flush();
     if (!run.path("advice").asText().isEmpty()) {
-      screen(json()).notice(run.path("advice").asText());
+      screen(json()).notice(run.path("advice").asText() + "; next time, add --nodes 1");
     }
     return wait ? follow(client, id, 0) : ExitCode.OK;
   }

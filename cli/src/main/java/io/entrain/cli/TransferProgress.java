@@ -19,7 +19,7 @@ final class TransferProgress implements TransferListener, AutoCloseable {
 
   @Override
   public void advanced(String phase, long done, long total) {
-    lines.advanced(phase + " (MiB)", done >> 20, total >> 20);
+    lines.advanced(total >> 20 > 1 ? phase + " (MiB)" : phase, done >> 20, total >> 20);
     begun = true;
   }
 
