@@ -57,11 +57,16 @@ final class Api {
    * @param initTasks number of tasks for which the nodes first initialise the directory; 0: it is already initialised
    */
   String submit(String key, String directory, int loops, int checkpointLoops, int initTasks) {
+    return submit(key, directory, loops, checkpointLoops, initTasks, "");
+  }
+
+  /** Submits a run. {@code fields}: further fields of the request, each followed by a comma. */
+  String submit(String key, String directory, int loops, int checkpointLoops, int initTasks, String fields) {
     String body =
         """
-        {"directory": "%s",
+        {"directory": "%s", %s
          "settings": {"loops": %d, "checkpoint_loops": %d, "checkpoint_seconds": 3600, "init_tasks": %d}}""".formatted(
-            directory, loops, checkpointLoops, initTasks);
+            directory, fields, loops, checkpointLoops, initTasks);
     Answer answer = post("/api/v1/runs", key, body);
     assertThat(answer.status()).as("%s", answer.body()).isIn(200, 201);
     return answer.body().findValue("id").asText();

@@ -212,14 +212,28 @@ final class ProcessCluster implements AutoCloseable {
     return "test" + test + "/" + name;
   }
 
-  /** Submits a run in a directory of this test. Always uses the same idempotency key. */
+  /** Submits a run in a directory of this test. Always uses the same idempotency key for a directory. */
   String submit(String name, int loops, int checkpointLoops) {
     return submit(name, loops, checkpointLoops, 0);
   }
 
   /** Submits a run whose directory the nodes initialise for {@code initTasks} tasks; 0: it is already initialised. */
   String submit(String name, int loops, int checkpointLoops, int initTasks) {
-    return api.submit("test-" + test, directory(name), loops, checkpointLoops, initTasks);
+    return api.submit(directory(name), directory(name), loops, checkpointLoops, initTasks);
+  }
+
+  /** Submits a run with a priority and a fixed number of nodes (0: none), whose directory the nodes initialise. */
+  String submitOn(int nodeCount, int priority, String name, int loops) throws IOException {
+    writeParameters(name);
+    return api.submit(directory(name), directory(name), loops, 5, 1, "\"nodes\": %d, \"priority\": %d,".formatted(nodeCount, priority));
+  }
+
+  /** Waits until a run holds shards on exactly {@code count} nodes. */
+  void awaitNodesOf(String run, int count) {
+    Patience.await(count + " nodes of " + run).untilAsserted(
+        () -> assertThat(api.get("/api/v1/nodes").body().path("nodes"))
+            .filteredOn(node -> node.path("run").asText().equals(run) && !node.path("shards").isEmpty())
+            .hasSize(count));
   }
 
   Api api() {

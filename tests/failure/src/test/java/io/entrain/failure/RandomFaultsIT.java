@@ -1,11 +1,15 @@
 package io.entrain.failure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -16,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token,
- * a read-only directory or too little memory try to join. Run it manually with
+ * a read-only directory or too little memory try to join. One run lasts for the whole test, and shares the nodes with short runs of
+ * different sizes and priorities. Run it manually with
  * {@code mvn verify -Dtest=none -Dit.test=RandomFaultsIT -Dentrain.soak.minutes=30}.
  */
 @EnabledIfSystemProperty(named = "entrain.soak.minutes", matches = "\\d+")
@@ -32,6 +37,9 @@ class RandomFaultsIT {
         args { group = 8 }
       }
       """;
+
+  private static final int SHORT_LOOPS = 40;
+  private static final int SHORT_RUNS_AT_ONCE = 3;
 
   @TempDir
   Path folder;
@@ -49,7 +57,15 @@ class RandomFaultsIT {
       String run = cluster.submit("data", 1_000_000, 20);
       cluster.enableRestarts();
       int faults = 0;
+      int submitted = 0;
+      Map<String, String> shortRuns = new HashMap<>();
       while (Instant.now().isBefore(end)) {
+        shortRuns.entrySet().removeIf(other -> hasEndedLikeReference(cluster, other.getKey(), other.getValue()));
+        for (int count = random.nextInt(SHORT_RUNS_AT_ONCE + 1); shortRuns.size() < count;) {
+          String name = "short" + ++submitted;
+          int nodes = random.nextInt(4); // a run of all nodes can start only ahead of the long one
+          shortRuns.put(cluster.submitOn(nodes, nodes == 3 ? 1 : random.nextInt(2), name, SHORT_LOOPS), name);
+        }
         LockSupport.parkNanos(Duration.ofMillis(random.nextInt(500, 15_000)).toNanos());
         injectFault(cluster, random, folder);
         faults++;
@@ -59,9 +75,23 @@ class RandomFaultsIT {
       }
       cluster.awaitNodes(3);
       JsonNode view = cluster.assertStoppedLikeReference(run, "data");
-      print("%d faults, %d recoveries, %d loops".formatted(faults, view.path("recoveries").asInt(), view.path("completed_loop").asInt()));
+      shortRuns.forEach((other, name) -> cluster.assertCompletedLikeReference(other, name, SHORT_LOOPS));
+      print(
+          "%d faults, %d recoveries, %d loops, %d short runs"
+              .formatted(faults, view.path("recoveries").asInt(), view.path("completed_loop").asInt(), submitted));
       resources.assertLevel();
     }
+  }
+
+  /** Whether a short run has ended. It must then be complete, and equal to the reference. */
+  private static boolean hasEndedLikeReference(ProcessCluster cluster, String run, String name) {
+    JsonNode view = cluster.api().run(run);
+    if (List.of("queued", "running", "recovering").contains(view.path("state").asText())) {
+      return false;
+    }
+    assertThat(view.path("state").asText()).as("%s", view).isEqualTo("completed");
+    cluster.assertLikeReference(view, name, SHORT_LOOPS);
+    return true;
   }
 
   private static void injectFault(ProcessCluster cluster, RandomGenerator random, Path folder) {
