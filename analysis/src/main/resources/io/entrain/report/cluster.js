@@ -26,11 +26,18 @@ const timeLeft = ({ state, last_loop, completed_loop, last_loop_result }) => sta
   && completed_loop < last_loop
   && html`<br /><span class="soft">${duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds)} left</span>`;
 
+/** Who submitted a run, and who stopped or cancelled it. Nothing if no personal token was used. */
+const people = ({ owner, changed_by, state }) => {
+  const ended = (state === "cancelled" || state === "stopped") && (owner || changed_by);
+  const text = [owner && `submitted by ${owner}`, ended && `${state} ${changed_by ? "by " + changed_by : "with the cluster's token"}`];
+  return text.some(Boolean) && html`<br /><span class="soft">${text.filter(Boolean).join(", ")}</span>`;
+};
+
 const RunTable = ({ runs, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
     columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true },
     { name: "loops" }, { name: "correlation", number: true }, { name: "recoveries", number: true }, { name: "", plain: true }]}
     rows=${runs.map(run => [
-      html`<button onClick=${() => choose(run.id)}>${run.directory}</button>`,
+      html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${people(run)}`,
       html`${run.state}${run.reason && html`<br /><span class="soft">${run.reason}</span>`}`,
       html`${run.last_loop ? html`<progress max=${run.last_loop} value=${run.completed_loop}></progress> ` : ""}
         ${run.completed_loop}${run.last_loop ? " of " + run.last_loop : ""}${timeLeft(run)}`,
@@ -50,14 +57,15 @@ const OtherNodes = ({ nodes }) => {
     html`<a href=${node.api}>${node.name}</a> `)}</p>`;
 };
 
-const Nodes = ({ nodes, drain }) => {
+const Nodes = ({ nodes, runs, drain }) => {
   const gpus = nodes.some(node => node.used_gpus);
   return html`<h2>Nodes</h2>
   <${Table} columns=${[{ name: "node", plain: true }, { name: "status" }, { name: "threads", number: true },
-    ...(gpus ? [{ name: "GPUs", number: true }] : []), { name: "neurons of the active run" }, { name: "the others wait for it", number: true },
+    ...(gpus ? [{ name: "GPUs", number: true }] : []), { name: "run" }, { name: "neurons" }, { name: "the others wait for it", number: true },
     { name: "", plain: true }]}
     rows=${nodes.map(node => [node.name + (node.supervises ? " (leads)" : ""), node.status, node.threads,
-      ...(gpus ? [node.used_gpus ?? 0] : []), node.shards.join(", ").replaceAll("-", " to "), percent(node.waited_for),
+      ...(gpus ? [node.used_gpus ?? 0] : []), runs.find(run => run.id === node.run)?.directory ?? "",
+      node.shards.join(", ").replaceAll("-", " to "), percent(node.waited_for),
       node.status === "up" && nodes.length > 1 && html`<button class="action" onClick=${() => drain(node)}>drain</button>`])} />`;
 };
 
@@ -172,5 +180,5 @@ const Overview = ({ close }) => {
   const drain = node => post(`/api/v1/nodes/${encodeURIComponent(node.name)}`, node.name, "drain");
   return html`<${Problem} text=${problem || answer} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
     <${Warnings} nodes=${nodes} problems=${problems} /><${Runs} runs=${runs} chosen=${chosen} choose=${choose} command=${command} />
-    <${Nodes} nodes=${nodes} drain=${drain} /><${Logs} />${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
+    <${Nodes} nodes=${nodes} runs=${runs} drain=${drain} /><${Logs} />${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
 };

@@ -98,6 +98,20 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldSayWhoSubmittedAndWhoCancelledARun() throws IOException, InterruptedException {
+    Path anna = folder.resolve("anna");
+    Path ben = folder.resolve("ben");
+    CommandRun.succeed("access", "anna", "--token", token, "--save", anna);
+    CommandRun.succeed("access", "ben", "--all", "--token", token, "--save", ben);
+    CommandRun.succeed("submit", "data", "-n", MANY, "--address", address, "--token", anna);
+    try (Browser page = open(address, "submitted by anna")) {
+      CommandRun.succeed("cancel", "--address", address, "--token", ben);
+      page.awaitText("submitted by anna, cancelled by ben");
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldShowTheResultsOfTheChosenRun() throws IOException, InterruptedException {
     run("submit", "data", "-n", 3, "--wait");
     try (Browser page = open(address, "3 of 3")) {
