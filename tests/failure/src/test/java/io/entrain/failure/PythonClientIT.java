@@ -52,7 +52,7 @@ class PythonClientIT {
     Process process = start(PROGRAM, cluster.apiAddress(), ProcessCluster.TOKEN.toString(), directory, String.valueOf(LOOPS));
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
-    cluster.assertCompletedLikeReference(output.strip(), "data", LOOPS);
+    cluster.assertCompletedLikeReference(output.lines().toList().getLast(), "data", LOOPS);
   }
 
   private static Process start(String program, String... arguments) throws IOException {
