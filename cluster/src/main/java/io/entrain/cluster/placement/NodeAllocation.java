@@ -373,7 +373,8 @@ final class NodeAllocation<M> {
       List<String> lost = available.stream().filter(node -> lease.held.contains(node) && !planned.contains(node)).toList();
       if (!lost.isEmpty() && demands.containsKey(lease.run)) {
         List<String> takers = lost.stream().flatMap(node -> plan.ownerOf(node).stream()).distinct().toList();
-        change(lease, "it gives up " + String.join(", ", lost) + (takers.isEmpty() ? "" : " for " + NodePlan.named(takers)), Cause.PROGRESS);
+        change(
+            lease, "it gives up " + String.join(", ", lost) + (takers.isEmpty() ? "" : " for " + NodePlan.named(takers)), Cause.PROGRESS);
       }
     }
     leases.in(Phase.QUEUED).stream().filter(this::isFree).forEach(this::ask);

@@ -40,7 +40,8 @@ public final class ControlProtocol {
    * @param nodes fixed number of nodes; 0: the run takes the free nodes, and gives some up when other runs wait
    * @param requester becomes the owner of the run
    */
-  public record Submit(String key, String directory, RunOptions settings, int priority, int nodes, Requester requester,
+  public record Submit(
+      String key, String directory, RunOptions settings, int priority, int nodes, Requester requester,
       ActorRef<Reply> replyTo) implements Request {
     /** A run without a fixed number of nodes, submitted with the cluster's token. */
     public Submit(String key, String directory, RunOptions settings, int priority, ActorRef<Reply> replyTo) {

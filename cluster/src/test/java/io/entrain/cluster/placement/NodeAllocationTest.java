@@ -132,7 +132,8 @@ class NodeAllocationTest {
     assertThat(answers(allocation.writingTested("n2", "/data", "cannot write to /data: read-only"))).containsExactly(
         new NodeProtocol.Noticed("n2 is left out: it cannot write to /data: read-only", Cause.DISK),
         new NodeProtocol.Changed("n2 is left out: it cannot write to /data: read-only", Cause.DISK));
-    assertThat(allocation.nodes().problems(allocation.leases().excluded())).containsExactly("n2 is left out: it cannot write to /data: read-only");
+    assertThat(allocation.nodes().problems(allocation.leases().excluded()))
+        .containsExactly("n2 is left out: it cannot write to /data: read-only");
   }
 
   @Test
