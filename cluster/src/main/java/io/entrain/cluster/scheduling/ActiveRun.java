@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A run that has a supervisor: turns the events of its supervisor into events and results of operations for users. Used only by {@link RunScheduler}.
+ * A run that has a supervisor: turns its events into events and results of operations for users. Used only by {@link RunScheduler}.
  */
 final class ActiveRun {
   private static final Logger LOG = LoggerFactory.getLogger(ActiveRun.class);

@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The runs that may be trained now. The runs of one data directory are trained one after the other, and paused or stopping runs want no nodes.
+ * The runs that may be trained now. The runs of one data directory are trained one after the other. Paused and stopping runs want
+ * no nodes.
  *
  * @param wanting the runs that want nodes, in the order of the queue
  * @param begun the runs that need a supervisor even without nodes, because they are active
