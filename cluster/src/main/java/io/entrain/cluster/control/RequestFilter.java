@@ -16,11 +16,14 @@ import akka.http.scaladsl.model.ErrorInfo;
 import akka.http.scaladsl.model.StatusCode;
 import akka.http.scaladsl.settings.ServerSettings;
 import akka.stream.javadsl.Sink;
+import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.Route.Access;
 import io.entrain.cluster.control.Route.Body;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
+import io.entrain.cluster.transfer.Parts;
 import io.entrain.files.SafeText;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -79,34 +82,32 @@ final class RequestFilter {
   private CompletionStage<HttpResponse> admit(HttpRequest request, Runnable onAuthenticated) {
     String path = request.getUri().getPathString();
     boolean open = routes.stream().anyMatch(route -> route.access() == Access.ANYBODY && route.template().equals(path));
-    Caller caller = ANYBODY;
-    if (!open) {
-      requireHost(request);
-      caller = caller(request);
-      onAuthenticated.run();
-    }
+    Caller caller = open ? ANYBODY : authenticate(request, onAuthenticated);
     Route.Match match = Route.find(routes, request.method(), path);
-    if (match.route().changes() && caller.level() != Level.COMMAND) {
+    if (match.route().changes() && caller.level() == Level.READ) {
       audit.refused(remote(request) + " " + caller.name(), description(request), FORBIDDEN);
       throw Problem.of(FORBIDDEN, caller.name() + " may read, but not change anything");
     }
     Map<String, String> query = ApiRequest.query(request, match.route());
     CompletionStage<HttpResponse> response =
         body(request, match.route())
-            .thenCompose(body -> match.route().handler().handle(new ApiRequest(request, match.values(), query, body)));
-    if (match.route().changes()) {
-      String name = caller.name();
+            .thenCompose(body -> match.route().handler().handle(new ApiRequest(request, caller, match.values(), query, body)));
+    if (match.route().changes() && match.route().body() != Body.PART) {
       return response.whenComplete(
           (answer, failure) -> audit.changed(
-              remote(request), name, description(request), failure == null ? answer.status().intValue() : problem(failure).status()));
+              remote(request), caller.name(), description(request),
+              failure == null ? answer.status().intValue() : problem(failure).status()));
     }
     return open ? response.thenApply(answer -> answer.addHeader(CLOSE)) : response;
   }
 
   /** Who sends a request. Others do not learn which paths exist. */
-  private Caller caller(HttpRequest request) {
+  private Caller authenticate(HttpRequest request, Runnable onAuthenticated) {
+    requireHost(request);
     try {
-      return authentication.caller(request);
+      Caller caller = authentication.caller(request);
+      onAuthenticated.run();
+      return caller;
     } catch (Problem e) {
       throw unauthenticated(request, e);
     }
@@ -127,19 +128,20 @@ final class RequestFilter {
 
   private CompletionStage<byte[]> body(HttpRequest request, Route route) {
     RequestEntity entity = request.entity();
-    int limit = setup.limits().bodyBytes();
+    int limit = route.body().isLong() ? Parts.BYTES : setup.limits().bodyBytes();
+    Duration time = route.body().isLong() ? Limits.LONG_BODY : setup.limits().body();
     if (entity.getContentLengthOption().orElse(0) > limit) {
       throw tooLong(limit);
     }
     boolean json = entity.getContentType().mediaType().toString().equals("application/json");
-    if (route.body() == Body.JSON && !json) {
+    if (route.body().isJson() && !json) {
       String received =
           entity.isKnownEmpty() ? "there is no body" : "Content-Type is " + SafeText.ascii(entity.getContentType().toString());
       throw Problem.of(415, received + ": must be application/json").with("Accept", "application/json").andClose();
     }
-    return entity.toStrict(setup.limits().body().toMillis(), limit, system).handle((strict, failure) -> {
+    return entity.withSizeLimit(limit).toStrict(time.toMillis(), limit, system).handle((strict, failure) -> {
       if (failure != null) {
-        throw bodyProblem(failure, limit);
+        throw bodyProblem(failure, limit, time);
       }
       if (route.body() == Body.NONE && !strict.getData().isEmpty()) {
         throw Problem.of(400, "the request has a body: must have none");
@@ -148,11 +150,10 @@ final class RequestFilter {
     });
   }
 
-  private Problem bodyProblem(Throwable failure, int limit) {
+  private static Problem bodyProblem(Throwable failure, int limit, Duration time) {
     return switch (cause(failure)) {
       case EntityStreamSizeException _ -> tooLong(limit);
-      case TimeoutException _ ->
-          Problem.of(408, "the body did not arrive within " + setup.limits().body().toSeconds() + " s").andClose();
+      case TimeoutException _ -> Problem.of(408, "the body did not arrive within " + time.toSeconds() + " s").andClose();
       case Throwable other -> Problem.of(400, "the body cannot be read: " + SafeText.ascii(String.valueOf(other.getMessage()))).andClose();
     };
   }
@@ -175,7 +176,7 @@ final class RequestFilter {
       return response.addHeader(CLOSE);
     }
     if (!request.entity().isStrict()) {
-      request.entity().discardBytes(system);
+      request.entity().withSizeLimit(Parts.BYTES).discardBytes(system);
     }
     return response;
   }

@@ -8,11 +8,11 @@ import io.entrain.training.LoopView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run, as shown to users. In JSON, progress and times are fields of the run.
+ * A run, as shown to users. In JSON, progress, times and sharing are fields of the run.
  *
  * @param key key under which it was submitted
  * @param directory data directory, relative to the root of runs
- * @param priority queued runs with a higher priority are trained first
+ * @param priority runs with a higher priority are trained first
  * @param settings as submitted
  */
 public record RunView(
@@ -23,14 +23,37 @@ public record RunView(
     int priority,
     RunOptions settings,
     @JsonUnwrapped Progress progress,
-    @JsonUnwrapped RunTimes times) {
+    @JsonUnwrapped RunTimes times,
+    @JsonUnwrapped Sharing sharing) {
+  /** A run without an owner or a fixed number of nodes, which does not wait. */
+  public RunView(
+      String id, String key, String directory, RunState state, int priority, RunOptions settings, Progress progress, RunTimes times) {
+    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""));
+  }
+
+  public RunView withAdvice(String advice) {
+    Sharing advised = new Sharing(sharing.nodes(), sharing.owner(), sharing.changedBy(), sharing.waitingFor(), advice);
+    return new RunView(id, key, directory, state, priority, settings, progress, times, advised);
+  }
+
+  /**
+   * How a run shares the cluster with others.
+   *
+   * @param nodes fixed number of nodes; 0: it takes the free nodes
+   * @param owner who submitted it; empty: the holder of the cluster's token, or not known
+   * @param changedBy who last paused, resumed, stopped or cancelled it, or changed its priority; empty: nobody, or as for {@code owner}
+   * @param waitingFor what it waits for; empty: it does not wait
+   * @param advice how it could be trained faster; empty: none. Only the answer to its submission has one
+   */
+  public record Sharing(int nodes, String owner, String changedBy, String waitingFor, String advice) {}
+
   /**
    * How far a run is.
    *
    * @param completedLoop highest completed loop; 0: none
    * @param lastLoop loop after which the run is complete; 0: not known before the run starts
    * @param checkpointLoop loop of its newest checkpoint; 0: none
-   * @param reason why it failed, is paused or is recovering, or the last warning about its learning; empty: none
+   * @param reason why it failed, is paused, is recovering or waits, or the last warning about its learning; empty: none
    * @param lastLoopResult result of the last completed loop; null: not known
    */
   public record Progress(

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The active run: turns the events of its supervisor into events and results of operations for users. Used only by {@link RunScheduler}.
+ * A run that has a supervisor: turns its events into events and results of operations for users. Used only by {@link RunScheduler}.
  */
 final class ActiveRun {
   private static final Logger LOG = LoggerFactory.getLogger(ActiveRun.class);
@@ -74,11 +74,8 @@ final class ActiveRun {
     return ended;
   }
 
-  /** Why queued runs wait although no run is trained; empty if there is no reason. */
-  String obstacle() {
-    return state == RunState.PAUSED
-        ? "waits because run %s in %s is paused; resume, stop or cancel that run".formatted(entry.id(), entry.request().directory())
-        : "";
+  RunState state() {
+    return state;
   }
 
   void request(OperationKind kind, String operation) {
@@ -131,14 +128,14 @@ final class ActiveRun {
       case TrainingEvent.Initialised(InitReport report) -> event(Kind.INITIALISED, Cause.PROGRESS, text(report));
       case TrainingEvent.EpochStarted(long epoch, List<NodeShare> nodes) -> {
         shares = nodes;
-        waitingFor = "";
+        waitFor("");
         event(Kind.STARTED, Cause.PROGRESS, "epoch " + epoch + " on " + text(nodes));
       }
       case TrainingEvent.Waiting(String reason, Cause cause) -> {
         if (!reason.equals(waitingFor)) {
           event(Kind.WAITING, cause, reason);
         }
-        waitingFor = reason;
+        waitFor(reason);
       }
       case TrainingEvent.Recovering(Failure failure, var after) -> {
         shares = List.of();
@@ -156,9 +153,14 @@ final class ActiveRun {
           operations.failed(operation, detail, Instant.now());
         }
       }
-      case TrainingEvent.Ended(RunState end) -> end(end, endCause(end), "the run is " + end);
+      case TrainingEvent.Ended(RunState end) -> end(end, endCause(end), describe(end, endCause(end)));
       case TrainingEvent.Failed(Failure failure) -> onFailure(failure);
     }
+  }
+
+  private void waitFor(String reason) {
+    waitingFor = reason;
+    queue.waits().report(entry.id().value(), reason);
   }
 
   private void onFailure(Failure failure) {
@@ -177,13 +179,12 @@ final class ActiveRun {
     if (now != state && !now.ended()) {
       state = now;
       queue.recordStatus(entry);
-      event(Kind.STATE, cause, why.isEmpty() ? "the run is " + state : "the run is " + state + ": " + why);
-      queue.waitBecause(obstacle());
-      if (state == RunState.PAUSED) {
-        queue.firstQueued()
-            .ifPresent(next -> events.add(next, queue.directory(next), Kind.WAITING, Cause.USER, RunState.QUEUED, obstacle(), null));
-      }
+      event(Kind.STATE, cause, describe(state, cause) + (why.isEmpty() ? "" : ": " + why));
     }
+  }
+
+  private String describe(RunState now, Cause cause) {
+    return "the run is " + now + (cause == Cause.USER ? RunViews.by(queue.changedBy(entry)) : "");
   }
 
   private static Cause endCause(RunState end) {
@@ -192,7 +193,6 @@ final class ActiveRun {
 
   private void end(RunState end, Cause cause, String text) {
     ended = true;
-    queue.waitBecause("");
     shares = List.of();
     state = end;
     event(Kind.ENDED, cause, text);

@@ -8,6 +8,7 @@ import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reason;
 import io.entrain.cluster.protocol.ControlProtocol.Refused;
 import io.entrain.cluster.protocol.OperationView;
+import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunOptions;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,7 @@ class RunRequestHandlerTest {
   Path root;
 
   private RunRequestHandler handler;
+  private int nodes = 1;
 
   @BeforeEach
   void createDirectories() throws IOException {
@@ -47,7 +50,7 @@ class RunRequestHandlerTest {
   }
 
   private ControlProtocol.Reply ask(Function<ActorRef<ControlProtocol.Reply>, ControlProtocol.Request> request) {
-    handler.answer(request.apply(client.getRef()), null);
+    handler.answer(request.apply(client.getRef()), Map.of(), nodes);
     return client.receiveMessage();
   }
 
@@ -80,7 +83,7 @@ class RunRequestHandlerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"key, other, CONFLICT", "new, ../data, INVALID"})
+  @CsvSource({"key, other, CONFLICT", "new, ../data, INVALID", "new, none, INVALID"})
   void shouldRefuseASubmission(String key, String directory, Reason reason) {
     submitted();
     assertRefused(submit(key, directory), reason);
@@ -117,9 +120,57 @@ class RunRequestHandlerTest {
     earlier.begin("key", OperationKind.STOP, new RunId(run.id()), run.times().submitted());
     OperationLog operations = new OperationLog("test", 10, earlier.pending(), _ -> {});
     handler = new RunRequestHandler(QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}), operations);
-    handler.continueOperations(null);
+    handler.continueOperations(Map.of());
     assertThat(state(run.id())).isEqualTo(RunState.STOPPED);
     assertThat(operations.pending()).isEmpty();
+  }
+
+  private ControlProtocol.Submitted submitAs(String person, int nodes) {
+    RunOptions settings = new RunOptions(TrainOptions.ofLoops(10), 0);
+    return (ControlProtocol.Submitted) ask(
+        replyTo -> new ControlProtocol.Submit("key", "data", settings, 0, nodes, new Requester(person, true), replyTo));
+  }
+
+  private ControlProtocol.Reply cancel(String run, Requester requester) {
+    return ask(replyTo -> new ControlProtocol.Operate(run, OperationKind.CANCEL, null, requester, replyTo));
+  }
+
+  @Test
+  void shouldKeepOwnerAndNodesOfTheFirstSubmission() {
+    submitAs("ada", 2);
+    ControlProtocol.Submitted again = submitAs("bob", 1);
+    assertThat(again.created()).isFalse();
+    assertThat(again.run().sharing()).extracting("owner", "nodes").containsExactly("ada", 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 0, 2, true", "200, 1, 2, false", "200, 0, 1, false", "20000, 0, 2, false"})
+  void shouldAdviseOneNodeForASmallNetwork(int neurons, int asked, int available, boolean advised) throws IOException {
+    Files.writeString(root.resolve("data/entrain.conf"), "seed = 1\nNcells = " + neurons + "\n");
+    nodes = available;
+    assertThat(submitAs("ada", asked).run().sharing().advice().contains("faster on one node")).isEqualTo(advised);
+  }
+
+  @Test
+  void shouldLetAPersonalTokenChangeOnlyItsOwnRuns() {
+    String run = submitAs("ada", 0).run().id();
+    Requester bob = new Requester("bob", true);
+    assertRefused(cancel(run, bob), Reason.FORBIDDEN);
+    assertRefused(ask(replyTo -> new ControlProtocol.Prioritise(run, 1, bob, replyTo)), Reason.FORBIDDEN);
+    assertThat(state(run)).isEqualTo(RunState.QUEUED);
+    cancel(run, new Requester("ada", true));
+    assertThat(state(run)).isEqualTo(RunState.CANCELLED);
+  }
+
+  @Test
+  void shouldSayWhoHasSubmittedAndWhoHasCancelledARun() {
+    String run = submitAs("ada", 0).run().id();
+    cancel(run, new Requester("bob", false));
+    assertThat(((ControlProtocol.Events) ask(replyTo -> new ControlProtocol.GetEvents(run, 0, 10, 0, replyTo))).events()).extracting("text")
+        .containsExactly("submitted for data (by ada)", "the run is cancelled (by bob)");
+    cancel(run, new Requester("eve", false));
+    assertThat(((ControlProtocol.Run) ask(replyTo -> new ControlProtocol.GetRun(run, replyTo))).run().sharing().changedBy())
+        .isEqualTo("bob");
   }
 
   @Test
