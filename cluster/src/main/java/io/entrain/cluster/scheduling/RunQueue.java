@@ -13,7 +13,6 @@ import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
-import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.training.RunSetup;
 import io.entrain.cluster.training.SubmittedRun;

@@ -23,7 +23,6 @@ import io.entrain.cluster.run.operation.OperationLog;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
-import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.run.store.SubmitConflictException;
 import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.config.ConfigException;
