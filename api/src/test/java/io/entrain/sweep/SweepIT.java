@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SweepIT {
   private static final Provenance GENERATED = Provenance.of(InitSources.GENERATED, null, null);
   private static final SweepListener SILENT = new SweepListener() {};

@@ -6,10 +6,12 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rates of 20 neurons in 40 rows, of which nothing else is known. */
+@Tag("slow")
 class InitialParametersIT {
   @TempDir
   Path temporary;

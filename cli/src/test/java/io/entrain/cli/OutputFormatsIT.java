@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Holds the promise that programs can read the output of later releases. {@code interfaces/output.txt} may grow, but not shrink; with
  * {@code -Dinterfaces.renew}, the test writes it anew.
  */
+@Tag("slow")
 class OutputFormatsIT {
   private static final Path LISTING = Path.of("src/test/resources/interfaces/output.txt");
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Edits, truncates, swaps and deletes files of a data directory. The experiment must remain usable, or be refused with a message of one
  * line that names the directory.
  */
+@Tag("slow")
 class ExperimentFilesIT {
   private static final int NEURONS = 100;
   private static final int ROWS = 4;

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares networks in which neurons with the same inputs share one P with the same networks in which every neuron has its own. */
+@Tag("slow")
 class SharedInputsIT {
   private static final int NEURONS = 260;
   private static final int EXCITATORY = 140;
@@ -170,7 +171,6 @@ class SharedInputsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"FloatPrecision = float32", "FloatPrecision = float64, PPrecision = float64"})
-  @Tag("slow")
   void shouldGiveTheBitsOfSeparateCovariances(String precision) {
     Network any = Network.of(precision, new Wiring(1, 1, false));
     for (int inputs : new int[] {1, 2, 16, 58, 116, 128, 207}) {

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network of two areas: all neurons of ALM are excitatory, and all of M1 are inhibitory. */
+@Tag("slow")
 class SourceCurrentsIT {
   private static final int[] CHOSEN = {3, 0, 70};
   private static final int TRIALS = 4;

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests whole nodes: submit a run, train, end. */
+@Tag("slow")
 class EntrainNodeIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -65,7 +66,6 @@ class EntrainNodeIT {
   /** The first network is trained to its last loop, without validation; the second is validated, and ends early. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  @Tag("slow")
   void shouldLearnTheSameWithValidationAndPatience(int count) throws Exception {
     Path data = SmallNetwork.init(folder.resolve("root/data"));
     List<LoopSummary> expected = SmallNetwork.trainLocally(data, 40);
@@ -114,7 +114,6 @@ class EntrainNodeIT {
 
   /** With certificates, as here without, nothing but the token tells the nodes of two clusters apart. */
   @Test
-  @Tag("slow")
   void shouldRefuseANodeWithAnotherTokenAndGoOnWithoutIt() throws Exception {
     Path data = SmallNetwork.init(folder.resolve("root/data"));
     List<LoopSummary> expected = SmallNetwork.trainLocally(data, 3);
@@ -148,7 +147,6 @@ class EntrainNodeIT {
 
   /** The successor uses another port and joins before the others know that its predecessor is dead. */
   @Test
-  @Tag("slow")
   void shouldAcceptANodeWithTheNameOfItsDeadPredecessor() throws Exception {
     String quick = "akka.cluster { failure-detector.acceptable-heartbeat-pause = 2s, split-brain-resolver.stable-after = 1s }";
     try (TestCluster cluster = new TestCluster(folder, folder.resolve("token"), quick)) {
@@ -178,7 +176,6 @@ class EntrainNodeIT {
 
   /** The other node of the join list does not answer, but the root shows that it works. */
   @Test
-  @Tag("slow")
   void shouldNotFormASecondClusterWhileTheFirstWorks() throws Exception {
     String other = "127.0.0.1:1";
     ClusterSign sign = new ClusterSign(folder, 0);

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that are killed, or run out of disk space, while they write. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class InterruptedRunIT {
   private static final List<String> FULL_DISK = List.of("/bin/bash", "-c", "ulimit -f 0; exec \"$@\"", "bash");
 

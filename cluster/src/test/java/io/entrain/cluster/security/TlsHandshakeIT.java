@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class TlsHandshakeIT {
   @TempDir
   private static Path folder;
@@ -67,7 +68,6 @@ final class TlsHandshakeIT {
   }
 
   @Test
-  @Tag("slow")
   void shouldConnectNodesWithRsaKeys() throws IOException {
     CertificateAuthority rsa = CertificateAuthority.openOrCreate(folder.resolve("rsa"), KeyAlgorithm.RSA_3072, Validity.AUTHORITY);
     TlsMaterial node = TlsMaterial.load(rsa.issue(NodeName.parse("node-1"), Validity.NODE).files());

@@ -39,12 +39,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes that train one network over links on loopback. Each has its own part of the network, links and threads. */
+@Tag("slow")
 class LinkedSpikesIT {
   private static final int NEURONS = 150;
   private static final int LOOPS = 3;

@@ -31,12 +31,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates and trains networks on a device, and compares all bits with those of processors. */
+@Tag("slow")
 class DevicePartitionIT {
   /** A small network of one partition, without feed-forward neurons, whose learning diverges if its targets are not finite. */
   private static final int SMALL = 6;
