@@ -141,7 +141,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         new RecordedCouplings(recording, heldOutFold, choices.couplings(), choices.excitatory(), choices.predict(), reporter);
     Supplier<String> parameters =
         () -> LongSteps.addTo(couplings.parameters(rates, choices.inputs(), settings, directory), rates, settings, directory);
-    if (NewParameterFile.writeIfMissing(directory, parameters)) {
+    if (NewParameterFile.writeIfMissing(directory, parameters, this::precedesFit)) {
       reportParameters(rates);
     }
     ExperimentConfig config = ConfigLoader.inspect(directory, settings).experiment();
@@ -159,6 +159,13 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         null, null);
     reporter.report(InitJob.initialise(directory, couplings.addTo(options, config, loopsPerTask), provenance, reporter));
     return new Prepared(OptionalInt.of(heldOutFold), couplings.baseline());
+  }
+
+  /** Whether a file belongs into a new data directory: the recording, a hidden file, or the events of a cluster. */
+  private boolean precedesFit(Path file) {
+    String name = String.valueOf(file.getFileName());
+    return name.equals("events.jsonl") || name.startsWith(".")
+        || file.toAbsolutePath().normalize().equals(request.recording().toAbsolutePath().normalize());
   }
 
   private void warnOfWeakCouplings(double strength) {

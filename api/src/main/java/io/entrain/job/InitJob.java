@@ -100,7 +100,7 @@ public final class InitJob {
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
     }
-    if (NewParameterFile.writeIfMissing(directory, this::parameters)) {
+    if (NewParameterFile.writeIfMissing(directory, this::parameters, _ -> false)) {
       String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
       String description = bin != null || recording.isPresent() ? "for the recording" : "with default parameters" + hint;
       reporter.report(new ParametersCreated(parameters, description, List.of()));

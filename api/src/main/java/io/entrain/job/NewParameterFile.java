@@ -10,6 +10,7 @@ import io.entrain.files.IoFailures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -17,9 +18,9 @@ import java.util.stream.Stream;
 public final class NewParameterFile {
   private NewParameterFile() {}
 
-  /** As {@link #writeIfMissing(Path, Supplier)}, with the text of a template. */
+  /** As {@link #writeIfMissing(Path, Supplier, Predicate)}, with the text of a template. */
   public static boolean writeIfMissing(Path directory, ConfigTemplate template) {
-    return writeIfMissing(directory, template::text);
+    return writeIfMissing(directory, template::text, _ -> false);
   }
 
   /**
@@ -27,14 +28,15 @@ public final class NewParameterFile {
    * an existing directory must be empty.
    *
    * @param text asked for only if the file is missing
+   * @param expected the files that the directory may have all the same
    * @throws ConfigException if the directory has other content
    */
-  static boolean writeIfMissing(Path directory, Supplier<String> text) {
+  static boolean writeIfMissing(Path directory, Supplier<String> text, Predicate<Path> expected) {
     Path file = directory.resolve(ConfigLoader.FILE_NAME);
     if (Files.exists(file)) {
       return false;
     }
-    if (Files.isDirectory(directory) && !isEmpty(directory)) {
+    if (Files.isDirectory(directory) && !hasOnly(directory, expected)) {
       throw new ConfigException(
           "%s: contains other files, but no %s; give a new directory, or create this file (it can be empty)"
               .formatted(directory, ConfigLoader.FILE_NAME));
@@ -47,8 +49,12 @@ public final class NewParameterFile {
 
   /** Whether a directory has no files. */
   static boolean isEmpty(Path directory) {
+    return hasOnly(directory, _ -> false);
+  }
+
+  private static boolean hasOnly(Path directory, Predicate<Path> expected) {
     try (Stream<Path> content = Files.list(directory)) {
-      return content.findAny().isEmpty();
+      return content.allMatch(expected);
     } catch (IOException e) {
       throw new DataFileException(directory, "cannot be read", IoFailures.reason(e), e);
     }
