@@ -3,6 +3,7 @@ package io.entrain.cluster.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
+import io.entrain.cluster.job.NodeJobs;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeProcess;
@@ -22,6 +23,7 @@ import java.util.function.BiFunction;
  * @param links address on which the node listens for links
  * @param hardware what the node simulates with
  * @param opener opens the shards of the node
+ * @param jobs runs the jobs of the node
  * @param server starts the API server; the stage completes with its address
  * @param secure whether the API server uses TLS
  * @param started completed when the node has joined and its API server is running
@@ -33,6 +35,7 @@ record NodeComponents(
     InetSocketAddress links,
     NodeHardware hardware,
     ShardOpener opener,
+    NodeJobs jobs,
     BiFunction<ActorSystem<?>, ActorRef<ControlProtocol.Request>, CompletionStage<InetSocketAddress>> server,
     boolean secure,
     CompletableFuture<NodeFacts> started,

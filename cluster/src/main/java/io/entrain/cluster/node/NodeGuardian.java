@@ -204,9 +204,9 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     if (!nameAccepted || facts == null) {
       return;
     }
-    manager =
-        getContext()
-            .spawn(NodeManager.create(facts, components.hardware(), components.opener(), leaving(getContext().getSystem())), "manager");
+    manager = getContext().spawn(
+        NodeManager.create(facts, components.hardware(), components.opener(), components.jobs(), leaving(getContext().getSystem())),
+        "manager");
     getContext().watch(manager);
     getContext().getSystem().receptionist().tell(Receptionist.register(NodeManager.KEY, manager));
     components.started().complete(facts);

@@ -14,6 +14,9 @@ public record Footprint(int neurons, long neuronBytes, boolean gpusPossible) {
   /** A network whose parameters cannot be read. It is assumed to fit on every node. */
   public static final Footprint UNKNOWN = new Footprint(1, 0, true);
 
+  /** A fit that has not chosen its parameters yet. It needs at least 128 MiB. */
+  public static final Footprint NEW_FIT = new Footprint(NeuronRange.LANES, (128L << 20) / NeuronRange.LANES, false);
+
   /** A time step of such a network, the default one, takes less time than an exchange of spikes between processes. */
   private static final int MAX_SMALL_NEURONS = 4096;
   private static final long MAX_SMALL_BYTES = 64L << 20;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which nodes the runs get, when they are asked, and when they may leave the cluster. {@link NodePlan} says which run should have
  * which node. A run that holds other nodes is told to release them at a checkpoint, and a run gets its nodes when no other run holds them.
- * The allocation gets what {@link NodeDirectory} learns, and returns the effects that the directory must carry out, in this order. It has
- * no clock, files or actors of its own. Not thread-safe.
+ * The allocation gets what {@link NodeDirectory} learns, and returns the effects that the directory must carry out, in this order. It is
+ * deterministic and free of I/O. Not thread-safe.
  *
  * @param <M> reference to the actor that manages a node
  */

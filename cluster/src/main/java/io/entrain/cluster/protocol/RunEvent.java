@@ -33,8 +33,10 @@ public record RunEvent(
     WAITING,
     /** The nodes have initialised the data directory. */
     INITIALISED,
-    /** An epoch has started. */
+    /** An epoch has started, or a node has started the job. */
     STARTED,
+    /** A line that a job has printed. */
+    OUTPUT,
     /** A loop was completed. */
     LOOP,
     /** A loop that was lost has been repeated, and gave the same weights. */

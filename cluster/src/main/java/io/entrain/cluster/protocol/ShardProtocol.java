@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.entrain.checkpoint.CheckpointId;
 import io.entrain.checkpoint.CheckpointPart;
 import io.entrain.checkpoint.ExperimentDigest;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
@@ -20,6 +21,7 @@ public final class ShardProtocol {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
   @JsonSubTypes({
     @JsonSubTypes.Type(OpenShards.class),
+    @JsonSubTypes.Type(StartJob.class),
     @JsonSubTypes.Type(Describe.class),
     @JsonSubTypes.Type(Probe.class),
     @JsonSubTypes.Type(TestWriting.class),
@@ -34,6 +36,14 @@ public final class ShardProtocol {
    */
   public record OpenShards(EpochOrder order, ActorRef<Report> epoch) implements Order {}
 
+  /**
+   * Runs a job. It replaces all shards that the node holds, and any other job.
+   *
+   * @param attempt a number that the reports repeat
+   * @param directory data directory, absolute
+   */
+  public record StartJob(int attempt, String directory, Job job, ActorRef<JobProtocol.Report> supervisor) implements Order {}
+
   /** Asks the node to describe itself. */
   public record Describe(ActorRef<Described> replyTo) implements Order {}
 
@@ -43,7 +53,7 @@ public final class ShardProtocol {
   /** Tests whether the node can write to a directory. */
   public record TestWriting(String directory, ActorRef<WritingTested> replyTo) implements Order {}
 
-  /** Requests an answer as soon as the node holds no shards. */
+  /** Requests an answer as soon as the node holds no shards and runs no job. */
   public record AwaitIdle(ActorRef<Idle> replyTo) implements Order {}
 
   /** Makes the node leave the cluster and end its process. */

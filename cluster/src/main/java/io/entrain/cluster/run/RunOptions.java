@@ -1,6 +1,7 @@
 package io.entrain.cluster.run;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -15,17 +16,20 @@ import io.entrain.training.TrainOptions.ValidationInterval;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a run, as submitted. In JSON, they are one flat object, in which only {@code loops} is required.
+ * Options of a run, as submitted. In JSON, they are one flat object, in which only {@code loops} or {@code job} is required.
  *
  * @param initTasks number of tasks for which the nodes initialise the data directory if necessary; 0: it must be initialised already
  * @param total whether {@code loops} is the number of the last loop. The run then continues from the latest checkpoint if there is one, so
  *        the same request can be repeated until all loops are trained
+ * @param job what one node does in place of a training by all; the other options then have no effect. Null: the run is such a training
  */
-public record RunOptions(TrainOptions training, int initTasks, boolean total) {
+public record RunOptions(TrainOptions training, int initTasks, boolean total, @Nullable Job job) {
   /**
    * @throws ConfigException if a value is out of range
    */
@@ -40,9 +44,19 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total) {
     }
   }
 
+  /** Options of a training. */
+  public RunOptions(TrainOptions training, int initTasks, boolean total) {
+    this(training, initTasks, total, null);
+  }
+
   /** Options of a run that trains {@code loops} in addition to those of the checkpoint from which it starts. */
   public RunOptions(TrainOptions training, int initTasks) {
     this(training, initTasks, false);
+  }
+
+  /** Options of a job. They include those of a training of one loop, because clients may expect these in every run. */
+  public static RunOptions of(Job job) {
+    return new RunOptions(TrainOptions.ofLoops(1), 0, false, job);
   }
 
   /** The last loop of a run that starts from a checkpoint of loop {@code base}; 0: from the beginning. */
@@ -64,7 +78,8 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total) {
       @Nullable Integer minLoops,
       @Nullable Double minGain,
       @Nullable Integer initTasks,
-      @Nullable Boolean total) {
+      @Nullable Boolean total,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job) {
     /** Here, because 'entrain train' does not need it, and it takes a tenth of a second to create. */
     private static final JsonMapper MAPPER =
         JsonMapper.builder()
@@ -75,13 +90,21 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total) {
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   private static RunOptions of(Json json) {
-    if (json.loops == null) {
+    if (json.loops == null && json.job == null) {
       throw new ConfigException("settings.loops: is missing");
     }
-    TrainOptions defaults = TrainOptions.ofLoops(json.loops);
+    RunOptions options = of(json, Objects.requireNonNullElse(json.loops, 1));
+    if (json.job != null && !options.equals(of(json.job))) {
+      throw new ConfigException("settings.job: cannot be combined with other settings; a job has its own options");
+    }
+    return options;
+  }
+
+  private static RunOptions of(Json json, int loops) {
+    TrainOptions defaults = TrainOptions.ofLoops(loops);
     return new RunOptions(
         new TrainOptions(
-            json.loops,
+            loops,
             Objects.requireNonNullElse(json.correlationInterval, defaults.correlationInterval()),
             Objects.requireNonNullElse(json.saveBest, defaults.saveBest()),
             json.restore == null ? null : restorePoint(json.restore),
@@ -94,7 +117,8 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total) {
                 Objects.requireNonNullElse(json.patience, 0), Objects.requireNonNullElse(json.minLoops, 0),
                 Objects.requireNonNullElse(json.minGain, 0.0))),
         Objects.requireNonNullElse(json.initTasks, 0),
-        Objects.requireNonNullElse(json.total, false));
+        Objects.requireNonNullElse(json.total, false),
+        json.job);
   }
 
   @JsonValue
@@ -114,7 +138,8 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total) {
         patience == null ? 0 : patience.minLoops(),
         patience == null ? 0 : patience.minGain(),
         initTasks,
-        total);
+        total,
+        job);
   }
 
   private static @Nullable RestorePoint restorePoint(String text) {
@@ -142,12 +167,14 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total) {
   /** Describes all options that differ, with both values. */
   List<String> differences(RunOptions other) {
     List<String> differences = new ArrayList<>();
+    ObjectNode here = toJson();
     ObjectNode there = other.toJson();
-    toJson().properties().forEach(option -> compare(differences, option.getKey(), option.getValue(), there.get(option.getKey())));
+    Stream.of(here, there).flatMap(ObjectNode::propertyStream).map(Map.Entry::getKey).distinct()
+        .forEach(name -> compare(differences, name, here.get(name), there.get(name)));
     return differences;
   }
 
-  static void compare(List<String> differences, String name, Object here, Object there) {
+  static void compare(List<String> differences, String name, @Nullable Object here, @Nullable Object there) {
     if (!Objects.equals(here, there)) {
       differences.add(name + " = " + here + ", now " + there);
     }

@@ -3,12 +3,13 @@ package io.entrain.cluster.run;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.SafeText;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to train an experiment.
+ * A request to train an experiment, or to run a job.
  *
  * @param key key under which the run is submitted
  * @param directory data directory, relative to the root, with {@code /} between names
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunRequest(
     SubmitKey key, String directory, @Nullable ExperimentIdentity experiment, RunOptions options, int nodes, String owner) {
+
+  /** The folder of a data directory in which its jobs keep their records. */
+  public static final String JOB_FOLDER = ".job";
   /**
    * @throws ConfigException if the directory is absolute, outside the root, or used by Entrain itself, or if nodes is negative
    */
@@ -41,6 +45,11 @@ public record RunRequest(
 
   public RunRequest withExperiment(ExperimentIdentity held) {
     return new RunRequest(key, directory, held, options, nodes, owner);
+  }
+
+  /** Where the run keeps its record, lock and identity. A job needs a folder for them, because it initialises and locks its directory. */
+  public Path recordDirectory(Path dataDirectory) {
+    return options.job() == null ? dataDirectory : dataDirectory.resolve(JOB_FOLDER);
   }
 
   private static boolean isBelow(String path) {

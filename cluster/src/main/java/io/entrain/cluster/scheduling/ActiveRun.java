@@ -108,10 +108,12 @@ final class ActiveRun {
   /** Processes an event of the supervisor. */
   void onEvent(TrainingEvent event) {
     switch (event) {
-      case TrainingEvent.LoopCompleted(var summary) -> {
-        LoopView loop = LoopView.of(summary);
-        queue.completed(entry, loop);
-        events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
+      case TrainingEvent.LoopCompleted(var summary) -> onLoop(LoopView.of(summary));
+      case TrainingEvent.JobTrained(LoopView loop) -> onLoop(loop);
+      case TrainingEvent.Printed(String line) -> events.add(entry, directory, Kind.OUTPUT, Cause.PROGRESS, state, line, null);
+      case TrainingEvent.JobStarted(String node) -> {
+        waitFor("");
+        event(Kind.STARTED, Cause.PROGRESS, "the job has started on " + node);
       }
       case TrainingEvent.LoopRepeated(int loop) -> event(Kind.REPEATED, Cause.PROGRESS, "loop " + loop + " repeated: equal");
       case TrainingEvent.CheckpointSaved(int loop) -> {
@@ -156,6 +158,11 @@ final class ActiveRun {
       case TrainingEvent.Ended(RunState end) -> end(end, endCause(end), describe(end, endCause(end)));
       case TrainingEvent.Failed(Failure failure) -> onFailure(failure);
     }
+  }
+
+  private void onLoop(LoopView loop) {
+    queue.completed(entry, loop);
+    events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
   }
 
   private void waitFor(String reason) {

@@ -72,7 +72,7 @@ record Candidates(List<RunEntry> wanting, List<RunEntry> begun, Map<String, Wait
     String directory = user.entry().request().directory();
     return user.record().state() == RunState.PAUSED
         ? new Wait("waits because run %s in %s is paused; resume, stop or cancel that run".formatted(id(user), directory), false)
-        : new Wait("waits for the end of run %s, which also trains %s".formatted(id(user), directory), true);
+        : new Wait("waits for the end of run %s, which also uses %s".formatted(id(user), directory), true);
   }
 
   private static String id(RunStatus run) {

@@ -1,9 +1,14 @@
 package io.entrain.cluster.scheduling;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.cluster.job.JobInputs;
 import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
@@ -14,8 +19,11 @@ import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
 import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.training.JobSupervisor;
 import io.entrain.cluster.training.RunSetup;
 import io.entrain.cluster.training.SubmittedRun;
+import io.entrain.cluster.training.TrainingEvent;
+import io.entrain.cluster.training.TrainingSupervisor;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
@@ -35,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,6 +156,14 @@ final class RunQueue {
    */
   Footprint check(ControlProtocol.Submit submit) {
     Path resolved = roots.resolve(submit.directory());
+    Job job = submit.settings().job();
+    if (job != null) {
+      if (submit.nodes() > 1) {
+        throw new ConfigException("nodes = " + submit.nodes() + ": must be 1 for a job");
+      }
+      JobInputs.resolve(job, resolved, roots);
+      return Footprint.UNKNOWN;
+    }
     if (!Files.isDirectory(resolved)) {
       throw new ConfigException(
           "directory = %s: the nodes have no such directory below %s; 'entrain submit' sends one that is on your machine and has an %s"
@@ -162,8 +179,9 @@ final class RunQueue {
    * @throws io.entrain.cluster.run.store.SubmitConflictException if the key was used for another request
    */
   Submission submit(ControlProtocol.Submit submit) {
+    int nodes = submit.settings().job() == null ? submit.nodes() : 1;
     RunRequest request = new RunRequest(
-        new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
+        new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), nodes, submit.requester().name());
     return registry.submit(request, submit.priority(), Instant.now());
   }
 
@@ -242,7 +260,7 @@ final class RunQueue {
   /** The view of one run. Unlike a list, it also has the result of a last loop that an earlier leading node has seen. */
   RunView view(RunEntry entry) {
     RunRegistry.RunStatus run = status(entry);
-    if (run.record().progress().hasBegun()) {
+    if (run.record().progress().completedLoop() > 0 || run.record().progress().hasBegun()) {
       lastLoops.computeIfAbsent(entry.id().value(), id -> EventLog.lastLoop(registry.directoryOf(entry.request()), id).orElse(null));
     }
     return view(run);
@@ -265,7 +283,7 @@ final class RunQueue {
     try {
       return Footprint.of(ConfigLoader.load(directory(entry)).experiment());
     } catch (RuntimeException _) {
-      return Footprint.UNKNOWN;
+      return entry.request().options().job() == null ? Footprint.UNKNOWN : Footprint.NEW_FIT;
     }
   }
 
@@ -276,22 +294,23 @@ final class RunQueue {
   }
 
   /**
-   * Creates the setup for the supervisor of a run.
+   * Creates the supervisor of a run, which passes its events to {@code observer}.
    *
    * @throws io.entrain.config.ConfigException if the data directory or its parameters cannot be used
    */
-  RunSetup setup(RunEntry entry) {
+  Behavior<TrainingSupervisor.Command> supervisor(RunEntry entry, ActorRef<NodeProtocol.Request> nodes, Consumer<TrainingEvent> observer) {
+    String id = entry.id().value();
     Path directory = directory(entry);
+    RunSetup.RunOpener opener = warnings -> new SubmittedRun(directory, entry, settings.node(), settings.downed(), warnings);
+    Job job = entry.request().options().job();
+    if (job != null) {
+      return JobSupervisor.create(new JobSupervisor.Setup(id, directory, job, settings.retries(), opener), nodes, observer);
+    }
     LoadedConfig loaded = ConfigLoader.load(directory);
-    return new RunSetup(
-        entry.id().value(),
-        directory,
-        loaded,
-        CheckpointStore.shared(directory, loaded.experiment().digest()),
-        settings.retries(),
-        warnings -> new SubmittedRun(directory, entry, settings.node(), settings.downed(), warnings),
-        PluginLoader.ofSourcesIn(settings.plugins()),
-        () -> EventLog.digests(directory, entry.id().value()));
+    RunSetup setup = new RunSetup(
+        id, directory, loaded, CheckpointStore.shared(directory, loaded.experiment().digest()), settings.retries(), opener,
+        PluginLoader.ofSourcesIn(settings.plugins()), () -> EventLog.digests(directory, id));
+    return TrainingSupervisor.reportingTo(setup, nodes, observer);
   }
 
   /**

@@ -131,7 +131,7 @@ final class RunRequestHandler {
       LOG.info("run {} was {}", entry.id(), text);
       events.add(entry, queue.directory(entry), Kind.QUEUED, Cause.USER, RunState.QUEUED, text, null);
     }
-    String advice = submission.isNew() && submit.nodes() == 0 && nodes > 1 && network.isSmall()
+    String advice = submission.isNew() && entry.request().nodes() == 0 && nodes > 1 && network.isSmall()
         ? "a network of %d neurons is probably faster on one node than on several".formatted(network.neurons())
         : "";
     return new ControlProtocol.Submitted(queue.view(entry).withAdvice(advice), submission.isNew());
@@ -222,13 +222,7 @@ final class RunRequestHandler {
   }
 
   private static RunCommand command(OperationKind kind) {
-    return switch (kind) {
-      case PAUSE -> RunCommand.PAUSE;
-      case RESUME -> RunCommand.RESUME;
-      case STOP -> RunCommand.STOP;
-      case CANCEL -> RunCommand.CANCEL;
-      case CHECKPOINT -> throw new ConfigException("checkpoint: the run is not training, so there is nothing new to save");
-    };
+    return kind.command().orElseThrow(() -> new ConfigException("checkpoint: the run is not training, so there is nothing new to save"));
   }
 
   /** The run belongs to another person. */

@@ -3,6 +3,7 @@ package io.entrain.cluster.scheduling;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -22,9 +23,9 @@ import io.entrain.cluster.run.store.OperationFile;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.shard.NodeManager;
-import io.entrain.cluster.training.RunSetup;
 import io.entrain.cluster.training.TrainingEvent;
 import io.entrain.cluster.training.TrainingSupervisor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -229,13 +230,16 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
       return;
     }
     RunEntry entry;
-    RunSetup setup;
+    Path data;
+    Behavior<TrainingSupervisor.Command> behavior;
+    ActorRef<Command> self = getContext().getSelf();
     try {
       if (queue.recordStatus(next).state().ended()) { // the candidates may be slightly old
         return;
       }
       entry = queue.bind(next);
-      setup = queue.setup(entry);
+      data = queue.directory(entry);
+      behavior = queue.supervisor(entry, directory.narrow(), event -> self.tell(new FromSupervisor(id, event)));
     } catch (RuntimeException e) {
       requests.fail(next, e);
       interrupted.add(id);
@@ -243,13 +247,11 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
       return;
     }
     demands.forget(id);
-    ActorRef<Command> self = getContext().getSelf();
-    ActorRef<TrainingSupervisor.Command> supervisor = getContext().spawn(
-        TrainingSupervisor.reportingTo(setup, directory.narrow(), event -> self.tell(new FromSupervisor(id, event))),
-        "supervisor-" + ++supervisors);
+    Props props = entry.request().options().job() == null ? Props.empty() : DispatcherSelector.fromConfig(NodeManager.FILE_DISPATCHER);
+    ActorRef<TrainingSupervisor.Command> supervisor = getContext().spawn(behavior, "supervisor-" + ++supervisors, props);
     getContext().watchWith(supervisor, new SupervisorStopped(id));
-    active.put(id, new ActiveRun(entry, setup.directory(), supervisor, queue, events, operations));
-    getContext().getLog().info("run {} in {} has a supervisor now", id, setup.directory());
+    active.put(id, new ActiveRun(entry, data, supervisor, queue, events, operations));
+    getContext().getLog().info("run {} in {} has a supervisor now", id, data);
   }
 
   /** Gives the nodes to other runs if this one has ended. If only its supervisor has stopped, the next periodic check starts it again. */

@@ -9,17 +9,22 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.ServiceKey;
+import io.entrain.cluster.job.JobHost;
+import io.entrain.cluster.job.NodeJobs;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages one node: describes it and holds the shards of one epoch at a time. The shards of a new epoch are opened only after those of the
- * old one are closed, because both together would not fit into memory.
+ * Manages one node: describes it, and holds the shards of one epoch or runs one job at a time. New work begins only after the old has
+ * ended, because both together would not fit into memory.
  */
 public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
   /** Key under which the managers of all nodes are registered. */
@@ -31,19 +36,30 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
   private final NodeFacts facts;
   private final NodeHardware hardware;
   private final ShardOpener opener;
+  private final @Nullable NodeJobs jobs;
   private final Runnable leave;
   private final List<ActorRef<ShardProtocol.Idle>> idleWaiters = new ArrayList<>();
-  private @Nullable ActorRef<ShardHost.Command> host;
-  private ShardProtocol.@Nullable OpenShards waiting;
+
+  /** Ends the current work, for a reason; null if there is none. */
+  private @Nullable Consumer<String> ending;
+
+  /** Starts the work that waits for the end of the current one. */
+  private @Nullable Runnable waiting;
   private int hosts;
 
   private NodeManager(
-      ActorContext<ShardProtocol.Order> context, NodeFacts facts, NodeHardware hardware, ShardOpener opener, Runnable leave) {
+      ActorContext<ShardProtocol.Order> context,
+      NodeFacts facts,
+      NodeHardware hardware,
+      ShardOpener opener,
+      @Nullable NodeJobs jobs,
+      Runnable leave) {
     super(context);
     context.setLoggerName(NodeManager.class);
     this.facts = facts;
     this.hardware = hardware;
     this.opener = opener;
+    this.jobs = jobs;
     this.leave = leave;
   }
 
@@ -53,10 +69,12 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
    * @param facts description of the node
    * @param hardware what the node simulates with; changes if a GPU fails
    * @param opener builds shards
+   * @param jobs runs jobs; null: the node gets none
    * @param leave starts to leave the cluster; must not block
    */
-  public static Behavior<ShardProtocol.Order> create(NodeFacts facts, NodeHardware hardware, ShardOpener opener, Runnable leave) {
-    return Behaviors.setup(context -> new NodeManager(context, facts, hardware, opener, leave));
+  public static Behavior<ShardProtocol.Order> create(
+      NodeFacts facts, NodeHardware hardware, ShardOpener opener, @Nullable NodeJobs jobs, Runnable leave) {
+    return Behaviors.setup(context -> new NodeManager(context, facts, hardware, opener, jobs, leave));
   }
 
   @Override
@@ -66,7 +84,11 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
 
   private Behavior<ShardProtocol.Order> onOrder(ShardProtocol.Order order) {
     switch (order) {
-      case ShardProtocol.OpenShards open -> onOpen(open);
+      case ShardProtocol.OpenShards open -> replaceWork(
+          "epoch " + open.order().epoch() + " begins",
+          () -> spawnHost(ShardHost.create(open.order(), opener, open.epoch()), ShardHost.End::new));
+      case ShardProtocol.StartJob start -> replaceWork(
+          "a job begins", () -> spawnHost(JobHost.create(start, Objects.requireNonNull(jobs), facts.name()), JobHost.End::new));
       case ShardProtocol.Describe(ActorRef<ShardProtocol.Described> replyTo) ->
           replyTo.tell(new ShardProtocol.Described(facts.with(hardware.capacity()), getContext().getSelf()));
       case ShardProtocol.Probe(String root, String nonce, ActorRef<ShardProtocol.Probed> replyTo) ->
@@ -90,20 +112,20 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
     leave.run();
   }
 
-  private void onOpen(ShardProtocol.OpenShards open) {
-    if (host == null) {
-      spawnHost(open);
+  private void replaceWork(String reason, Runnable start) {
+    if (ending == null) {
+      start.run();
     } else {
-      waiting = open;
-      host.tell(new ShardHost.End("epoch " + open.order().epoch() + " begins"));
+      waiting = start;
+      ending.accept(reason);
     }
   }
 
   private Behavior<ShardProtocol.Order> onHostEnded() {
-    host = null;
+    ending = null;
     hardware.failure().ifPresent(this::leave);
     if (waiting != null) {
-      spawnHost(waiting);
+      waiting.run();
       waiting = null;
     }
     tellIfIdle();
@@ -111,15 +133,17 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
   }
 
   private void tellIfIdle() {
-    if (host == null) {
+    if (ending == null) {
       idleWaiters.forEach(waiter -> waiter.tell(ShardProtocol.Idle.IDLE));
       idleWaiters.clear();
     }
   }
 
-  private void spawnHost(ShardProtocol.OpenShards open) {
-    host = getContext().spawn(ShardHost.create(open.order(), opener, open.epoch()), "host-" + ++hosts);
+  /** {@code end}: creates the message that ends the host. */
+  private <T> void spawnHost(Behavior<T> behavior, Function<String, T> end) {
+    ActorRef<T> host = getContext().spawn(behavior, "host-" + ++hosts);
     getContext().watch(host);
+    ending = reason -> host.tell(end.apply(reason));
   }
 
   /** Accesses files on the dispatcher for blocking I/O, because a network file system may be slow. */

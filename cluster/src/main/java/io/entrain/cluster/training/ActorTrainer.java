@@ -114,7 +114,7 @@ public final class ActorTrainer {
     return Behaviors.setup(
         context -> {
           ActorRef<TrainingEvent> observer = context.spawn(enqueue(events), "observer");
-          ActorRef<ShardProtocol.Order> manager = context.spawn(NodeManager.create(facts, hardware, opener, () -> {}), "node");
+          ActorRef<ShardProtocol.Order> manager = context.spawn(NodeManager.create(facts, hardware, opener, null, () -> {}), "node");
           var nodes = context.spawn(SingleNodeDirectory.create(new Member(facts, manager)), "nodes");
           ActorRef<TrainingSupervisor.Command> supervisor =
               context.spawn(TrainingSupervisor.create(setup, nodes, observer), "supervisor");
@@ -171,6 +171,7 @@ public final class ActorTrainer {
         case null -> {}
         case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _ -> {}
         case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _ -> {}
+        case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _ -> {}
       }
     }
   }

@@ -34,7 +34,7 @@ import java.util.Set;
 
 /**
  * Decides how a run proceeds. It gets all messages of {@link TrainingSupervisor}, and returns for each the effects that the supervisor must
- * carry out, in this order. It has no clock, files or actors of its own, so the same messages at the same times have the same effects. Not
+ * carry out, in this order. It is deterministic and free of I/O, so the same messages at the same times have the same effects. Not
  * thread-safe.
  */
 final class RunLeader {
@@ -142,21 +142,12 @@ final class RunLeader {
 
   private void onRequest(TrainingSupervisor.Request request) {
     requests.add(request.kind(), request.operation());
-    switch (request.kind()) {
-      case CHECKPOINT -> {
-        if (!isTraining()) {
-          requests.answer(OperationKind.CHECKPOINT, false, "the run is not training, so there is nothing new to save");
-        }
-      }
-      case PAUSE -> change(RunCommand.PAUSE, request.operation());
-      case RESUME -> change(RunCommand.RESUME, request.operation());
-      case STOP -> change(RunCommand.STOP, request.operation());
-      case CANCEL -> change(RunCommand.CANCEL, request.operation());
+    Optional<RunCommand> command = request.kind().command();
+    if (command.isPresent()) {
+      toJournal(new JournalActor.Change(command.get(), new Origin.User(request.operation())));
+    } else if (!isTraining()) {
+      requests.answer(OperationKind.CHECKPOINT, false, "the run is not training, so there is nothing new to save");
     }
-  }
-
-  private void change(RunCommand command, String operation) {
-    toJournal(new JournalActor.Change(command, new Origin.User(operation)));
   }
 
   private void onJournal(JournalActor.Event event, Duration now) {

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Record of a submitted run. It is on disk under a claim, so that another node can continue the run at any time. */
 public final class SubmittedRun implements SupervisedRun {
+  private final Path dataDirectory;
+
+  /** Has the record, the claims and the lock. */
   private final Path directory;
   private final RunEntry entry;
   private final String node;
@@ -45,13 +48,14 @@ public final class SubmittedRun implements SupervisedRun {
   /**
    * Does not access the disk.
    *
-   * @param directory data directory of the run
+   * @param dataDirectory data directory of the run
    * @param node name of this node, for messages on other nodes
    * @param downed whether the cluster has removed the node with a name because it could not be reached
    * @param warnings receives problems that do not stop the run, one line each
    */
-  public SubmittedRun(Path directory, RunEntry entry, String node, Predicate<String> downed, Consumer<String> warnings) {
-    this.directory = directory;
+  public SubmittedRun(Path dataDirectory, RunEntry entry, String node, Predicate<String> downed, Consumer<String> warnings) {
+    this.dataDirectory = dataDirectory;
+    directory = entry.request().recordDirectory(dataDirectory);
     this.entry = entry;
     this.node = node;
     this.downed = downed;
@@ -218,7 +222,7 @@ public final class SubmittedRun implements SupervisedRun {
 
   /** Fails if the directory no longer belongs to the run. Nothing may be written there then. */
   private void requireDirectory() {
-    entry.whyLost(directory).ifPresent(loss -> {
+    entry.whyLost(dataDirectory).ifPresent(loss -> {
       throw new ClaimLostException("the run is lost: " + loss);
     });
   }

@@ -6,6 +6,7 @@ import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
 import io.entrain.initialisation.InitReport;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.LoopView;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,6 +32,15 @@ public sealed interface TrainingEvent {
 
   /** An epoch begins. {@code nodes}: the neurons that each node holds. */
   record EpochStarted(long epoch, List<NodeShare> nodes) implements TrainingEvent {}
+
+  /** A node has started the job of the run. */
+  record JobStarted(String node) implements TrainingEvent {}
+
+  /** The job has printed a line. */
+  record Printed(String line) implements TrainingEvent {}
+
+  /** The job has completed a loop. */
+  record JobTrained(LoopView loop) implements TrainingEvent {}
 
   /** The run cannot continue at the moment. */
   record Waiting(String reason, Cause cause) implements TrainingEvent {}

@@ -3,6 +3,7 @@ package io.entrain.cluster.transfer;
 import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
+import io.entrain.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -74,6 +75,19 @@ public record FileTree(List<Entry> files, List<String> skipped) {
       }
     }
     return checksums;
+  }
+
+  /**
+   * Tells the content of a file from that of others.
+   *
+   * @throws io.entrain.files.DataFileException if it cannot be read
+   */
+  public static String fingerprint(Path file) {
+    try {
+      return Sha256.fingerprint(file);
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
   }
 
   /**

@@ -4,13 +4,16 @@ import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.cluster.transfer.TransferException.Reason;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** What clients can read of the directories below the root. */
 public final class RootFiles {
@@ -23,8 +26,9 @@ public final class RootFiles {
    * @param sent whether it has come from an upload
    * @param network as {@link FileTree#network}
    * @param maxUploadBytes maximum size of an upload
+   * @param file the fingerprint of the file that has this name; empty if there is none
    */
-  public record Directory(boolean exists, boolean sent, Map<String, String> network, long maxUploadBytes) {}
+  public record Directory(boolean exists, boolean sent, Map<String, String> network, long maxUploadBytes, String file) {}
 
   public RootFiles(ConfinedRoots roots) {
     this.roots = roots;
@@ -32,15 +36,36 @@ public final class RootFiles {
 
   /** Describes a directory. {@code name}: any text; what is not below the root does not exist. */
   public Directory describe(String name) {
-    Directory absent = new Directory(false, false, Map.of(), Upload.MAX_BYTES);
+    Directory absent = new Directory(false, false, Map.of(), Upload.MAX_BYTES, file(name).map(FileTree::fingerprint).orElse(""));
     try {
       Path directory = roots.resolve(name);
       return Files.isDirectory(directory)
-          ? new Directory(true, Uploads.wasSent(directory), FileTree.network(directory), Upload.MAX_BYTES)
+          ? new Directory(true, Uploads.wasSent(directory), FileTree.network(directory), Upload.MAX_BYTES, "")
           : absent;
     } catch (PathRefusedException _) {
       return absent;
     }
+  }
+
+  /** The real path of a file that a job may read. {@code name}: any text; what is hidden or not below the root does not exist. */
+  public Optional<Path> file(String name) {
+    try {
+      return Optional.of(roots.roots().getFirst().resolve(name).toRealPath())
+          .filter(file -> isVisible(file) && Files.isRegularFile(file) && !FileTree.isLock(String.valueOf(file.getFileName())));
+    } catch (IOException | InvalidPathException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether a real path is below the root, and neither hidden nor in a hidden folder. */
+  public boolean isVisible(Path path) {
+    Path root = roots.roots().getFirst();
+    return path.startsWith(root) && FileTree.isName(root.relativize(path).toString().replace(root.getFileSystem().getSeparator(), "/"));
+  }
+
+  /** Whether a directory has come from an upload, or has no files, or does not exist. */
+  public boolean isEmptyOrSent(Path directory) {
+    return Uploads.wasSent(directory) || Directories.names(directory).isEmpty();
   }
 
   /** Lists the data directory of a run. */

@@ -19,8 +19,9 @@ import java.util.List;
  * Checks that the parameters of a data directory make a node neither compile a plugin nor read a file outside of the directory. Includes
  * are confined wherever parameters are read.
  */
-final class SentParameters {
-  static final String NO_PLUGINS = "plugins cannot be sent; copy the directory into the root of the cluster yourself";
+public final class SentParameters {
+  static final String NO_PLUGINS =
+      "plugins cannot be sent, nor used by a submitted job; copy the directory into the root of the cluster yourself, and use 'submit'";
 
   private SentParameters() {}
 
@@ -29,15 +30,23 @@ final class SentParameters {
    * loaded is checked, too, because it can come from {@code param.json}.
    *
    * @param directory absolute and normalised
+   * @param settings given in addition to the files of the directory, which need not have any yet
    * @throws ConfigException if a parameter is invalid or not allowed
    */
-  static void check(Path directory) {
+  public static void check(Path directory, GivenSettings settings) {
+    for (String line : settings.lines()) {
+      ParameterFile.parse(line, settings.source(), directory).root().forEach((key, value) -> check(key, value, settings.source()));
+    }
     for (String name : List.of(ConfigLoader.FILE_NAME, GivenSettings.FILE_NAME)) {
       if (Files.exists(directory.resolve(name))) {
         ParameterFile.read(directory.resolve(name), directory).root().forEach((key, value) -> check(key, value, name));
       }
     }
-    for (NamedFile file : NamedFile.in(ConfigLoader.inspect(directory).parameters())) {
+    if (!Files.exists(directory.resolve(ConfigLoader.FILE_NAME))) {
+      settings.requireKnownKeys(directory);
+      return;
+    }
+    for (NamedFile file : NamedFile.in(ConfigLoader.inspect(directory, settings).parameters())) {
       check(file.parameter().key(), file.parameter().value(), file.parameter().origin());
     }
   }
@@ -55,7 +64,7 @@ final class SentParameters {
       throw refused(key, value, NO_PLUGINS, place);
     }
     if (DatasetReference.isMeantBy(value) && !isInside(value)) {
-      throw refused(key, value, "must name a file in the directory that is sent, by a relative path", place);
+      throw refused(key, value, "must name a file in the data directory, by a relative path", place);
     }
   }
 

@@ -5,6 +5,7 @@ import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.transfer.TransferException.Reason;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
@@ -136,7 +137,7 @@ public final class Uploads {
       paths.stream()
           .filter(path -> String.valueOf(path.getFileName()).equalsIgnoreCase(ConfigLoader.FILE_NAME))
           .map(Directories::of)
-          .forEach(SentParameters::check);
+          .forEach(directory -> SentParameters.check(directory, GivenSettings.NONE));
     } catch (ConfigException | DataFileException e) {
       discard(folder);
       throw new ConfigException(String.valueOf(e.getMessage()).replace(files.toString(), upload.directory()), e);

@@ -1,6 +1,7 @@
 package io.entrain.cluster.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +14,7 @@ import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Cause;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.Operation;
@@ -25,6 +27,7 @@ import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@code openapi.json} with the routes of the server and with the records that it sends and receives. */
 class ApiDescriptionTest {
@@ -152,9 +156,34 @@ class ApiDescriptionTest {
   void shouldDescribeTheOptionsOfRunsWithTheirDefaults() throws IOException {
     JsonNode properties = schema("RunSettings").path("properties");
     JsonNode options = new ObjectMapper().readTree(ApiJson.line(new RunOptions(TrainOptions.ofLoops(1), 0)));
-    assertThat(options.fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(properties::fieldNames);
+    assertThat(RunOptions.of(Job.Fit.of("s.h5")).toJson().fieldNames()).toIterable()
+        .containsExactlyInAnyOrderElementsOf(properties::fieldNames);
     options.properties().stream().filter(option -> !option.getKey().equals("loops"))
         .forEach(option -> assertThat(option.getValue()).as(option.getKey()).isEqualTo(properties.path(option.getKey()).path("default")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Job.Fit.class, Job.Test.class, Job.Perturb.class})
+  void shouldDescribeTheFieldsOfEachJob(Class<?> type) {
+    assertThat(schema(type.getSimpleName() + "Job").path("properties").fieldNames()).toIterable()
+        .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of("kind"), fields(type)).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock = """
+          {"job": {"kind": "shell", "recording": "s.h5"}}             | known type ids = [fit, perturb, test]
+          {"job": {"kind": "fit", "recording": "s.h5", "plugin": ""}} | settings.job.plugin: unknown field
+          {"job": {"kind": "fit"}}                                    | settings.job.recording: is missing
+          {"job": {"kind": "test", "trials": 0}}                      | settings.job.trials = 0: must be at least 1
+          {"job": {"kind": "perturb"}}                                | must have either one change
+          {"job": {"kind": "test"}, "loops": 5}                       | cannot be combined with other settings
+          """)
+  void shouldRefuseJobsThatItDoesNotDescribe(String settings, String reason) {
+    byte[] body = ("{\"directory\": \"net\", \"settings\": " + settings + "}").getBytes(StandardCharsets.UTF_8);
+    assertThatThrownBy(() -> ApiJson.read(body, RunHandlers.SubmitBody.class))
+        .isInstanceOfSatisfying(Problem.class, problem -> assertThat(problem.detail()).contains(reason));
   }
 
   @Test

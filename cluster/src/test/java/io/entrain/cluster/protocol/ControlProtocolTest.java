@@ -3,6 +3,7 @@ package io.entrain.cluster.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunTimes;
@@ -11,9 +12,27 @@ import io.entrain.training.TrainOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ControlProtocolTest {
+  @Test
+  void shouldCarryTheJobOfARun() {
+    Instant noon = Instant.parse("2026-11-24T12:00:00Z");
+    List<RunView> runs = Stream.of(
+        new Job.Fit("s.h5", 2, "cues", List.of("go"), List.of(), null, true, 9, Long.MAX_VALUE, List.of("K = 9"), "png"),
+        new Job.Test(3, "1:4", "best", "all", "npz", true, null),
+        new Job.Perturb(Map.of("silence", "10%"), null, "0s", "1s", 5, 2, null, "s.h5", false, "svg"))
+        .map(
+            job -> new RunView(
+                "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null),
+                new RunTimes(noon, null, noon, null)))
+        .toList();
+    ControlProtocol.Runs sent = new ControlProtocol.Runs(runs, Map.of(), List.of(), 7, false);
+
+    assertThat(ShardProtocolTest.received(sent)).isEqualTo(sent);
+  }
+
   /** A client may ask any node. One that does not lead gets the runs in a message, which a test with one node never serialises. */
   @Test
   void shouldCarryARunToAnotherNode() {

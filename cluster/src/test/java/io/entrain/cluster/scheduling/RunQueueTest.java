@@ -52,7 +52,7 @@ class RunQueueTest {
     Candidates candidates = queue.candidates(List.of(first));
     assertThat(candidates.wanting()).as("the first run has its supervisor").containsExactly(first, other);
     assertThat(candidates.waits())
-        .containsExactly(Map.entry(again.id().value(), new Wait("waits for the end of run " + first.id() + ", which also trains 1", true)));
+        .containsExactly(Map.entry(again.id().value(), new Wait("waits for the end of run " + first.id() + ", which also uses 1", true)));
   }
 
   @Test

@@ -52,7 +52,7 @@ class NodeManagerTest {
   }
 
   private void begin(NodeHardware hardware) {
-    orders = kit.spawn(NodeManager.create(NodeFacts.alone("here", 1, 1), hardware, this::open, () -> events.add("leaves")));
+    orders = kit.spawn(NodeManager.create(NodeFacts.alone("here", 1, 1), hardware, this::open, null, () -> events.add("leaves")));
   }
 
   private EpochShards open(EpochOrder order) {

@@ -90,7 +90,7 @@ class TrainingSupervisorIT {
 
   private ActorRef<TrainingSupervisor.Command> begin(int failures, ShardOpener opener, RunSetup.RunOpener record) {
     NodeFacts facts = NodeFacts.alone("here", 1, 3);
-    var manager = kit.spawn(NodeManager.create(facts, NodeHardware.processors(1), opener, () -> {}));
+    var manager = kit.spawn(NodeManager.create(facts, NodeHardware.processors(1), opener, null, () -> {}));
     var nodes = kit.spawn(SingleNodeDirectory.create(new Member(facts, manager)));
     LoadedConfig loaded = ConfigLoader.loadOrDrawSeed(directory);
     CheckpointStore store = new CheckpointStore(directory, loaded.experiment().digest());

@@ -128,9 +128,9 @@ class UploadsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      entrain.conf       | thresh = "ROOT/other.h5:/x"           | must name a file in the directory that is sent
-      entrain.conf       | thresh = "a/../../other.h5:/x"        | must name a file in the directory that is sent
-      inner/entrain.conf | thresh = "ROOT/other.h5:/x"           | must name a file in the directory that is sent
+      entrain.conf       | thresh = "ROOT/other.h5:/x"           | must name a file in the data directory
+      entrain.conf       | thresh = "a/../../other.h5:/x"        | must name a file in the data directory
+      inner/entrain.conf | thresh = "ROOT/other.h5:/x"           | must name a file in the data directory
       entrain.conf       | stimulus.plugin = "ROOT/Mine.java"    | plugins cannot be sent
       entrain.conf       | include "../other.conf"               | must be in the data directory
       entrain.conf       | Ncells = -1                           | Ncells = -1

@@ -46,7 +46,7 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
     if (Files.notExists(dataDirectory)) {
       return Optional.of("its data directory " + dataDirectory + " no longer exists");
     }
-    if (request.experiment() == null || request.experiment().isIn(dataDirectory)) {
+    if (request.experiment() == null || request.experiment().isIn(request.recordDirectory(dataDirectory))) {
       return Optional.empty();
     }
     return Optional.of(dataDirectory + " no longer holds the experiment for which the run was submitted");

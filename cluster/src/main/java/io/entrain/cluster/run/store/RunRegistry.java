@@ -11,6 +11,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,12 +83,15 @@ public final class RunRegistry {
    * Submits a run. A directory can have several runs; they are trained one after the other.
    *
    * @param priority runs with a higher priority are trained first
-   * @throws ConfigException if the data directory does not exist
+   * @throws ConfigException if the data directory of a training does not exist
    * @throws SubmitConflictException if the key was used for another request
    * @throws DataFileException if the run cannot be written. Submitting again with the same key is safe
    */
   public Submission submit(RunRequest request, int priority, Instant now) {
-    Path directory = directoryOf(request);
+    Path directory = request.recordDirectory(directoryOf(request));
+    if (request.options().job() != null) {
+      Directories.create(directory);
+    }
     if (!Files.isDirectory(directory)) {
       throw new ConfigException("directory = " + SafeText.quoted(request.directory()) + ": there is no directory " + directory);
     }
@@ -150,7 +154,7 @@ public final class RunRegistry {
     Path directory = directoryOf(entry.request());
     Optional<String> loss = entry.whyLost(directory);
     if (loss.isEmpty()) {
-      Optional<RunRecord> stored = new RunRecordStore(directory).load(entry.id(), warnings);
+      Optional<RunRecord> stored = new RunRecordStore(entry.request().recordDirectory(directory)).load(entry.id(), warnings);
       if (stored.isPresent()) {
         return stored.get();
       }

@@ -1,0 +1,159 @@
+package io.entrain.cluster.run;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.entrain.config.ConfigException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Work that one node does in a data directory, as the command of the same name would. Values are written as on the command line, and null
+ * stands for the default of the command. Files are named by their paths below the root. A job can be repeated with the same result, which
+ * is how it recovers from the loss of its node.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+@JsonSubTypes({
+  @JsonSubTypes.Type(value = Job.Fit.class, name = "fit"),
+  @JsonSubTypes.Type(value = Job.Test.class, name = "test"),
+  @JsonSubTypes.Type(value = Job.Perturb.class, name = "perturb")
+})
+public sealed interface Job {
+  /** Name of the command. */
+  String command();
+
+  /** Format of figures: pdf, svg or png. */
+  @Nullable
+  String format();
+
+  /** The same job with other names for the files that it reads. */
+  Job withFiles(UnaryOperator<String> rename);
+
+  /** {@code entrain fit}. {@code set}: parameters, each written like a line of {@code entrain.conf}. */
+  record Fit(
+      String recording,
+      @Nullable Integer fold,
+      @Nullable String inputs,
+      List<String> events,
+      List<String> predict,
+      @Nullable String excitatory,
+      boolean noCouplings,
+      @Nullable Integer loops,
+      @Nullable Long seed,
+      List<String> set,
+      @Nullable String format) implements Job {
+
+    /**
+     * @throws ConfigException if the recording is missing, or a number is out of range
+     */
+    public Fit {
+      if (recording == null) {
+        throw new ConfigException("settings.job.recording: is missing");
+      }
+      requireAtLeast(0, "fold", fold);
+      requireAtLeast(1, "loops", loops);
+      events = texts("events", events);
+      predict = texts("predict", predict);
+      set = texts("set", set);
+    }
+
+    /** A fit with the default options. */
+    public static Fit of(String recording) {
+      return new Fit(recording, null, null, List.of(), List.of(), null, false, null, null, List.of(), null);
+    }
+
+    @Override
+    public String command() {
+      return "fit";
+    }
+
+    @Override
+    public Fit withFiles(UnaryOperator<String> rename) {
+      return new Fit(rename.apply(recording), fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, format);
+    }
+  }
+
+  /** {@code entrain test} without a perturbation. */
+  record Test(
+      @Nullable Integer trials,
+      @Nullable String neurons,
+      @Nullable String restore,
+      @Nullable String spikes,
+      @Nullable String spikesFormat,
+      boolean noPlot,
+      @Nullable String format) implements Job {
+
+    /**
+     * @throws ConfigException if a number is out of range
+     */
+    public Test {
+      requireAtLeast(1, "trials", trials);
+    }
+
+    @Override
+    public String command() {
+      return "test";
+    }
+
+    @Override
+    public Test withFiles(UnaryOperator<String> rename) {
+      return this;
+    }
+  }
+
+  /**
+   * {@code entrain perturb}.
+   *
+   * @param change one option with its value, such as {@code silence} with {@code 10%}; empty if there is a file of {@code perturbations}
+   */
+  record Perturb(
+      Map<String, String> change,
+      @Nullable String perturbations,
+      @Nullable String from,
+      @Nullable String to,
+      @Nullable Integer trials,
+      int controls,
+      @Nullable String restore,
+      @Nullable String recording,
+      boolean noPlot,
+      @Nullable String format) implements Job {
+
+    /**
+     * @throws ConfigException if there is not exactly one change or file, or a number is out of range
+     */
+    public Perturb {
+      change = Objects.requireNonNullElse(change, Map.of());
+      if (change.size() + (perturbations == null ? 0 : 1) != 1 || change.values().stream().anyMatch(Objects::isNull)) {
+        throw new ConfigException("settings.job: must have either one change, such as {\"silence\": \"10%\"}, or perturbations");
+      }
+      change = Map.copyOf(change);
+      requireAtLeast(1, "trials", trials);
+      requireAtLeast(0, "controls", controls);
+    }
+
+    @Override
+    public String command() {
+      return "perturb";
+    }
+
+    @Override
+    public Perturb withFiles(UnaryOperator<String> rename) {
+      return new Perturb(
+          change, perturbations == null ? null : rename.apply(perturbations), from, to, trials, controls, restore,
+          recording == null ? null : rename.apply(recording), noPlot, format);
+    }
+  }
+
+  private static void requireAtLeast(int min, String field, @Nullable Integer value) {
+    ConfigException.requireAtLeast(min, "settings.job." + field, Objects.requireNonNullElse(value, min));
+  }
+
+  private static List<String> texts(String field, @Nullable List<String> given) {
+    if (given != null && given.stream().anyMatch(Objects::isNull)) {
+      throw new ConfigException("settings.job." + field + ": must contain only texts");
+    }
+    return given == null ? List.of() : List.copyOf(given);
+  }
+}
