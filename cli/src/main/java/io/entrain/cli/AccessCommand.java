@@ -57,7 +57,7 @@ final class AccessCommand extends BaseCommand {
     if (read && all) {
       throw new ParameterException(spec().commandLine(), "--read and --all: give only one of them");
     }
-    Path file = ClientCommand.token(spec(), token);
+    Path file = ClusterConnection.token(spec(), token);
     if (remove) {
       boolean removed = AccessList.dismiss(file, name);
       err()

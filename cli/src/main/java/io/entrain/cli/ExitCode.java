@@ -41,6 +41,9 @@ final class ExitCode {
     } else if (described.isEmpty()) {
       add(codes, OK_TEXT, FAILED_TEXT, BAD_INPUT_TEXT);
     }
+    if (command.findOption("--submit") != null) {
+      add(codes, UNREACHABLE_TEXT, NOT_AUTHORISED_TEXT);
+    }
     codes.putAll(described);
     return codes;
   }

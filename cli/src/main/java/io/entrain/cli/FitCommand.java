@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.cluster.run.Job;
 import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
 import io.entrain.job.InitJob;
@@ -7,6 +8,7 @@ import io.entrain.plot.Format;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  entrain convert session.nwb session.h5 --align cue --window -1s:2s --by side --folds 5",
       "  entrain fit my-data session.h5",
+      "  entrain fit my-data session.h5 --submit --wait",
       "If it is interrupted, run the same command again to continue from the last checkpoint. The directory records the recording and the "
           + "options: those that you leave out keep their values, and other values are refused."
     })
@@ -40,6 +43,9 @@ final class FitCommand extends BaseCommand {
 
   @Mixin
   private SharedOptions.OutputWithProgress output;
+
+  @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
+  private SubmitOptions submission = new SubmitOptions();
 
   @Parameters(paramLabel = "DIR", description = "Data directory to create, or one with your own parameter file entrain.conf.")
   private Path directory;
@@ -104,15 +110,16 @@ final class FitCommand extends BaseCommand {
         directory, recording, fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops,
         seed,
         settings.given());
-    Screen screen = output.screen(out(), err());
-    try (FitOutput console = new FitOutput(screen, TrainingView.typed(spec()), directory, Format.parse(figures.name()))) {
-      FitJob.Result result = FitJob.run(request, console.context(threads.given(), gpu.count(), 1));
-      console.print(result);
-      if (result.evaluation().isEmpty()) {
-        return ExitCode.INTERRUPTED;
-      }
-      console.printNextStep(result.evaluation().get());
+    Format format = Format.parse(figures.name());
+    if (submission.given(spec())) {
+      Job job = new Job.Fit(
+          recording.toString(), fold, inputs, events, predicted, excitatory, withoutCouplings, loops, seed, settings.given().lines(),
+          figures.name());
+      return submission.submit(this, directory, job, output.json());
     }
-    return ExitCode.OK;
+    boolean complete = FitOutput.run(
+        request, output.screen(out(), err()), TrainingView.typed(spec()), format,
+        JobConsole.Contexts.local(threads.given(), gpu.count()));
+    return complete ? ExitCode.OK : ExitCode.INTERRUPTED;
   }
 }

@@ -68,6 +68,16 @@ final class FitOutput extends TrainOutput {
     screen.keepDetailsIn(directory.resolve(DETAILS));
   }
 
+  /** Runs and prints a fit, and returns whether it is complete. {@code command}: what continues it. */
+  static boolean run(FitJob.Request request, Screen screen, String command, Format format, Contexts contexts) {
+    try (FitOutput console = new FitOutput(screen, command, request.directory(), format)) {
+      FitJob.Result result = FitJob.run(request, contexts.of(console));
+      console.print(result);
+      result.evaluation().ifPresent(console::printNextStep);
+      return result.evaluation().isPresent();
+    }
+  }
+
   @Override
   public void report(JobEvent event) {
     switch (event) {

@@ -36,6 +36,17 @@ class JobConsole implements JobListener, AutoCloseable {
     progress = new ProgressDisplay(screen);
   }
 
+  /** Gives a job its context, once its console exists. */
+  @FunctionalInterface
+  interface Contexts {
+    JobContext of(JobConsole console);
+
+    /** For a command, with the values of its options. */
+    static Contexts local(@Nullable Integer threads, @Nullable Integer gpus) {
+      return console -> console.context(threads, gpus, 1);
+    }
+  }
+
   /** The context of a job that trains with the actors of a cluster, on this number of shards. */
   final JobContext context(@Nullable Integer threads, @Nullable Integer gpus, int shards) {
     JobContext.Trainer actors = (request, backend, count, listener) -> ActorTrainer
@@ -134,7 +145,7 @@ class JobConsole implements JobListener, AutoCloseable {
     if (stop != null) {
       stop.close();
     }
-    stop = training ? StopSignal.listen(screen) : null;
+    stop = training && !screen.isInBackground() ? StopSignal.listen(screen) : null;
   }
 
   @Override

@@ -1,12 +1,15 @@
 package io.entrain.cli;
 
+import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
 import io.entrain.job.PerturbJob;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +39,9 @@ final class PerturbCommand extends BaseCommand {
 
   @Mixin
   private PerturbationArguments perturbation;
+
+  @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
+  private SubmitOptions submission = new SubmitOptions();
 
   @Parameters(paramLabel = "DIR", description = "Data directory.")
   private Path directory;
@@ -77,9 +83,14 @@ final class PerturbCommand extends BaseCommand {
     PerturbJob.Request request = new PerturbJob.Request(
         directory, PerturbationOutput.change(perturbation), from, to, TimeOrigin.ALIGNMENT_EVENT, perturbation.file, trials,
         perturbation.controls, OptionConverters.Checkpoint.point(restore), null, perturbation.recording);
-    try (VerdictOutput console = new VerdictOutput(screen(outputFormat.json()), directory, noPlot ? null : format)) {
-      PerturbJob.run(request, console.context(threads.given(), gpu.count(), 1));
+    if (submission.given(spec())) {
+      Job job = new Job.Perturb(
+          perturbation.changes(), Objects.toString(perturbation.file, null), from, to, trials, perturbation.controls, restore,
+          Objects.toString(perturbation.recording, null), noPlot, figures.name());
+      return submission.submit(this, directory, job, outputFormat.json());
     }
+    VerdictOutput
+        .run(request, screen(outputFormat.json()), noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
     return ExitCode.OK;
   }
 }

@@ -17,8 +17,16 @@ import java.util.stream.IntStream;
 final class RunText {
   private RunText() {}
 
-  /** Completed and total loops, such as {@code 37/100}. */
+  /** The command of the job of a run; empty if the run is a training. */
+  static String job(JsonNode run) {
+    return run.path("settings").path("job").path("kind").asText();
+  }
+
+  /** Completed and total loops, such as {@code 37/100}; for a job, its command and the loops so far, such as {@code fit:37}. */
   static String loops(JsonNode run) {
+    if (!job(run).isEmpty()) {
+      return job(run) + (run.path("completed_loop").asInt() > 0 ? ":" + run.path("completed_loop").asInt() : "");
+    }
     int last = run.path("last_loop").asInt();
     return last > 0
         ? run.path("completed_loop").asInt() + "/" + last
@@ -43,7 +51,7 @@ final class RunText {
   /** Remaining time, estimated from the last loop; empty if the run is not being trained. */
   static String timeLeft(JsonNode run) {
     JsonNode loop = run.path("last_loop_result");
-    if (!run.path("state").asText().equals("running") || loop.isMissingNode() || loop.isNull()) {
+    if (!run.path("state").asText().equals("running") || loop.isMissingNode() || loop.isNull() || !job(run).isEmpty()) {
       return "";
     }
     int left = run.path("last_loop").asInt() - run.path("completed_loop").asInt();

@@ -8,11 +8,13 @@ import io.entrain.job.OptionNames;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ final class Screen {
   private final boolean json;
   private String bar = "";
   private boolean progressAsJson;
+  private boolean background;
   /** File for lines that only experts need; null: they are printed like others. */
   private @Nullable Path details;
 
@@ -65,6 +68,24 @@ final class Screen {
     Console console = System.console();
     boolean terminal = console != null && console.isTerminal();
     return new Screen(out, err, terminal && !"dumb".equals(System.getenv("TERM")));
+  }
+
+  /** The output of a job that a node runs. {@code lines} receives those of standard output and error. */
+  static Screen inBackground(Consumer<String> lines) {
+    PrintWriter writer = new PrintWriter(Writer.nullWriter()) {
+      @Override
+      public void println(String line) {
+        lines.accept(line);
+      }
+    };
+    Screen screen = new Screen(writer, writer, false);
+    screen.background = true;
+    return screen;
+  }
+
+  /** Whether the job shares its process with a node, to which the signals belong. */
+  boolean isInBackground() {
+    return background;
   }
 
   /** How commands that are suggested to the user begin: with the path of the program if it is not installed. */

@@ -77,7 +77,8 @@ final class ShowCommands {
       line("changed by", view.path("changed_by").asText());
       line("reason", view.path("reason").asText());
       line("nodes", view.path("nodes").asInt() > 0 ? view.path("nodes").asText() : "");
-      line("loops", RunText.loops(view));
+      line("job", RunText.job(view));
+      line("loops", RunText.job(view).isEmpty() || loop.isObject() ? RunText.loops(view) : "");
       line("time left", RunText.timeLeft(view));
       if (loop.isObject()) {
         line(
@@ -92,7 +93,7 @@ final class ShowCommands {
         line("digest", loop.path("digest").asText());
       }
       int checkpoint = view.path("checkpoint_loop").asInt();
-      line("checkpoint", checkpoint == 0 ? "none yet" : "loop " + checkpoint);
+      line("checkpoint", !RunText.job(view).isEmpty() ? "" : checkpoint == 0 ? "none yet" : "loop " + checkpoint);
       line("recoveries", view.path("recoveries").asText());
       line("submitted", RunText.age(view.path("submitted"), now) + " ago");
     }
@@ -121,7 +122,7 @@ final class ShowCommands {
     public Integer call() {
       ControlClient client = connect();
       String id = run.id(client);
-      return follow(client, id, new EventFollower(client, err()).last(id));
+      return runOutput().follow(client, id, new EventFollower(client, err()).last(id));
     }
   }
 

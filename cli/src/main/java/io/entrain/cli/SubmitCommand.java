@@ -100,17 +100,11 @@ final class SubmitCommand extends ClientCommand {
       body.put("directory", new DirectorySender(client, progress).provide(directory, as, init));
     }
     JsonNode run = client.post("/api/v1/runs", idempotencyKey, body);
-    String id = run.path("id").asText();
-    if (!json()) {
-      out().println("run " + id + " is " + run.path("state").asText() + (wait ? "" : "; to watch it: entrain watch " + id));
-    } else if (!wait) {
-      out().println(run);
-    }
-    out().flush();
+    runOutput().printSubmitted(run, wait);
     if (!run.path("advice").asText().isEmpty()) {
       screen(json()).notice(run.path("advice").asText() + "; next time, add --nodes 1");
     }
-    return wait ? follow(client, id, 0) : ExitCode.OK;
+    return wait ? runOutput().follow(client, run.path("id").asText(), 0) : ExitCode.OK;
   }
 
   private int initTasks() {

@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
@@ -11,6 +12,7 @@ import io.entrain.plot.Format;
 import io.entrain.training.TestOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +24,8 @@ import picocli.CommandLine.Parameters;
     description = "Simulate trials of a trained network with frozen weights, and draw figures.",
     footer = {"  entrain test my-data -n 100 -i 1:16", "  entrain test my-data --silence 10%% --from 500ms --to 900ms --controls 20"})
 final class TestCommand extends BaseCommand {
+  static final String DEFAULT_SPIKES_FORMAT = "sonata";
+
   @Mixin
   private SharedOptions.Threads threads;
   @Mixin
@@ -32,6 +36,9 @@ final class TestCommand extends BaseCommand {
   private SharedOptions.Output outputFormat;
   @Mixin
   private PerturbationArguments perturbation;
+
+  @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
+  private SubmitOptions submission = new SubmitOptions();
 
   @Parameters(paramLabel = "DIR", description = "Data directory.")
   private Path directory;
@@ -70,7 +77,7 @@ final class TestCommand extends BaseCommand {
   @Option(
       names = "--spikes-format",
       paramLabel = "F",
-      defaultValue = "sonata",
+      defaultValue = DEFAULT_SPIKES_FORMAT,
       description = "Format of this file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
   private String spikesFormat;
 
@@ -93,7 +100,11 @@ final class TestCommand extends BaseCommand {
     Screen screen = screen(outputFormat.json());
     RestorePoint checkpoint = OptionConverters.Checkpoint.point(restore);
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
+    boolean submitted = submission.given(spec());
     if (perturbation.given()) {
+      if (submitted) {
+        throw new ConfigException("--submit: submit a perturbation with 'entrain perturb', whose times count from the alignment event");
+      }
       if (neurons != null || spikes != null && OptionConverters.Neurons.indices(spikes) != null) {
         throw new ConfigException(
             "--neurons: cannot be combined with a perturbation, whose results contain all neurons; --spikes must be all");
@@ -114,14 +125,16 @@ final class TestCommand extends BaseCommand {
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,
         spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat));
-    try (TestOutput console = new TestOutput(screen)) {
-      TestJob.Result result = TestJob.run(request, console.context(threads.given(), gpu.count(), 1));
-      console.print(result);
-      console.printFiles(result.files());
-      if (!noPlot) {
-        console.draw(result.results(), directory, format);
-      }
+    if (submitted) {
+      Job job = new Job.Test(trials, typed("--neurons"), restore, typed("--spikes"), spikesFormat, noPlot, figures.name());
+      return submission.submit(this, directory, job, outputFormat.json());
     }
+    TestOutput.run(request, screen, noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
     return ExitCode.OK;
+  }
+
+  /** The value of an option as the user has typed it; null if it is not given. */
+  private @Nullable String typed(String option) {
+    return spec().findOption(option).originalStringValues().stream().findFirst().orElse(null);
   }
 }

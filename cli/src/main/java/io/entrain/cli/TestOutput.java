@@ -12,11 +12,24 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Prints the results of a test, and one line for each trial if there is no progress bar. */
 final class TestOutput extends JobConsole {
   TestOutput(Screen screen) {
     super(screen);
+  }
+
+  /** Runs and prints a test. {@code format}: of the figures; null: none are drawn. */
+  static void run(TestJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
+    try (TestOutput console = new TestOutput(screen)) {
+      TestJob.Result result = TestJob.run(request, contexts.of(console));
+      console.print(result);
+      console.printFiles(result.files());
+      if (format != null) {
+        console.draw(result.results(), request.directory(), format);
+      }
+    }
   }
 
   void draw(TestResults results, Path directory, Format format) {

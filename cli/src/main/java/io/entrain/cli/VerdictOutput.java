@@ -47,6 +47,13 @@ final class VerdictOutput extends JobConsole {
     this.figures = figures;
   }
 
+  /** Runs perturbations, and prints their verdicts. {@code format}: of the figures; null: none are drawn. */
+  static void run(PerturbJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
+    try (VerdictOutput console = new VerdictOutput(screen, request.directory(), format)) {
+      PerturbJob.run(request, contexts.of(console));
+    }
+  }
+
   @Override
   public void report(JobEvent event) {
     PerturbJob.Effect effect = (PerturbJob.Effect) event;

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the data directory that a user submits on the nodes, and sends it to them if only this machine has it. */
+/** Finds the data directory and the files that a user submits on the nodes, and sends them if only this machine has them. */
 public final class DirectorySender {
   static final String DESCRIPTION = "/api/v1/directory?name=";
   private static final String UPLOADS = "/api/v1/uploads";
@@ -63,21 +65,87 @@ public final class DirectorySender {
         }
       }
     }
-    String name = as == null ? String.valueOf(Path.of(given).toAbsolutePath().normalize().getFileName()) : as;
+    String name = as == null ? lastName(given) : as;
     Upload.requireDirectory(name);
-    JsonNode there = describe(name).orElseThrow(() -> new ControlException(Kind.REFUSED, "the nodes are too old to receive files"));
+    JsonNode there = describeOrRefuse(name);
     if (there.path("exists").asBoolean()) {
       return existing(local, name, there, false);
     }
     if (!init && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
       throw new ConfigException(given + ": is not initialised; run 'entrain init " + SafeText.shellWord(given) + "' first, or add --init");
     }
-    Upload upload = upload(local, name, there.path("max_upload_bytes").asLong());
-    send(local, upload);
-    listener.notice(
-        "sent " + given + " to the cluster" + (name.equals(given) ? "" : " as " + name) + " ("
-            + amount(upload.files().size(), upload.bytes()) + ")");
+    send(given, local::resolve, FileTree.of(local), name);
     return name;
+  }
+
+  /**
+   * As {@link #provide}, for a directory that a fit may create. If the nodes lack the recording, the directory is created with the
+   * recording in it, so that it is complete when it is fetched.
+   */
+  public String provideForFit(String given, @Nullable String as, String recording) {
+    if (local(given).isPresent()) {
+      return provide(given, as, true);
+    }
+    String name = as == null ? lastName(given) : as;
+    Optional<String> held = held(recording, name);
+    if (held.isPresent()) {
+      return as != null || held.get().equals(name + "/" + lastName(recording)) ? name : given;
+    }
+    Upload.requireDirectory(name);
+    if (describeOrRefuse(name).path("exists").asBoolean()) {
+      throw new ControlException(
+          Kind.REFUSED, "the cluster has a directory " + name + " without this recording; choose another name with --as NAME");
+    }
+    sendFile(recording, name);
+    return name;
+  }
+
+  /**
+   * Returns the name under which the nodes have a file, and sends it if necessary. Its folder is then named after its content, so that it
+   * is sent once for all jobs.
+   *
+   * @param given file on this machine, or else below the root of the nodes
+   * @param directory data directory of the job on the nodes, which may have the file
+   */
+  public String provideFile(String given, String directory) {
+    return held(given, directory).orElseGet(() -> sendFile(given, folderOf(FileTree.fingerprint(Path.of(given)))));
+  }
+
+  private static String folderOf(String fingerprint) {
+    return "files-" + fingerprint;
+  }
+
+  /** The name under which the nodes have a file with the same content. A file that this machine lacks is taken to be theirs. */
+  private Optional<String> held(String given, String directory) {
+    Path file = Path.of(given);
+    if (!Files.isRegularFile(file)) {
+      return Optional.of(given);
+    }
+    String fingerprint = FileTree.fingerprint(file);
+    String name = "/" + lastName(given);
+    return Stream.of(directory + name, given, file.toAbsolutePath().normalize().toString(), folderOf(fingerprint) + name)
+        .filter(there -> describeOrRefuse(there).path("file").asText().equals(fingerprint))
+        .findFirst();
+  }
+
+  /** Sends a file into a new directory, and returns its name on the nodes. The file may be a link. */
+  private String sendFile(String given, String directory) {
+    try {
+      Path real = Path.of(given).toRealPath();
+      FileTree.Entry entry = new FileTree.Entry(lastName(given), Files.size(real), 0);
+      send(given, _ -> real, new FileTree(List.of(entry), List.of()), directory);
+      return directory + "/" + entry.name();
+    } catch (IOException e) {
+      throw IoFailures.reading(Path.of(given), e);
+    }
+  }
+
+  private static String lastName(String path) {
+    return String.valueOf(Path.of(path).toAbsolutePath().normalize().getFileName());
+  }
+
+  private JsonNode describeOrRefuse(String name) {
+    return describe(name).orElseThrow(() -> new ControlException(Kind.REFUSED, "the nodes are too old to receive files"));
   }
 
   private static Optional<Path> local(String given) {
@@ -104,7 +172,7 @@ public final class DirectorySender {
     boolean sent = there.path("sent").asBoolean();
     if (differing.isEmpty()) {
       if (sent || !named) {
-        listener.notice("the cluster has " + name + " already, and trains its own copy; nothing is sent");
+        listener.notice("the cluster has " + name + " already, and uses its own copy; nothing is sent");
       }
       return name;
     }
@@ -112,7 +180,7 @@ public final class DirectorySender {
     if (sent || !named) {
       throw new ControlException(Kind.REFUSED, problem + "; send yours under another name with --as NAME");
     }
-    listener.notice(problem + ", and trains its own; to send yours, add --as NAME");
+    listener.notice(problem + ", and uses its own; to send yours, add --as NAME");
     return name;
   }
 
@@ -127,8 +195,17 @@ public final class DirectorySender {
     return names;
   }
 
+  /** Sends files into a new directory. {@code given}: what the user has named; {@code paths}: finds a file by its name in the tree. */
+  private void send(String given, Function<String, Path> paths, FileTree tree, String name) {
+    Upload upload = upload(given, paths, tree, name);
+    send(paths, upload);
+    listener.notice(
+        "sent " + given + " to the cluster" + (name.equals(given) ? "" : (Files.isDirectory(Path.of(given)) ? " as " : ", into ") + name)
+            + " (" + amount(upload.files().size(), upload.bytes()) + ")");
+  }
+
   /** Sends the parts that the nodes lack. */
-  private void send(Path local, Upload upload) {
+  private void send(Function<String, Path> paths, Upload upload) {
     List<Upload.Part> parts = upload.parts();
     JsonNode state = client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload));
     while (!state.path("missing").isEmpty()) {
@@ -137,7 +214,7 @@ public final class DirectorySender {
         listener.advanced("sending", done, upload.bytes());
         Upload.Part part = parts.get(number.asInt());
         String path = UPLOADS + "/" + state.path("id").asText() + "/parts/" + number.asInt();
-        client.postPart(path, Parts.read(local.resolve(part.file()), part.offset(), part.length()));
+        client.postPart(path, Parts.read(paths.apply(part.file()), part.offset(), part.length()));
         done += part.length();
       }
       state = client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload));
@@ -145,15 +222,15 @@ public final class DirectorySender {
   }
 
   /** Refuses what cannot be sent before it reads any file. */
-  private Upload upload(Path local, String name, long limit) {
-    FileTree tree = FileTree.of(local);
+  private Upload upload(String given, Function<String, Path> paths, FileTree tree, String name) {
+    long limit = describeOrRefuse(name).path("max_upload_bytes").asLong();
     if (!tree.skipped().isEmpty()) {
       throw new ConfigException(
-          local + ": only plain files can be sent, no links: " + SafeText.list(tree.skipped(), 5, SafeText::printable));
+          given + ": only plain files can be sent, no links: " + SafeText.list(tree.skipped(), 5, SafeText::printable));
     }
     tree.files().forEach(file -> Upload.requireName(file.name()));
     if (tree.bytes() > limit) {
-      throw new ConfigException(local + ": has " + size(tree.bytes()) + ": must have at most " + size(limit) + " to be sent");
+      throw new ConfigException(given + ": has " + size(tree.bytes()) + ": must have at most " + size(limit) + " to be sent");
     }
     List<Upload.SentFile> files = new ArrayList<>();
     long done = 0;
@@ -161,7 +238,7 @@ public final class DirectorySender {
       List<String> checksums = new ArrayList<>();
       for (long offset = 0; offset < file.size(); offset += Parts.BYTES) {
         listener.advanced("reading", done + offset, tree.bytes());
-        checksums.add(Parts.checksum(Parts.read(local.resolve(file.name()), offset, Parts.length(file.size(), offset))));
+        checksums.add(Parts.checksum(Parts.read(paths.apply(file.name()), offset, Parts.length(file.size(), offset))));
       }
       files.add(new Upload.SentFile(file.name(), file.size(), checksums));
       done += file.size();

@@ -105,7 +105,8 @@ class HelpTest {
       assertThat(help.exitCode()).isZero();
       assertThat(lines).anyMatch(line -> line.contains(" io.entrain.cli.TrainCommand "));
       assertThat(lines)
-          .noneMatch(line -> line.contains(" io.entrain.") && !line.matches(".* io\\.entrain\\.(cli|client|config)\\..*"));
+          .noneMatch(
+              line -> line.contains(" io.entrain.") && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|cluster\\.run\\.Job ).*"));
     }
   }
 }

@@ -47,7 +47,8 @@ class RemoteClientIT {
     String root = Files.createDirectory(host.resolve("root")).toString();
     Map<String, Object> settings =
         Map.of("root", root, "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
-    node = EntrainNode.start(ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
+    node = EntrainNode.start(
+        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, new SubmittedJobs(), _ -> {});
     address = node.started().get(5, TimeUnit.MINUTES).membership().api();
   }
 
@@ -91,6 +92,35 @@ class RemoteClientIT {
     assertThat(copy.resolve("my notes/a+b&c.bin")).hasBinaryContent(large);
     CommandRun.succeed("train", sent, "-n", 3, "--threads", 1);
     assertThat(CommandRun.succeed("verify", copy, sent).strip()).endsWith("identical");
+  }
+
+  @Test
+  void shouldFetchWhatALocalTestGives() throws IOException {
+    Path data = initialised("tested");
+    assertThat(anna("test", data, "-n", 2, "-i", "1:4", "--no-plot", "--submit", "--wait").out())
+        .contains("\ntask #1: 2 trials of the untrained network", "\nwrote tested/test.h5");
+    assertThat(anna("list").out()).containsPattern("completed +test .* tested");
+    Path copy = laptop.resolve("copy");
+    anna("fetch", "tested", "--to", copy);
+    CommandRun.succeed("test", data, "-n", 2, "-i", "1:4", "--no-plot");
+    assertThat(copy.resolve("test.h5")).hasSameBinaryContentAs(data.resolve("test.h5"));
+    assertThat(as("anna", ExitCode.FAILED, "test", data, "-r", 7, "--submit", "--wait").out()).contains("checkpoint");
+    assertThat(as("anna", ExitCode.BAD_INPUT, "test", data, "--wait").err()).contains("--wait: needs --submit");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldSendAFileOnceAndNotMistakeItForAnotherOfItsName() throws IOException {
+    Path data = initialised("perturbed");
+    Path table = laptop.resolve("rows.csv");
+    for (String row : List.of("first", "second", "first")) {
+      Files.writeString(table, "name,silence\n" + row + ",10%\n");
+      anna("perturb", data, "--perturbations", table, "-n", 2, "--no-plot", "--submit", "--wait");
+      assertThat(host.resolve("root/perturbed/perturbations/" + row + ".h5")).exists();
+    }
+    try (Stream<Path> folders = Files.list(host.resolve("root"))) {
+      assertThat(folders.filter(folder -> Files.exists(folder.resolve("rows.csv")))).hasSize(2);
+    }
   }
 
   @Test

@@ -74,7 +74,7 @@ class TransfersTest implements TransferListener {
   @Test
   void shouldPreferADirectoryThatWasPutIntoTheRootButSayThatItDiffers() throws IOException {
     assertThat(provide(OTHER_NETWORK)).isEqualTo(folder.resolve("data").toString());
-    assertThat(notices).singleElement().asString().contains("trains its own", "--as");
+    assertThat(notices).singleElement().asString().contains("uses its own", "--as");
   }
 
   @Test
