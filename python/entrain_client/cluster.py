@@ -11,9 +11,11 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
-from typing import Callable, Iterable, Iterator, List, Mapping, Optional, TypeVar, Union
+from typing import Callable, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, TypeVar, Union
 
-from . import transfer
+import numpy as np
+
+from . import arguments, transfer
 from .command import EntrainError, warn
 from .record import Record
 
@@ -100,6 +102,94 @@ class Cluster:
             warn(run["advice"] + "; next time, add nodes=1")
         return Run(self, run["id"])
 
+    def submit_fit(
+        self,
+        directory: Union[str, Path],
+        recording: Union[str, "os.PathLike[str]"],
+        *,
+        fold: Optional[int] = None,
+        nloops: Optional[int] = None,
+        seed: Optional[int] = None,
+        excitatory: Optional[str] = None,
+        inputs: Optional[str] = None,
+        events: Union[str, Sequence[str], None] = None,
+        predict: Union[str, Sequence[str], None] = None,
+        no_couplings: bool = False,
+        set: Union[str, Sequence[str], None] = None,  # noqa: A002
+        priority: int = 0,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+    ) -> "Run":
+        """Lets a node do what :func:`fit` does, and returns the run. The recording is sent if only this machine has it.
+
+        ``priority``, ``send_as`` and ``key`` are those of :meth:`submit`.
+
+        >>> run = cluster.submit_fit("areas", "two-areas.h5", seed=1)
+        >>> run.wait()
+        >>> network = entrain.open(run.fetch())
+        """
+        name = transfer.provide_for_fit(self, str(directory), send_as, os.fspath(recording))
+        job = {
+            "kind": "fit", "recording": transfer.provide_file(self, os.fspath(recording), name), "fold": fold, "loops": nloops,
+            "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
+            "no_couplings": no_couplings, "set": [set] if isinstance(set, str) else list(set or ()),
+        }  # fmt: skip
+        return self._submit_job(name, job, priority, key)
+
+    def submit_test(
+        self,
+        directory: Union[str, Path],
+        trials: Optional[int] = None,
+        *,
+        restore: Union[int, str, None] = None,
+        spikes: Optional[str] = None,
+        priority: int = 0,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+    ) -> "Run":
+        """Lets a node simulate trials with frozen weights, and returns the run. After a fetch, ``Experiment.results`` has the results.
+
+        ``restore``: the checkpoint. ``spikes="all"`` keeps the spikes. The other arguments are those of :meth:`submit`.
+        """
+        job = {"kind": "test", "trials": trials, "restore": _text(restore), "spikes": spikes, "no_plot": True}
+        return self._submit_job(transfer.provide(self, str(directory), send_as, init=False), job, priority, key)
+
+    def submit_perturb(
+        self,
+        directory: Union[str, Path],
+        trials: Optional[int] = None,
+        *,
+        silence: Optional[str] = None,
+        drive: Optional[Tuple[str, float]] = None,
+        cut: Optional[str] = None,
+        perturbations: Union[str, Path, None] = None,
+        during_s: Optional[Tuple[float, float]] = None,
+        controls: int = 0,
+        restore: Union[int, str, None] = None,
+        recording: Union[str, "os.PathLike[str]", None] = None,
+        priority: int = 0,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+    ) -> "Run":
+        """Lets a node do what ``entrain perturb`` does, and returns the run. Its events have the table of verdicts.
+
+        The perturbation is given as for :meth:`Experiment.perturb`, with filter expressions for neurons, or as a CSV file of
+        ``perturbations``. ``recording``: the converted recording, if the directory on the cluster was not fitted there.
+        """
+        name = transfer.provide(self, str(directory), send_as, init=False)
+        changes = {"silence": silence, "drive": None if drive is None else f"{drive[0]}: {drive[1]}", "cut": cut}
+        begin, end = (None, None) if during_s is None else during_s
+        job: "dict[str, object]" = {
+            "kind": "perturb", "change": {kind: value for kind, value in changes.items() if value is not None}, "trials": trials,
+            "from": arguments.time(begin), "to": arguments.time(end), "controls": controls, "restore": _text(restore),
+        }  # fmt: skip
+        for field, file in (("perturbations", perturbations), ("recording", recording)):
+            job[field] = None if file is None else transfer.provide_file(self, os.fspath(file), name)
+        return self._submit_job(name, job, priority, key)
+
+    def _submit_job(self, directory: str, job: Mapping[str, object], priority: int, key: Optional[str]) -> "Run":
+        return Run(self, self.request("POST", "runs", {"directory": directory, "settings": {"job": job}, "priority": priority}, key)["id"])
+
     def run(self, name: str) -> "Run":
         """The run with this name."""
         return Run(self, self.request("GET", "runs/" + urllib.parse.quote(name, safe=""))["id"])
@@ -117,7 +207,7 @@ class Cluster:
         headers = {"Content-Type": "application/json"}
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
-        return self._send(method, path, headers, None if body is None else json.dumps(body).encode(), _record)
+        return self._send(method, path, headers, None if body is None else json.dumps(body, default=_number).encode(), _record)
 
     def _post_part(self, path: str, part: bytes) -> None:
         self._send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
@@ -152,8 +242,23 @@ class NoNodeAnswersError(EntrainError):
     """No node of the cluster can be reached at the moment."""
 
 
+def _names(given: Union[str, Sequence[str], None]) -> List[str]:
+    return given.split(",") if isinstance(given, str) else list(given or ())
+
+
+def _text(given: object) -> Optional[str]:
+    return None if given is None else str(given)
+
+
 def _record(response: http.client.HTTPResponse) -> Record:
     return json.load(response, object_hook=Record)
+
+
+def _number(value: object) -> object:
+    """Converts the numbers of NumPy, such as the seeds of ``np.arange``."""
+    if isinstance(value, np.generic):
+        return value.item()
+    raise TypeError(f"{value!r}: cannot be sent to a cluster")
 
 
 def _checked(response: http.client.HTTPResponse) -> bytes:

@@ -44,14 +44,61 @@ def provide(cluster: "Cluster", given: str, send_as: Optional[str], init: bool) 
             return given  # nodes of an earlier release
         if there.exists:
             return _existing(local, name, there, named=True)
-    name = os.path.basename(os.path.abspath(given)) if send_as is None else send_as
+    name = _last_name(given) if send_as is None else send_as
     there = _describe(cluster, name)
     if there.exists:
         return _existing(local, name, there, named=False)
     if not init and not (local / "param.json").exists():
         raise EntrainError(f"{given}: is not initialised; call init() first, or add init_tasks=1")
-    _send(cluster, local, name, there.max_upload_bytes)
+    sizes, skipped = _list(local)
+    if skipped:
+        raise EntrainError(f"{local}: only plain files can be sent, no links: {', '.join(skipped[:5])}")
+    _send(cluster, local, {file: local / file for file in sizes}, name)
     return name
+
+
+def provide_for_fit(cluster: "Cluster", given: str, send_as: Optional[str], recording: str) -> str:
+    """As :func:`provide`, for a directory that a fit may create. If the nodes lack the recording, it is sent into a new directory."""
+    if os.path.isfile(os.path.join(given, _PARAMETERS)):
+        return provide(cluster, given, send_as, init=True)
+    name = _last_name(given) if send_as is None else send_as
+    held = _held(cluster, recording, name)
+    if held is not None:
+        return name if send_as is not None or held == f"{name}/{_last_name(recording)}" else given
+    if _describe(cluster, name).exists:
+        raise EntrainError(f"the cluster has a directory {name} without this recording; choose another name with send_as=NAME")
+    _send_file(cluster, recording, name)
+    return name
+
+
+def provide_file(cluster: "Cluster", given: str, directory: str) -> str:
+    """Returns the name under which the nodes have a file. If necessary, sends it into a folder that is named after its content."""
+    return _held(cluster, given, directory) or _send_file(cluster, given, f"files-{_fingerprint(Path(given))}")
+
+
+def _held(cluster: "Cluster", given: str, directory: str) -> Optional[str]:
+    """The name under which the nodes have a file with the same content. A file that this machine lacks is taken to be theirs."""
+    if not os.path.isfile(given):
+        return given
+    fingerprint, name = _fingerprint(Path(given)), _last_name(given)
+    candidates = (f"{directory}/{name}", given, os.path.abspath(given), f"files-{fingerprint}/{name}")
+    return next((there for there in candidates if _describe(cluster, there).get("file") == fingerprint), None)
+
+
+def _send_file(cluster: "Cluster", given: str, directory: str) -> str:
+    _send(cluster, Path(given), {_last_name(given): Path(given)}, directory)
+    return f"{directory}/{_last_name(given)}"
+
+
+def _last_name(path: str) -> str:
+    return os.path.basename(os.path.abspath(path))
+
+
+def _fingerprint(file: Path) -> str:
+    digest = hashlib.sha256()
+    for offset in range(0, file.stat().st_size, _PART_BYTES):
+        digest.update(_part(file, offset))
+    return digest.hexdigest()[:16]
 
 
 def _describe(cluster: "Cluster", name: str) -> Record:
@@ -65,9 +112,9 @@ def _existing(local: Path, name: str, there: Record, named: bool) -> str:
     if differing and (there.sent or not named):
         raise EntrainError(f"{problem}; send yours under another name with send_as=NAME")
     if differing:
-        warn(f"{problem}, and trains its own; to send yours, add send_as=NAME")
+        warn(f"{problem}, and uses its own; to send yours, add send_as=NAME")
     elif there.sent or not named:
-        warn(f"the cluster has {name} already, and trains its own copy; nothing is sent")
+        warn(f"the cluster has {name} already, and uses its own copy; nothing is sent")
     return name
 
 
@@ -104,11 +151,10 @@ def _show(progress: Progress, phase: str, done: int, total: int) -> None:
     progress.show(Record(done=done >> 20, total=total >> 20, text=f"{phase}: {done >> 20} of {total >> 20} MiB"))
 
 
-def _send(cluster: "Cluster", local: Path, name: str, limit: int) -> None:
-    sizes, skipped = _list(local)
-    total = sum(sizes.values())
-    if skipped:
-        raise EntrainError(f"{local}: only plain files can be sent, no links: {', '.join(skipped[:5])}")
+def _send(cluster: "Cluster", local: Path, files: Dict[str, Path], name: str) -> None:
+    """Sends files, by their names on the nodes, into a new directory. ``local``: what the user has named."""
+    sizes = {file: path.stat().st_size for file, path in files.items()}
+    total, limit = sum(sizes.values()), _describe(cluster, name).max_upload_bytes
     if total > limit:
         raise EntrainError(f"{local}: has {total / 2**30:.1f} GiB: must have at most {limit / 2**30:.1f} GiB to be sent")
     parts = [(file, offset) for file, size in sizes.items() for offset in range(0, size, _PART_BYTES)]
@@ -118,7 +164,7 @@ def _send(cluster: "Cluster", local: Path, name: str, limit: int) -> None:
         done = 0
         for (file, offset), length in zip(parts, lengths):
             _show(progress, "reading", done, total)
-            checksums[file].append(hashlib.sha256(_part(local / file, offset)).hexdigest())
+            checksums[file].append(hashlib.sha256(_part(files[file], offset)).hexdigest())
             done += length
         upload = {"directory": name, "files": [{"name": file, "size": size, "sha256": checksums[file]} for file, size in sizes.items()]}
         while (state := cluster.request("POST", "uploads", upload)).missing:
@@ -126,7 +172,7 @@ def _send(cluster: "Cluster", local: Path, name: str, limit: int) -> None:
             for number in state.missing:
                 _show(progress, "sending", done, total)
                 file, offset = parts[number]
-                cluster._post_part(f"uploads/{state.id}/parts/{number}", _part(local / file, offset))
+                cluster._post_part(f"uploads/{state.id}/parts/{number}", _part(files[file], offset))
                 done += lengths[number]
 
 
