@@ -132,6 +132,11 @@ final class ProcessCluster implements AutoCloseable {
     return "http://127.0.0.1:" + answeringPorts().getFirst();
   }
 
+  /** Addresses of all nodes that can answer, as clients take them. */
+  String apiAddresses() {
+    return answeringPorts().stream().map(port -> "http://127.0.0.1:" + port).collect(Collectors.joining(","));
+  }
+
   /** Uses HTTPS from now on, for nodes with certificates of this authority. */
   void trust(Path authority) {
     api = api.secure(authority);

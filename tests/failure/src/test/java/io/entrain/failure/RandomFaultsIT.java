@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token,
  * a read-only directory or too little memory try to join. One run lasts for the whole test, and shares the nodes with short runs of
- * different sizes and priorities. Run it manually with
+ * different sizes and priorities, and with fits, tests and perturbations. Run it manually with
  * {@code mvn verify -Dtest=none -Dit.test=RandomFaultsIT -Dentrain.soak.minutes=30}.
  */
 @EnabledIfSystemProperty(named = "entrain.soak.minutes", matches = "\\d+")
@@ -53,6 +53,7 @@ class RandomFaultsIT {
     try (ProcessCluster cluster = ProcessCluster.of(folder, 3)) {
       cluster.addParameters(NETWORK);
       cluster.init("data");
+      RandomJobs jobs = new RandomJobs(cluster, new Laptop(folder.resolve("laptop"), cluster), random);
       Resources resources = new Resources(cluster.nodes());
       String run = cluster.submit("data", 1_000_000, 20);
       cluster.enableRestarts();
@@ -66,6 +67,7 @@ class RandomFaultsIT {
           int nodes = random.nextInt(4); // a run of all nodes can start only ahead of the long one
           shortRuns.put(cluster.submitOn(nodes, nodes == 3 ? 1 : random.nextInt(2), name, SHORT_LOOPS), name);
         }
+        jobs.keepBusy();
         LockSupport.parkNanos(Duration.ofMillis(random.nextInt(500, 15_000)).toNanos());
         injectFault(cluster, random, folder);
         faults++;
@@ -77,8 +79,9 @@ class RandomFaultsIT {
       JsonNode view = cluster.assertStoppedLikeReference(run, "data");
       shortRuns.forEach((other, name) -> cluster.assertCompletedLikeReference(other, name, SHORT_LOOPS));
       print(
-          "%d faults, %d recoveries, %d loops, %d short runs"
-              .formatted(faults, view.path("recoveries").asInt(), view.path("completed_loop").asInt(), submitted));
+          "%d faults, %d recoveries, %d loops, %d short runs, %s"
+              .formatted(
+                  faults, view.path("recoveries").asInt(), view.path("completed_loop").asInt(), submitted, jobs.assertLikeReference()));
       resources.assertLevel();
     }
   }

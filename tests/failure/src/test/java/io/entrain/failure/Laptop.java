@@ -1,0 +1,120 @@
+package io.entrain.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * A client whose folder is outside the root of a cluster. It has a small recording, and a network that was fitted to it, tested and
+ * perturbed without the cluster, as the reference for submitted jobs.
+ */
+final class Laptop {
+  static final String RECORDING = "session.h5";
+
+  /** Commands without their data directory, in the order in which the reference has run them. */
+  static final List<String> FIT = List.of("fit", RECORDING, "--seed", "3", "-n", "30");
+  static final List<String> TEST = List.of("test", "-n", "30", "--no-plot");
+  static final List<String> PERTURB = List.of("perturb", "--silence", "25%", "--from", "0.1s", "--to", "0.3s", "--no-plot");
+
+  private static final int UNITS = 24;
+  private static final int TRIALS = 40;
+  private static final double TRIAL_S = 0.5;
+  private static final double STEP_S = 0.001;
+
+  private final Path folder;
+  private final ProcessCluster cluster;
+
+  Laptop(Path folder, ProcessCluster cluster) throws IOException {
+    this.folder = Files.createDirectories(folder);
+    this.cluster = cluster;
+    record();
+    entrain("convert", "spikes.csv", RECORDING, "--trials", "trials.csv", "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
+  }
+
+  /** Each unit fires most at another time after the cue. */
+  private void record() throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    StringBuilder spikes = new StringBuilder("unit,time\n");
+    StringBuilder trials = new StringBuilder("cue\n");
+    for (int trial = 0; trial < TRIALS; trial++) {
+      trials.append(trial).append('\n');
+      for (int step = 0; step * STEP_S < 1; step++) {
+        for (int unit = 0; unit < UNITS; unit++) {
+          double rateHz = 20 + 15 * Math.cos(2 * Math.PI * (step * STEP_S / TRIAL_S - (double) unit / UNITS));
+          if (random.nextDouble() < rateHz * STEP_S) {
+            spikes.append(String.format(Locale.ROOT, "%d,%.4f\n", unit + 1, trial + (step + 0.5) * STEP_S));
+          }
+        }
+      }
+    }
+    Files.writeString(folder.resolve("spikes.csv"), spikes);
+    Files.writeString(folder.resolve("trials.csv"), trials);
+  }
+
+  /** Runs one of the commands of this class in a data directory. */
+  String run(List<String> command, String directory, String... options) {
+    return entrain(
+        Stream.of(Stream.of(command.getFirst(), directory), command.stream().skip(1), Stream.of(options)).flatMap(words -> words)
+            .toArray(String[]::new));
+  }
+
+  /** Submits one of the commands of this class, and returns the id of its run. The name of the directory is its key. */
+  String submit(List<String> command, String directory, int priority) {
+    String answer = run(command, directory, "--submit", "--key", command.getFirst() + "-" + directory, "--priority", "" + priority);
+    return answer.replaceFirst("(?s).*run (\\S+) is .*", "$1");
+  }
+
+  /** Runs a command that must succeed, and returns its output. */
+  String entrain(String... arguments) {
+    return succeed(JavaCommand.of(List.of(), List.of(arguments)));
+  }
+
+  /** Runs a Python program that must succeed, and returns its output. */
+  String python(String program) {
+    return succeed(List.of("/usr/bin/python3", "-B", "-c", program));
+  }
+
+  private String succeed(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    builder.environment().putAll(
+        Map.of(
+            "ENTRAIN_ADDRESS", cluster.apiAddresses(), "ENTRAIN_TOKEN", ProcessCluster.TOKEN.toString(), "PYTHONPATH",
+            Path.of("../../python").toAbsolutePath().toString()));
+    try {
+      Process process = builder.start();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(process.waitFor()).as(output).isZero();
+      return output;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Checks that two directories on this laptop have the same last checkpoint, and the same bytes in all files with results. */
+  void assertSameResults(String fetched, String reference) throws IOException {
+    assertThat(entrain("verify", fetched, reference).strip()).endsWith("identical");
+    Path expected = folder.resolve(reference);
+    try (Stream<Path> files = Files.walk(expected)) {
+      List<Path> results = files.map(expected::relativize).filter(Laptop::isResult).toList();
+      assertThat(results).hasSizeGreaterThan(3)
+          .allSatisfy(file -> assertThat(folder.resolve(fetched).resolve(file)).hasSameBinaryContentAs(expected.resolve(file)));
+    }
+  }
+
+  /** The one file that is left out has the random id of its directory. */
+  private static boolean isResult(Path file) {
+    return file.toString().matches("(test|comparison|perturbations/).*\\.(h5|csv)") && !file.endsWith("comparison-rates.h5");
+  }
+}

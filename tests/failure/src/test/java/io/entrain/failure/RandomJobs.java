@@ -1,0 +1,61 @@
+package io.entrain.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Keeps a cluster busy with one job after another: a fit in a new directory, then a test and a perturbation of it, and so on. */
+final class RandomJobs {
+  private static final List<List<String>> STEPS = List.of(Laptop.FIT, Laptop.TEST, Laptop.PERTURB);
+  private static final String REFERENCE = "local";
+
+  private final ProcessCluster cluster;
+  private final Laptop laptop;
+  private final RandomGenerator random;
+  private final List<String> runs = new ArrayList<>();
+
+  RandomJobs(ProcessCluster cluster, Laptop laptop, RandomGenerator random) {
+    this.cluster = cluster;
+    this.laptop = laptop;
+    this.random = random;
+    STEPS.forEach(step -> laptop.run(step, REFERENCE));
+  }
+
+  /** Submits the next job if the last one has ended. */
+  void keepBusy() {
+    if (runs.isEmpty() || !List.of("queued", "running", "recovering").contains(cluster.api().run(runs.getLast()).path("state").asText())) {
+      submitNext();
+    }
+  }
+
+  private void submitNext() {
+    runs.add(laptop.submit(STEPS.get(runs.size() % STEPS.size()), directory(runs.size()), random.nextInt(2)));
+  }
+
+  private static String directory(int job) {
+    return "job" + job / STEPS.size();
+  }
+
+  /** Completes the last directory, and checks that all have the results of the reference. Returns the numbers of jobs and recoveries. */
+  String assertLikeReference() throws IOException {
+    while (runs.size() % STEPS.size() > 0) {
+      cluster.awaitState(runs.getLast(), "completed", "failed");
+      submitNext();
+    }
+    int recoveries = 0;
+    for (String run : runs) {
+      JsonNode view = cluster.awaitState(run, "completed", "failed");
+      assertThat(view.path("state").asText()).as("%s", view).isEqualTo("completed");
+      recoveries += view.path("recoveries").asInt();
+    }
+    for (int job = 0; job < runs.size(); job += STEPS.size()) {
+      laptop.entrain("fetch", directory(job));
+      laptop.assertSameResults(directory(job), REFERENCE);
+    }
+    return runs.size() + " jobs with " + recoveries + " recoveries";
+  }
+}

@@ -1,0 +1,97 @@
+package io.entrain.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests fits, tests and perturbations that a client submits who cannot see the root. */
+@ExtendWith(ThreeNodes.class)
+@Tag("slow")
+class SubmittedJobsIT {
+  /** The first checkpoint follows loop 10. */
+  private static final int INTERRUPTED_LOOP = 12;
+  private static final int ENDLESS = 100_000;
+
+  @TempDir
+  Path folder;
+
+  @Test
+  void shouldGiveTheResultsOfLocalCommandsAfterTheLossOfTheNodeOfAFit(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    String other = cluster.submitOn(1, 0, "other", ENDLESS); // takes the first node, so that the job gets another than in the next test
+    cluster.awaitLoop(other, 1);
+    String run = laptop.submit(Laptop.FIT, "by-command", 0);
+    cluster.awaitState(run, "running");
+    cluster.operate(other, "cancel", "cancelled");
+    killNodeOf(cluster, run);
+    assertThat(laptop.entrain("logs", run)).contains("[4/4] Compared them with the recording", "Figure  by-command/typical-neurons.pdf");
+    laptop.entrain("fetch", "by-command");
+    laptop.run(Laptop.FIT, "local");
+    laptop.assertSameResults("by-command", "local");
+
+    laptop.run(Laptop.TEST, "by-command", "--submit");
+    String verdicts = laptop.run(Laptop.PERTURB, "by-command", "--submit", "--wait");
+    laptop.entrain("fetch", "by-command", "--replace");
+    laptop.run(Laptop.TEST, "local");
+    assertThat(verdicts).contains(laptop.run(Laptop.PERTURB, "local").lines().filter(line -> !line.startsWith("... ")).toList());
+    laptop.assertSameResults("by-command", "local");
+  }
+
+  @Test
+  void shouldDoTheSameFromPython(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    String connect = "import entrain_client as entrain\ncluster = entrain.connect()\n";
+    String run = laptop.python(connect + "print(cluster.submit_fit('by-python', 'session.h5', seed=3, nloops=30).name)").strip();
+    killNodeOf(cluster, run);
+    laptop.python(connect + "cluster.run('" + run + "').fetch()");
+    laptop.run(Laptop.FIT, "local");
+    laptop.assertSameResults("by-python", "local");
+
+    laptop.python(
+        connect + """
+            cluster.submit_test("by-python", 30)
+            run = cluster.submit_perturb("by-python", silence="25%", during_s=(0.1, 0.3))
+            run.wait()
+            assert any("VERDICT" in event.text for event in run.events())
+            run.fetch(replace=True)
+            """);
+    laptop.run(Laptop.TEST, "local");
+    laptop.run(Laptop.PERTURB, "local");
+    laptop.assertSameResults("by-python", "local");
+  }
+
+  @Test
+  void shouldContinueAFitAfterAPauseAStopAndTheLossOfTheLeadingNode(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    String run = laptop.submit(Laptop.FIT, "interrupted", 0);
+    cluster.awaitState(run, "running");
+    cluster.operate(run, "pause", "paused");
+    cluster.operate(run, "resume", "running");
+    cluster.awaitLoop(run, 2);
+    cluster.operate(run, "stop", "stopped");
+    assertThat(cluster.api().operate(run, "resume").status()).isEqualTo(202);
+    cluster.awaitState(run, "running");
+    cluster.node(cluster.leader()).kill();
+    assertThat(cluster.awaitState(run, "completed", "failed").path("reason").asText()).isEmpty();
+    laptop.entrain("fetch", "interrupted");
+    laptop.run(Laptop.FIT, "local");
+    laptop.assertSameResults("interrupted", "local");
+  }
+
+  /** Kills the node that trains a fit, and waits until another one has completed it. */
+  private static void killNodeOf(ProcessCluster cluster, String run) {
+    cluster.awaitLoop(run, INTERRUPTED_LOOP);
+    JsonNode holder = cluster.api().get("/api/v1/nodes").body().path("nodes").valueStream()
+        .filter(node -> node.path("run").asText().equals(run)).findFirst().orElseThrow();
+    cluster.nodes().stream().filter(node -> node.name().equals(holder.path("name").asText())).forEach(NodeProcess::kill);
+    JsonNode view = cluster.awaitState(run, "completed", "failed");
+    assertThat(view.path("state").asText()).as("%s", view).isEqualTo("completed");
+    assertThat(view.path("recoveries").asInt()).isPositive();
+  }
+}
