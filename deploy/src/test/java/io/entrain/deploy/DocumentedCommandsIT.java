@@ -56,6 +56,9 @@ class DocumentedCommandsIT {
       Map.ofEntries(
           Map.entry("mvn test", "is run by .ci/run"),
           Map.entry("mvn package", "would run this test again"),
+          Map.entry("./entrain fit fitted ", "is run by SubmittedJobsIT"),
+          Map.entry("./entrain perturb fitted ", "is run by SubmittedJobsIT"),
+          Map.entry("./entrain fetch fitted", "is run by SubmittedJobsIT"),
           Map.entry("docker ", "needs a container runtime"),
           Map.entry("./entrain node --host n1.lab.org", "needs a host with this name"),
           Map.entry("deploy/ssh/cluster.sh up", "needs hosts with ssh"),
