@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class ExampleProgramsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldMeasureNetworksOfSeveralSizes() {
     TimePerLoop.main(new String[] {folder.toString(), "200", "300"});
     assertThat(folder.resolve("300/learning-curve.csv")).exists();

@@ -231,6 +231,7 @@ class DocumentedCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunTheCommandsForSweeps() throws IOException {
     check("", blocks("docs/how-to/sweeps.md").filter(block -> !needsCluster(block)).toList());
   }
