@@ -91,7 +91,7 @@ final class SubmittedJobs implements JobRunner {
     }
   }
 
-  /** Passes everything to the console, tells the cluster of loops, and stops the job when the cluster asks for it. */
+  /** Passes all but single trials to the console, tells the cluster of loops, and stops the job when the cluster asks for it. */
   private record Relay(JobConsole console, Observer observer) implements JobListener {
     @Override
     public void advanced(String phase, long done, long total) {

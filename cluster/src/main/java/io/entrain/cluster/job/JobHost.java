@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs a job on a thread of its own, and reports to its supervisor, which may be on another node. The job is stopped on request, or when
+ * Runs a job on a dedicated thread, and reports to its supervisor, which may be on another node. The job is stopped on request, or when
  * the supervisor has stopped. The actor stops when the thread has ended, so that the node does one thing at a time.
  */
 public final class JobHost {
