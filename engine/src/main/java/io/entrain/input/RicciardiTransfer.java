@@ -146,10 +146,14 @@ public final class RicciardiTransfer {
    *     if no mean input gives it
    */
   public double meanInput(double rateHz) {
-    require(rateHz >= 0 && rateHz <= HIGHEST_RATE_HZ, "rate = " + rateHz + " Hz: must be a number from 0 to " + HIGHEST_RATE_HZ);
+    if (!(rateHz >= 0 && rateHz <= HIGHEST_RATE_HZ)) {
+      throw new ConfigException("rate = " + rateHz + " Hz: must be a number from 0 to " + HIGHEST_RATE_HZ);
+    }
     double whole = rateHz == 0 ? ZERO_RATE_FLOOR_HZ : rateHz;
     double active = 1 - whole * refractorySeconds;
-    require(active > 0, "rate = " + rateHz + " Hz: must be below 1/refrac = " + 1 / refractorySeconds + " Hz");
+    if (!(active > 0)) {
+      throw new ConfigException("rate = " + rateHz + " Hz: must be below 1/refrac = " + 1 / refractorySeconds + " Hz");
+    }
     double target = whole / active;
     if (sigma == 0) {
       return threshold + (threshold - reset) / StrictMath.expm1(leakRateHz / target);
@@ -164,7 +168,9 @@ public final class RicciardiTransfer {
     double far = threshold + step;
     double width = step;
     for (int doubling = 0; !(step > 0 ? logRate(far) >= logTarget : logRate(far) <= logTarget); doubling++) {
-      require(doubling < MAX_DOUBLINGS, "rate = " + StrictMath.exp(logTarget) + " Hz: no mean input gives this rate with " + this);
+      if (doubling >= MAX_DOUBLINGS) {
+        throw new ConfigException("rate = " + StrictMath.exp(logTarget) + " Hz: no mean input gives this rate with " + this);
+      }
       width *= 2;
       near = far;
       far += width;
