@@ -23,6 +23,12 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
     return new BinnedTrials(neurons, bins, counts, spikes.trials().stream().mapToInt(Trial::task).toArray(), observation);
   }
 
+  /** The same trials of some neurons, which get new numbers. */
+  BinnedTrials select(int[] chosen) {
+    return new BinnedTrials(
+        chosen.length, bins, counts.stream().map(all -> all.select(chosen)).toList(), tasks, new JointObservation(observation, chosen));
+  }
+
   int trials() {
     return tasks.length;
   }

@@ -52,9 +52,13 @@ public final class CouplingEstimator {
   private final Optional<StimulatedSpikes> stimulated;
   private final int[] knownSigns;
   private final double[] timeConstantsMs;
+  /** The number of all recorded neurons, of which the trials may have only a sample. */
+  private final int recorded;
 
-  private CouplingEstimator(BinnedTrials trials, Optional<StimulatedSpikes> stimulated, int[] knownSigns, double[] timeConstantsMs) {
+  private CouplingEstimator(
+      BinnedTrials trials, int recorded, Optional<StimulatedSpikes> stimulated, int[] knownSigns, double[] timeConstantsMs) {
     this.trials = trials;
+    this.recorded = recorded;
     this.stimulated = stimulated;
     this.knownSigns = knownSigns;
     this.timeConstantsMs = timeConstantsMs;
@@ -95,7 +99,7 @@ public final class CouplingEstimator {
     Optional<StimulatedSpikes> stimulated =
         tasks.isEmpty() ? Optional.empty() : Optional.of(new StimulatedSpikes(BinnedTrials.of(trials), stimulations));
     double[] timeConstantsMs = tauMs.isPresent() ? new double[] {tauMs.getAsDouble()} : TIME_CONSTANTS_MS;
-    return new CouplingEstimator(undisturbed, stimulated, signs.clone(), timeConstantsMs).estimate();
+    return new CouplingEstimator(undisturbed, trials.neurons(), stimulated, signs.clone(), timeConstantsMs).estimate();
   }
 
   private static String text(double value) {
@@ -114,7 +118,8 @@ public final class CouplingEstimator {
     if (leftOut.length < FEWEST_LEFT_OUT || expected.fluctuatingBins() <= 0) {
       return new NotDetermined("too few trials of a task were recorded to know how single trials differ from the mean");
     }
-    Choice best = choose(expected, leftOut);
+    Choice best =
+        recorded < MIN_ALWAYS_SCREENED ? choose(expected, leftOut, targets(recorded)) : chooseInSample(expected, fitted, leftOut);
     if (best == null) {
       return new NotDetermined(
           "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response; they may be "
@@ -183,8 +188,7 @@ public final class CouplingEstimator {
    * in long windows: where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a
    * spike. Each neuron gets one sign, unless couplings of both signs clearly predict better.
    */
-  private @Nullable Choice choose(ExpectedCounts expected, int[] leftOut) {
-    int[] targets = targets(trials.neurons());
+  private @Nullable Choice choose(ExpectedCounts expected, int[] leftOut, int[] targets) {
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
     @Nullable Choice best = null;
     for (double tauMs : timeConstantsMs) {
@@ -208,12 +212,23 @@ public final class CouplingEstimator {
     return best;
   }
 
+  /** The same choice with the {@link NeuronSample} only. */
+  private @Nullable Choice chooseInSample(ExpectedCounts expected, boolean[] fitted, int[] leftOut) {
+    int[] targets = targets(recorded);
+    int[] sample = NeuronSample.of(trials, expected, targets);
+    BinnedTrials ofSample = trials.select(sample);
+    int[] signs = Arrays.stream(sample).map(neuron -> knownSigns[neuron]).toArray();
+    int[] positions = Arrays.stream(targets).map(target -> Arrays.binarySearch(sample, target)).toArray();
+    return new CouplingEstimator(ofSample, recorded, Optional.empty(), signs, timeConstantsMs)
+        .choose(new ExpectedCounts(ofSample, fitted), leftOut, positions);
+  }
+
   /** Whether regressions are tried with screening, without it, or both. */
   private List<Boolean> screenings() {
-    if (trials.neurons() <= MAX_UNSCREENED) {
+    if (recorded <= MAX_UNSCREENED) {
       return List.of(false);
     }
-    return trials.neurons() < MIN_ALWAYS_SCREENED ? List.of(true, false) : List.of(true);
+    return recorded < MIN_ALWAYS_SCREENED ? List.of(true, false) : List.of(true);
   }
 
   private static boolean isClear(Prediction.Estimate gain) {
@@ -289,7 +304,7 @@ public final class CouplingEstimator {
 
     private int[] candidates(int target, double[] products) {
       double error = Math.sqrt(ofCounts[target][target] / samples) / SpikeCounts.BIN_MS;
-      return Screening.candidates(Arrays.stream(products).map(product -> error > 0 ? product / error : 0).toArray());
+      return Screening.candidates(Arrays.stream(products).map(product -> error > 0 ? product / error : 0).toArray(), recorded);
     }
 
     private boolean isSameNeuron(int one, int other) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Covariances of the fluctuations in single trials. Spikes are rare, so products are summed over spikes and not over bins. Those of two
@@ -20,7 +21,7 @@ final class FluctuationCovariance {
 
   private final int added;
   private final double samples;
-  private final double[][] ofCounts;
+  private double @Nullable [][] ofCounts;
 
   /** Of the trials to which the expected responses were fitted. */
   FluctuationCovariance(ExpectedCounts expected, int bins) {
@@ -34,7 +35,6 @@ final class FluctuationCovariance {
     List<SpikeCounts> subtracted = expected.components().stream().map(ExpectedCounts.Component::counts).toList();
     terms = Stream.of(expected.fittedCounts(), changes, subtracted).flatMap(List::stream).toList();
     samples = expected.fluctuatingBins() + (double) changes.size() * bins;
-    ofCounts = meanProducts(terms, bins, this::fillWithCounts);
   }
 
   /** Number of bins whose fluctuations were averaged. */
@@ -42,9 +42,21 @@ final class FluctuationCovariance {
     return samples;
   }
 
-  /** Covariance of the spikes of neurons in the same bin. */
-  double[][] ofCounts() {
+  /** Covariance of the spikes of neurons in the same bin. It is computed when it is first needed. */
+  synchronized double[][] ofCounts() {
+    if (ofCounts == null) {
+      ofCounts = meanProducts(terms, bins, true, this::fillWithCounts);
+    }
     return ofCounts;
+  }
+
+  /** Covariance of the spikes of some neurons (first index) with the earlier spike traces of all, 1/ms. */
+  double[][] ofCountsWithTraces(int[] targets, double tauMs) {
+    SpikeTrace trace = new SpikeTrace(tauMs);
+    return meanProducts(terms.stream().map(term -> term.select(targets)).toList(), bins, false, (term, first, tile) -> {
+      fillWithCounts(term, first, tile);
+      trace.applyToColumns(tile, COLUMNS);
+    });
   }
 
   /**
@@ -76,16 +88,17 @@ final class FluctuationCovariance {
   /** Computes the covariances at a time constant. */
   OfTraces ofTraces(double tauMs) {
     SpikeTrace trace = new SpikeTrace(tauMs);
-    int neurons = ofCounts.length;
+    double[][] sameBin = ofCounts();
+    int neurons = sameBin.length;
     double[][] last = new double[neurons][terms.size()];
-    double[][] withCounts = meanProducts(terms, bins, (term, first, tile) -> {
+    double[][] withCounts = meanProducts(terms, bins, false, (term, first, tile) -> {
       fillWithCounts(term, first, tile);
       double[] next = trace.applyToColumns(tile, COLUMNS);
       for (int neuron = first; neuron < Math.min(neurons, first + COLUMNS); neuron++) {
         last[neuron][term] = next[neuron - first];
       }
     });
-    double[][] ofTraces = meanProducts(List.of(SpikeCounts.of(last)), terms.size(), (_, first, tile) -> {
+    double[][] ofTraces = meanProducts(List.of(SpikeCounts.of(last)), terms.size(), true, (_, first, tile) -> {
       for (int neuron = first; neuron < Math.min(neurons, first + COLUMNS); neuron++) {
         for (int term = 0; term < terms.size(); term++) {
           tile[term * COLUMNS + neuron - first] = -sign(term) * last[neuron][term];
@@ -95,7 +108,7 @@ final class FluctuationCovariance {
     IntStream.range(0, neurons).parallel().forEach(i -> {
       for (int j = 0; j < neurons; j++) {
         double products =
-            trace.decay * trace.ofSpike * (withCounts[i][j] + withCounts[j][i]) + trace.ofSpike * trace.ofSpike * ofCounts[i][j];
+            trace.decay * trace.ofSpike * (withCounts[i][j] + withCounts[j][i]) + trace.ofSpike * trace.ofSpike * sameBin[i][j];
         ofTraces[i][j] = (products + ofTraces[i][j]) / (1 - trace.decay * trace.decay);
       }
     });
@@ -125,23 +138,32 @@ final class FluctuationCovariance {
     void fill(int term, int first, double[] tile);
   }
 
-  /** Mean over the bins of the count of each neuron (first index), multiplied by a value of each other neuron. */
-  private double[][] meanProducts(List<SpikeCounts> factors, int length, Tiles tiles) {
-    int neurons = factors.getFirst().neurons();
-    double[][] means = new double[neurons][neurons];
+  /**
+   * Mean over the bins of the count of each neuron of the factors (first index), multiplied by a value of each recorded neuron.
+   *
+   * @param symmetric whether the result is known to be, so that only half of it is computed
+   */
+  private double[][] meanProducts(List<SpikeCounts> factors, int length, boolean symmetric, Tiles tiles) {
+    int neurons = terms.getFirst().neurons();
+    double[][] means = new double[factors.getFirst().neurons()][neurons];
     SparseProductKernel kernel = SparseProductKernel.create();
     IntStream.range(0, Math.ceilDiv(neurons, COLUMNS)).map(i -> i * COLUMNS).parallel().forEach(first -> {
       double[] tile = new double[length * COLUMNS];
-      double[] sums = new double[neurons * COLUMNS];
+      int end = Math.min(neurons, first + COLUMNS);
+      int rows = symmetric ? end : means.length;
+      double[] sums = new double[rows * COLUMNS];
       for (int term = 0; term < factors.size(); term++) {
         Arrays.fill(tile, 0);
         tiles.fill(term, first, tile);
         SpikeCounts counts = factors.get(term);
-        kernel.add(counts.offsets(), counts.bins(), counts.counts(), tile, sums);
+        kernel.add(rows, counts.offsets(), counts.bins(), counts.counts(), tile, sums);
       }
-      for (int i = 0; i < neurons; i++) {
-        for (int j = first; j < Math.min(neurons, first + COLUMNS); j++) {
+      for (int i = 0; i < rows; i++) {
+        for (int j = first; j < end; j++) {
           means[i][j] = sums[i * COLUMNS + j - first] / samples;
+          if (symmetric && i < first) {
+            means[j][i] = means[i][j];
+          }
         }
       }
     });

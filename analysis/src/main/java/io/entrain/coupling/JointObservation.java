@@ -50,6 +50,16 @@ final class JointObservation {
             .toArray(long[][]::new);
   }
 
+  /** The observation of some neurons, which get new numbers. The strata and the window stay. */
+  JointObservation(JointObservation all, int[] neurons) {
+    complete = all.complete;
+    firstBin = all.firstBin;
+    endBin = all.endBin;
+    strata = all.strata;
+    ofTrial = Arrays.stream(all.ofTrial).map(observed -> bits(neurons.length, i -> observed.get(neurons[i]))).toArray(BitSet[]::new);
+    ofNeuron = Arrays.stream(neurons).mapToObj(neuron -> all.ofNeuron[neuron]).toArray(long[][]::new);
+  }
+
   private static BitSet bits(int count, IntPredicate set) {
     return IntStream.range(0, count).filter(set).collect(BitSet::new, BitSet::set, BitSet::or);
   }

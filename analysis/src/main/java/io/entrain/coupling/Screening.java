@@ -20,12 +20,13 @@ final class Screening {
    * Returns the indices of the candidates in ascending order.
    *
    * @param scores the correlation with each neuron, in standard errors
+   * @param tests the number of all neurons; those without a score are no candidates
    */
-  static int[] candidates(double[] scores) {
-    int[] ranked = IntStream.range(0, scores.length).filter(i -> isDiscovery(scores[i], MAX_CANDIDATES, scores.length)).boxed()
+  static int[] candidates(double[] scores, int tests) {
+    int[] ranked = IntStream.range(0, scores.length).filter(i -> isDiscovery(scores[i], MAX_CANDIDATES, tests)).boxed()
         .sorted(Comparator.comparingDouble(i -> -Math.abs(scores[i]))).limit(MAX_CANDIDATES).mapToInt(Integer::intValue).toArray();
     int count = ranked.length;
-    while (count > 0 && !isDiscovery(scores[ranked[count - 1]], count, scores.length)) {
+    while (count > 0 && !isDiscovery(scores[ranked[count - 1]], count, tests)) {
       count--;
     }
     return IntStream.of(ranked).limit(count).sorted().toArray();

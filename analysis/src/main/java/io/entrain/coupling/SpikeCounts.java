@@ -52,6 +52,20 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
     return offsets.length - 1;
   }
 
+  /** The counts of some neurons, which get new numbers. */
+  SpikeCounts select(int[] neurons) {
+    int[] starts = new int[neurons.length + 1];
+    for (int i = 0; i < neurons.length; i++) {
+      starts[i + 1] = starts[i] + offsets[neurons[i] + 1] - offsets[neurons[i]];
+    }
+    SpikeCounts selected = new SpikeCounts(starts, new int[starts[neurons.length]], new double[starts[neurons.length]]);
+    for (int i = 0; i < neurons.length; i++) {
+      System.arraycopy(bins, offsets[neurons[i]], selected.bins, starts[i], starts[i + 1] - starts[i]);
+      System.arraycopy(counts, offsets[neurons[i]], selected.counts, starts[i], starts[i + 1] - starts[i]);
+    }
+    return selected;
+  }
+
   /** The sum over the neurons of their counts times their weights, for each bin. */
   double[] weightedSum(double[] weights, int length) {
     double[] sum = new double[length];

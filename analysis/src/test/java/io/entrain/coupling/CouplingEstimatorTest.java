@@ -17,6 +17,8 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CouplingEstimatorTest {
   private static final int NEURONS = 10;
@@ -54,17 +56,17 @@ final class CouplingEstimatorTest {
   }
 
   /** Each neuron of the second half has one input. In a regression on all neurons, the errors of the other couplings outweigh it. */
-  @Test
-  void shouldFindFewCouplingsAmongManyNeurons() {
-    int half = 150;
+  @ParameterizedTest
+  @ValueSource(ints = {150, 500})
+  void shouldFindFewCouplingsAmongManyNeurons(int half) {
     PoissonNetwork network = new PoissonNetwork(2 * half);
     IntStream.range(0, half).forEach(from -> network.couplings[half + from][from] = 0.3);
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(60)));
+    Couplings found = determined(CouplingEstimator.estimate(network.trials(half / 10 + 45)));
     double[] existing = IntStream.range(0, half).mapToDouble(from -> found.coupling(from, half + from)).filter(c -> c != 0).toArray();
     long all = Arrays.stream(found.incoming()).flatMapToDouble(Arrays::stream).filter(coupling -> coupling != 0).count();
-    assertThat(existing.length).isGreaterThan(120);
+    assertThat(existing.length).isGreaterThan(half * 4 / 5);
     assertThat(Arrays.stream(existing).average().orElseThrow()).isCloseTo(0.3, within(0.1));
-    assertThat(all - existing.length).as("false couplings among 90 000 pairs").isLessThan(300);
+    assertThat(all - existing.length).as("false couplings").isLessThan(2L * half);
   }
 
   @Test

@@ -60,4 +60,12 @@ final class FluctuationCovarianceTest {
   void shouldSumProductsOfRatesAndTracesOverAllBins() {
     assertEqual(covariance.ofTraces(TAU_MS).withRates(), products(false));
   }
+
+  @Test
+  void shouldGiveTheRowsOfSomeNeuronsAsThoseOfAll() {
+    double[][] all = covariance.ofTraces(TAU_MS).withRates();
+    double[][] some = covariance.ofCountsWithTraces(new int[] {NEURONS - 1, 1}, TAU_MS);
+    assertThat(Arrays.stream(some[0]).map(value -> value / SpikeCounts.BIN_MS).toArray()).containsExactly(all[NEURONS - 1]);
+    assertThat(Arrays.stream(some[1]).map(value -> value / SpikeCounts.BIN_MS).toArray()).containsExactly(all[1]);
+  }
 }

@@ -15,18 +15,18 @@ class ScreeningTest {
     scores[7] = -5;
     scores[3] = 4;
     scores[5] = 3;
-    assertThat(Screening.candidates(scores)).containsExactly(3, 7);
+    assertThat(Screening.candidates(scores, scores.length)).containsExactly(3, 7);
   }
 
   @Test
   void shouldSelectWeakCorrelationsIfTheyAreTooManyForChance() {
     Arrays.fill(scores, 0, 20, 3);
-    assertThat(Screening.candidates(scores)).containsExactly(IntStream.range(0, 20).toArray());
+    assertThat(Screening.candidates(scores, scores.length)).containsExactly(IntStream.range(0, 20).toArray());
   }
 
   @Test
   void shouldKeepTheStrongestIfAllNeuronsCorrelate() {
     Arrays.setAll(scores, i -> 5 + i);
-    assertThat(Screening.candidates(scores)).containsExactly(IntStream.range(800, 1000).toArray());
+    assertThat(Screening.candidates(scores, scores.length)).containsExactly(IntStream.range(800, 1000).toArray());
   }
 }

@@ -3,8 +3,8 @@ package io.entrain.linalg;
 /** {@link SparseProductKernel} in plain Java. */
 final class ScalarSparseProductKernel implements SparseProductKernel {
   @Override
-  public void add(int[] offsets, int[] indices, double[] values, double[] tile, double[] sums) {
-    for (int row = 0; row < offsets.length - 1; row++) {
+  public void add(int rows, int[] offsets, int[] indices, double[] values, double[] tile, double[] sums) {
+    for (int row = 0; row < rows; row++) {
       for (int at = row * COLUMNS, column = 0; column < COLUMNS; at += 4, column += 4) {
         double a = sums[at];
         double b = sums[at + 1];

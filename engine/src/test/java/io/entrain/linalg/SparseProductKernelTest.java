@@ -25,7 +25,7 @@ class SparseProductKernelTest {
 
     for (SparseProductKernel kernel : List.of(new ScalarSparseProductKernel(), new VectorSparseProductKernel())) {
       double[] sums = before.clone();
-      kernel.add(offsets, indices, values, tile, sums);
+      kernel.add(5, offsets, indices, values, tile, sums);
       assertThat(sums).as(kernel.getClass().getSimpleName()).isEqualTo(expected);
     }
   }
