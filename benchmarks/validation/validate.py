@@ -97,7 +97,7 @@ def validate(case: Case) -> Result:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="for recordings, networks and results")
-    parser.add_argument("--seeds", type=int, nargs="+", default=[41, 42, 43], help="of the teachers (default: %(default)s)")
+    parser.add_argument("--seeds", type=int, nargs="+", default=[71, 72, 73], help="of the teachers (default: %(default)s)")
     parser.add_argument("--teachers", nargs="+", choices=TEACHERS, default=list(TEACHERS), metavar="NAME", help="default: all")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--page", type=Path, default=ROOT / "docs/explanation/validation.md", help="the page whose tables are replaced")

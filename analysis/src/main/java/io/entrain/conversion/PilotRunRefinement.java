@@ -12,14 +12,14 @@ import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
+import io.entrain.network.SynapseTable;
 import io.entrain.training.PilotRun;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.DoubleConsumer;
 import java.util.function.DoubleFunction;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
  * needs. Networks with static synapses keep their targets: their noise is not known well enough to compare currents.
  *
- * <p>The pilot run also validates the strength of the couplings, with the trials that are learned. Couplings are a linear description
- * around the mean rates. Where rates differ much between tasks, as in an attractor, they can make the network unstable. They are then
- * halved until it follows the recorded responses. They also amplify what one correction leaves, so it may be repeated.
+ * <p>The pilot run also validates the {@link CouplingStrength}, with the trials that are learned. Couplings amplify what one correction
+ * leaves, so it may be repeated. Each repetition has new trials, because corrections would otherwise fit their noise.
  */
 public final class PilotRunRefinement implements TargetRefinement {
   private static final int MAX_LOOPS = 20;
@@ -40,6 +39,8 @@ public final class PilotRunRefinement implements TargetRefinement {
   private static final int TRIALS = 100;
 
   private static final int MIN_TRIALS_PER_TASK = 20;
+  /** Couplings with a high loop gain make all neurons fluctuate together, so pilot runs need so many times as many trials. */
+  private static final int TRIALS_AT_HIGH_GAIN = 4;
   private static final double STEP_SIZE = 0.5;
 
   /** Largest change of a target, in units of the threshold. */
@@ -48,21 +49,12 @@ public final class PilotRunRefinement implements TargetRefinement {
   /** Differences between lower rates do not count, Hz. */
   private static final double MIN_RATE_HZ = 0.5;
 
-  /** A network that misses at most this fraction of the variance of the responses keeps its couplings. */
-  private static final double MAX_UNEXPLAINED = 0.12;
-
-  /** Weaker couplings must explain this fraction in addition. */
-  private static final double MIN_IMPROVEMENT = 0.04;
-
-  /** A network that misses more than this fraction may be unstable, so that only much weaker couplings improve it. */
-  private static final double UNSTABLE = 0.5;
-
-  private static final double MIN_STRENGTH = 0.125;
-
   /** If a network with couplings has a larger correctable error, the corrected targets get another pilot run. */
   private static final double MIN_CORRECTABLE = 0.03;
 
   private static final int MAX_ROUNDS = 4;
+  /** A correction has harmed if the error has grown by this factor. Pilot runs with other trials differ by less. */
+  private static final double HARMFUL = 1.5;
 
   /** Responses below this fraction of the mean rate are too small to choose couplings by. */
   private static final double MIN_MODULATION = 0.2;
@@ -70,20 +62,20 @@ public final class PilotRunRefinement implements TargetRefinement {
   private final double afterMs;
   private final int loops;
   private final int parallel;
-  private final @Nullable DoubleConsumer weakened;
+  private final @Nullable CouplingStrength couplings;
+  private volatile boolean complete;
 
   /**
    * @param afterMs time of the rates to be learned after the centres of their rows
    * @param loops number of loops of each task that the network will be trained; the pilot run has no more
    * @param parallel number of trials without learning that run at the same time; does not change the result
-   * @param weakened receives the strength of the couplings if it is lowered; null: the couplings stay as they are, and targets are
-   *     corrected once
+   * @param couplings chooses their strength; null: they stay as they are, and targets are corrected once
    */
-  public PilotRunRefinement(double afterMs, int loops, int parallel, @Nullable DoubleConsumer weakened) {
+  public PilotRunRefinement(double afterMs, int loops, int parallel, @Nullable CouplingStrength couplings) {
     this.afterMs = afterMs;
     this.loops = Math.max(loops, 1);
     this.parallel = parallel;
-    this.weakened = weakened;
+    this.couplings = couplings;
   }
 
   /**
@@ -111,31 +103,40 @@ public final class PilotRunRefinement implements TargetRefinement {
     double[] external = draft.model().constants().synapses().externalInput();
     List<NeuronTable> targets = draft.tasks().stream().map(task -> task.targets()).toList();
     List<float[]> targetHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
-    Pilot first = run(draft, 1, Math.min(loops, MAX_LOOPS), targetHz, threads, progress);
-    boolean suffices = first.correctable() <= MIN_CORRECTABLE && first.unexplained() <= MAX_UNEXPLAINED;
-    if (weakened == null || draft.model().changePenalty() == null || suffices) {
-      return new Refined(corrected(targets, targetHz, first, transfers), 1);
+    int trials = Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size())
+        * (couplings != null && couplings.hasHighLoopGain(1) ? TRIALS_AT_HIGH_GAIN : 1);
+    Pilot first = run(draft, 1, new PilotRun.Plan(Math.min(loops, MAX_LOOPS), trials, 0), targetHz, threads, progress);
+    SynapseTable estimated = draft.model().plasticSynapses();
+    if (couplings == null || draft.model().changePenalty() == null
+        || (first.correctable() <= MIN_CORRECTABLE && couplings.suffices(first))) {
+      return new Refined(corrected(targets, targetHz, first, transfers), estimated);
     }
     // Where couplings amplify errors, these also change with further training, so a short run would mislead.
-    DoubleFunction<Pilot> complete = strength -> run(draft, strength, loops, targetHz, threads, progress);
-    Pilot best = weaken(loops > MAX_LOOPS ? complete.apply(1) : first, complete);
-    if (best.strength() < 1) {
-      weakened.accept(best.strength());
-    }
+    complete = true;
+    IntFunction<PilotRun.Plan> plan = round -> new PilotRun.Plan(loops, trials, round);
+    DoubleFunction<Experiment> weakened = strength -> draft.withPlasticSynapses(couplings.weakened(estimated, strength));
+    DoubleFunction<Pilot> pilot = strength -> run(weakened.apply(strength), strength, plan.apply(0), targetHz, threads, progress);
+    Pilot best = couplings.choose(loops > MAX_LOOPS ? pilot.apply(1) : first, pilot);
+    Experiment chosen = weakened.apply(best.strength());
     List<NeuronTable> refined = correctRepeatedly(
-        targets, best, MAX_ROUNDS, (tables, pilot) -> corrected(tables, targetHz, pilot, transfers),
-        tables -> run(withTargets(draft, tables), best.strength(), loops, targetHz, threads, progress));
-    return new Refined(refined, best.strength());
+        targets, best, MAX_ROUNDS, (tables, last) -> corrected(tables, targetHz, last, transfers),
+        (tables, round) -> run(withTargets(chosen, tables), best.strength(), plan.apply(round), targetHz, threads, progress));
+    return new Refined(refined, chosen.model().plasticSynapses());
+  }
+
+  /** Whether pilot runs as long as the training were needed. The corrected targets then suit only the weights at its end. */
+  public boolean wasComplete() {
+    return complete;
   }
 
   /** Corrects the targets, and again after further pilot runs while the network misses much. A correction that has harmed is undone. */
-  static <T> T correctRepeatedly(T targets, Pilot first, int rounds, BiFunction<T, Pilot, T> correct, Function<T, Pilot> run) {
+  static <T> T correctRepeatedly(T targets, Pilot first, int rounds, BiFunction<T, Pilot, T> correct, BiFunction<T, Integer, Pilot> run) {
     T previous = targets;
     T corrected = correct.apply(targets, first);
     Pilot last = first;
     for (int round = 1; round < rounds && last.correctable() > MIN_CORRECTABLE; round++) {
-      Pilot next = run.apply(corrected);
-      if (next.correctable() >= last.correctable()) {
+      Pilot next = run.apply(corrected, round);
+      if (next.correctable() >= HARMFUL * last.correctable()) {
         return previous;
       }
       previous = corrected;
@@ -158,25 +159,10 @@ public final class PilotRunRefinement implements TargetRefinement {
         .mapToObj(task -> refined(targets.get(task), targetHz.get(task), pilot.excessHz().get(task), transfers)).toList();
   }
 
-  /** Halves the couplings for as long as the network misses much of the responses, and this helps. */
-  static Pilot weaken(Pilot first, DoubleFunction<Pilot> run) {
-    Pilot best = first;
-    for (double strength = 0.5; strength >= MIN_STRENGTH && best.unexplained() > MAX_UNEXPLAINED; strength /= 2) {
-      Pilot weaker = run.apply(strength);
-      if (weaker.unexplained() < best.unexplained() - MIN_IMPROVEMENT) {
-        best = weaker;
-      } else if (best.unexplained() < UNSTABLE) {
-        break;
-      }
-    }
-    return best;
-  }
-
-  private Pilot run(Experiment draft, double strength, int length, List<float[]> targetHz, int threads, ProgressListener progress) {
+  private Pilot run(Experiment draft, double strength, PilotRun.Plan plan, List<float[]> targetHz, int threads, ProgressListener progress) {
     ExperimentConfig config = draft.config();
     int neurons = config.population().neurons();
-    int trialsPerTask = Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size());
-    List<SpikeTrains.Trial> trials = PilotRun.run(draft.withCouplingStrength(strength), length, trialsPerTask, threads, parallel, progress)
+    List<SpikeTrains.Trial> trials = PilotRun.run(draft, plan, threads, parallel, progress)
         .stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
     SpikeTrains spikes = new SpikeTrains(neurons, config.time().trainDurationMs(), trials);
     List<float[]> excessHz = ResponseEstimate.excess(spikes, targetHz, config.time().learnEveryMs(), afterMs);

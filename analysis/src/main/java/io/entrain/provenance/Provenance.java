@@ -62,8 +62,8 @@ public record Provenance(
       Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory, boolean couplings,
       @Nullable Integer maxLoops) {}
 
-  /** The arguments of {@link PilotRunRefinement}. */
-  public record Refinement(double afterMs, int loopsPerTask) {}
+  /** The arguments of {@link PilotRunRefinement}, and {@link PilotRunRefinement#wasComplete}. */
+  public record Refinement(double afterMs, int loopsPerTask, boolean complete) {}
 
   /**
    * The checkpoint that later jobs use by default. This holds until the network is trained again.

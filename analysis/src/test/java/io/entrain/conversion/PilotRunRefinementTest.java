@@ -8,24 +8,13 @@ import io.entrain.conversion.PilotRunRefinement.Pilot;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.DoubleFunction;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PilotRunRefinementTest {
-  /** Each case lists what pilot runs leave unexplained with the strengths 1, 0.5, 0.25 and 0.125; no further run may be started. */
-  @ParameterizedTest
-  @CsvSource({"0.05, 1", "0.19 0.02, 0.5", "0.3 0.29, 1", "3 3.1 0.4 0.1, 0.125", "0.9 0.9 0.9 0.9, 1", "0.4 0.2 0.19, 0.5"})
-  void shouldHalveTheCouplingsOnlyWhileThisHelps(String unexplained, double strength) {
-    Iterator<String> runs = List.of(unexplained.split(" ")).iterator();
-    DoubleFunction<Pilot> run = tried -> new Pilot(tried, List.of(), 0, Double.parseDouble(runs.next()));
-    assertThat(PilotRunRefinement.weaken(run.apply(1), run).strength()).isEqualTo(strength);
-    assertThat(runs).isExhausted();
-  }
-
   /** A neuron should fire at 50 Hz. Its trials have 0 or 150 Hz, so it misses 25 Hz, on a scale of 10 Hz. */
   @Test
   void shouldMeasureTheWholeErrorOfTrialsThatDifferMuch() {
@@ -40,11 +29,14 @@ class PilotRunRefinementTest {
 
   /** Each case lists the correctable errors of successive pilot runs, and how many corrections are kept. */
   @ParameterizedTest
-  @CsvSource({"0.02, 1", "0.1 0.02, 2", "0.4 0.3 0.2 0.1, 4", "0.1 0.2, 0", "0.2 0.1 0.15, 1"})
+  @CsvSource({"0.02, 1", "0.1 0.02, 2", "0.4 0.3 0.2 0.1, 4", "0.1 0.2, 0", "0.2 0.1 0.16, 1", "0.04 0.05 0.02, 3"})
   void shouldCorrectTargetsAgainOnlyWhileThisHelps(String unexplained, int corrections) {
     Iterator<String> runs = List.of(unexplained.split(" ")).iterator();
-    Function<Integer, Pilot> run = _ -> new Pilot(1, List.of(), Double.parseDouble(runs.next()), 0);
-    int kept = PilotRunRefinement.correctRepeatedly(0, run.apply(0), 4, (count, _) -> count + 1, run);
+    BiFunction<Integer, Integer, Pilot> run = (corrected, round) -> {
+      assertThat(round).isEqualTo(corrected);
+      return new Pilot(1, List.of(), Double.parseDouble(runs.next()), 0);
+    };
+    int kept = PilotRunRefinement.correctRepeatedly(0, run.apply(0, 0), 4, (count, _) -> count + 1, run);
     assertThat(kept).isEqualTo(corrections);
     assertThat(runs).isExhausted();
   }

@@ -159,7 +159,8 @@ public final class FitJob {
         ExperimentDirectory.local(request.directory(), ConfigLoader.inspect(request.directory(), request.allSettings()));
     Experiment.requireInitialised(directory);
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), trainOptions(tasks), true), reporter.context());
+    TrainOptions options = trainOptions(tasks, needsLastLoop(ProvenanceFile.read(directory.path())));
+    TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), options, true), reporter.context());
     reporter.report(training);
     Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, prepared)) : Optional.empty();
     evaluation.ifPresent(scored -> {
@@ -171,14 +172,19 @@ public final class FitJob {
     return new Result(evaluation, reporter.warnings());
   }
 
-  private TrainOptions trainOptions(int tasks) {
+  /** Whether the targets were corrected for the weights after the last loop. Earlier ones may follow them better, but fire wrongly. */
+  private static boolean needsLastLoop(Provenance provenance) {
+    return provenance.pilotRun() != null && provenance.pilotRun().complete();
+  }
+
+  private TrainOptions trainOptions(int tasks, boolean toLastLoop) {
     // No multiple of the tasks, so that the validated loops have each condition in its turn. The last loop is one of them.
     int interval = tasks == 1 ? VALIDATION_INTERVAL : VALIDATION_INTERVAL * tasks - 1;
     int lastLoop = Objects.requireNonNullElse(request.loops(), MAX_LOOPS_PER_TASK / VALIDATION_INTERVAL * interval);
     return new TrainOptions(
         lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
         new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),
-        new TrainOptions.Patience(PATIENCE * interval, MIN_VALIDATIONS * interval, MIN_IMPROVEMENT));
+        new TrainOptions.Patience(PATIENCE * interval, toLastLoop ? lastLoop : MIN_VALIDATIONS * interval, MIN_IMPROVEMENT));
   }
 
   private Evaluation evaluate(ExperimentDirectory directory, FitPreparation.Prepared prepared) {
@@ -205,11 +211,11 @@ public final class FitJob {
   private Provenance selectCheckpoint(ExperimentDirectory directory, OptionalInt heldOutFold) {
     CheckpointStore store = Checkpoints.store(directory);
     Checkpoint newest = store.list().getFirst();
-    Provenance.Selection selection = new Provenance.Selection(
-        store.best(reporter::warn).orElse(newest).loop(), newest.loop(), HexFormat.of().toHexDigits(newest.weightsDigest()),
-        request.loops());
-    Provenance provenance =
-        ProvenanceFile.read(directory.path()).fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
+    Provenance before = ProvenanceFile.read(directory.path());
+    Checkpoint selected = needsLastLoop(before) ? newest : store.best(reporter::warn).orElse(newest);
+    Provenance.Selection selection =
+        new Provenance.Selection(selected.loop(), newest.loop(), HexFormat.of().toHexDigits(newest.weightsDigest()), request.loops());
+    Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
     ProvenanceFile.replace(provenance, directory.path());
     return provenance;
   }

@@ -2,7 +2,6 @@ package io.entrain.job;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.EstimatedRates;
@@ -151,13 +150,15 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         : InitSources.ofRates(recording, heldOutFold == 0 ? null : heldOutFold, choices.excitatory());
     int loopsPerTask = request.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(request.loops(), session.undisturbedTasks());
     JobContext context = reporter.context();
-    InitOptions options = SourceResolver.resolve(sources).with(context.threadsFor(config)).with(settings)
-        .with(new PilotRunRefinement(rates.afterMs(), loopsPerTask, context.parallelism(), this::warnOfWeakCouplings));
-    Provenance provenance = new Provenance(
-        null, null, sources, Provenance.Recording.of(recording), heldOutFold, choices,
-        new Provenance.Refinement(rates.afterMs(), loopsPerTask),
-        null, null);
-    reporter.report(InitJob.initialise(directory, couplings.addTo(options, config, loopsPerTask), provenance, reporter));
+    InitOptions resolved = SourceResolver.resolve(sources).with(context.threadsFor(config)).with(settings);
+    InitOptions options = couplings.addTo(resolved, config, loopsPerTask);
+    PilotRunRefinement pilotRun =
+        new PilotRunRefinement(rates.afterMs(), loopsPerTask, context.parallelism(), couplings.strength().orElse(null));
+    Provenance.Recording learned = Provenance.Recording.of(recording);
+    Supplier<Provenance> provenance = () -> new Provenance(
+        null, null, sources, learned, heldOutFold, choices,
+        new Provenance.Refinement(rates.afterMs(), loopsPerTask, pilotRun.wasComplete()), null, null);
+    reporter.report(InitJob.initialise(directory, options.with(pilotRun), provenance, reporter));
     return new Prepared(OptionalInt.of(heldOutFold), couplings.baseline());
   }
 
@@ -166,13 +167,6 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     String name = String.valueOf(file.getFileName());
     return name.equals("events.jsonl") || name.startsWith(".")
         || file.toAbsolutePath().normalize().equals(request.recording().toAbsolutePath().normalize());
-  }
-
-  private void warnOfWeakCouplings(double strength) {
-    reporter.warn(
-        Warning.Kind.COUPLINGS,
-        ("the couplings are weakened to %s %% of the estimated ones, because the network cannot follow the recorded responses with "
-            + "stronger ones; effects of perturbations will tend to be too small").formatted(ValueText.plain(100 * strength)));
   }
 
   /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */

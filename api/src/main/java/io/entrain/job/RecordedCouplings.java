@@ -7,6 +7,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.CouplingStart;
+import io.entrain.conversion.CouplingStrength;
 import io.entrain.conversion.RatesToLearn;
 import io.entrain.conversion.RecordedNetwork;
 import io.entrain.coupling.CouplingEstimate;
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,9 +141,19 @@ final class RecordedCouplings {
     }
     Map<String, BitSet> areas = new TreeMap<>();
     for (int neuron = 0; neuron < neurons.rows(); neuron++) {
-      areas.computeIfAbsent(neurons.textOr(TestResults.AREA, neuron, ""), _ -> new BitSet()).set(neuron);
+      areas.computeIfAbsent(area(neuron), _ -> new BitSet()).set(neuron);
     }
     return Stream.concat(areas.values().stream(), stimulations.stream().map(Stimulation::neurons)).distinct().toList();
+  }
+
+  private String area(int neuron) {
+    return neurons.textOr(TestResults.AREA, neuron, "");
+  }
+
+  /** What chooses the strength of the couplings that {@link #addTo} has added. */
+  Optional<CouplingStrength> strength() {
+    List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(this::area).toList();
+    return determined().map(found -> new CouplingStrength(areas, found.loopGain(), text -> reporter.warn(Warning.Kind.COUPLINGS, text)));
   }
 
   /** The estimate, if it is the one that {@link SingleTrialCheck} would compute. */

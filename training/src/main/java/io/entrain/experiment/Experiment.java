@@ -9,7 +9,6 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.input.TargetCurrents;
 import io.entrain.learning.ChangePenalty;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,14 +198,9 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return new Experiment(config, model, tasks.stream().filter(task -> task.stimulation().isEmpty()).toList());
   }
 
-  /** The same experiment with the initial plastic weights between the neurons of the network multiplied by a factor. */
-  public Experiment withCouplingStrength(double factor) {
-    SynapseTable plastic = model.plasticSynapses();
-    double[] weights = IntStream.range(0, plastic.synapses())
-        .mapToDouble(synapse -> plastic.weights().get(synapse) * (plastic.partners()[synapse] < model.neurons() ? factor : 1)).toArray();
-    SynapseTable scaled = new SynapseTable(
-        plastic.rows(), plastic.offsets(), plastic.partners(), RealArray.copyOf(plastic.weights().precision(), weights, weights.length));
-    return of(config, model.constants(), model.staticSynapses(), scaled, model.changePenalty(), tasks);
+  /** The same experiment with other initial plastic synapses. */
+  public Experiment withPlasticSynapses(SynapseTable plastic) {
+    return of(config, model.constants(), model.staticSynapses(), plastic, model.changePenalty(), tasks);
   }
 
   /** Whether a neuron has plastic synapses. It must be in the range that was read. */

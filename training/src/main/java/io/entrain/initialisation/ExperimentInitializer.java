@@ -55,7 +55,7 @@ public final class ExperimentInitializer {
     return run(options, _ -> {});
   }
 
-  /** As the other method. {@code otherFiles} writes files that become valid together with the initialisation. */
+  /** As the other method. {@code otherFiles} comes last, and writes files that become valid together with the initialisation. */
   public InitReport run(InitOptions options, Consumer<ExperimentFiles> otherFiles) {
     FeedForwardPlan inputs =
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
@@ -75,10 +75,11 @@ public final class ExperimentInitializer {
     WiringChoice wiring = new WiringChoice(config, generator, options.wiring(), neurons);
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
     return directory.files().replace(files -> {
-      otherFiles.accept(files);
       files.writeNeurons(neurons);
       NeuronAttributes.note(neurons).ifPresent(notes::add);
-      return write(files, plan, inputs, constants, options, wiring, notes);
+      InitReport report = write(files, plan, inputs, constants, options, wiring, notes);
+      otherFiles.accept(files);
+      return report;
     });
   }
 
@@ -121,7 +122,7 @@ public final class ExperimentInitializer {
               Experiment.taskTables(stimulus, targets, feedForwardRates, stimulations));
       TargetRefinement.Refined refined = options.refinement().refineWithCouplings(draft, options.threads(), progress);
       targets = refined.targets();
-      plasticSynapses = draft.withCouplingStrength(refined.couplingStrength()).model().plasticSynapses();
+      plasticSynapses = refined.plasticSynapses();
     }
     files.writePlastic(plasticSynapses, shared);
     files.writeRows(ExperimentFiles.TARGETS, "utarg", targets, "");

@@ -3,6 +3,7 @@ package io.entrain.initialisation;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.network.NeuronTable;
+import io.entrain.network.SynapseTable;
 import java.util.List;
 
 /** Changes targets so that a trained network fires more nearly as it should. */
@@ -19,11 +20,11 @@ public interface TargetRefinement {
    */
   List<NeuronTable> refine(Experiment draft, int threads, ProgressListener progress);
 
-  /** The targets to be learned, and the factor of the initial plastic weights between the neurons with which they are learned. */
-  record Refined(List<NeuronTable> targets, double couplingStrength) {}
+  /** The targets to be learned, and the initial plastic synapses with which they are learned. */
+  record Refined(List<NeuronTable> targets, SynapseTable plasticSynapses) {}
 
   /** As {@link #refine}, for a caller that also lets the initial weights be changed. By default, they are not. */
   default Refined refineWithCouplings(Experiment draft, int threads, ProgressListener progress) {
-    return new Refined(refine(draft, threads, progress), 1);
+    return new Refined(refine(draft, threads, progress), draft.model().plasticSynapses());
   }
 }

@@ -28,33 +28,41 @@ public final class PilotRun {
   public record Spikes(int task, double[] timesMs, int[] neurons) {}
 
   /**
-   * Trains a network from its initial weights and returns what it then does.
+   * What a pilot run consists of.
    *
    * @param loops number of training loops for each task
    * @param trials number of trials for each task
+   * @param round from 0; each round has other trials
+   */
+  public record Plan(int loops, int trials, int round) {}
+
+  /**
+   * Trains a network from its initial weights and returns what it then does.
+   *
    * @param threads number of threads that train; does not change the result
    * @param parallel number of trials that run at the same time; does not change the result
    */
-  public static List<Spikes> run(Experiment experiment, int loops, int trials, int threads, int parallel, ProgressListener progress) {
+  public static List<Spikes> run(Experiment experiment, Plan plan, int threads, int parallel, ProgressListener progress) {
     ExperimentConfig config = experiment.config();
     int tasks = experiment.tasks().size();
     NetworkTrainer trainer = NetworkTrainer.whole(Backend.processors(), experiment, threads);
     TaskChoice choice = TaskChoice.inTurn(trainer.tasks());
-    int lastLoop = loops * trainer.tasks();
+    int lastLoop = plan.loops() * trainer.tasks();
     for (int loop = 1; loop <= lastLoop; loop++) {
       trainer.run(0, new PlannedLoop(loop, choice.of(loop), false, 0));
       progress.advanced("pilot run", loop, lastLoop);
     }
     LocalNetworkPart network = TestedNetwork.create(Backend.processors(), experiment.model());
     copy(trainer.state().weights(), network.learned().weights(), config.population().neurons());
-    int total = trials * tasks;
+    int total = plan.trials() * tasks;
     AtomicInteger done = new AtomicInteger();
     return new ParallelTrials(network, Math.min(parallel, total)).run(total, (copy, trial) -> {
       int task = trial % tasks;
       Recorder recorder = new Recorder(config);
       copy.run(
           TrialKind.TEST,
-          new RandomTrialInputs(config, experiment.model().constants(), "rehearsal", trial, experiment.tasks().get(task)),
+          new RandomTrialInputs(
+              config, experiment.model().constants(), "rehearsal", plan.round() * total + trial, experiment.tasks().get(task)),
           _ -> recorder);
       progress.advanced("trials of the pilot run", done.incrementAndGet(), total);
       return recorder.spikes(task);
