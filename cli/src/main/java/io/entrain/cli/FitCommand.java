@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "fit",
     description = {
       "Train a network on a recording, and score it on held-out trials.",
-      "Does 'init', 'train', 'test' and 'compare' in one step, with parameters that follow from the recording. Training ends by early "
+      "Does 'init', 'train', 'test' and 'compare' in one step, with parameters that follow from the recording. Training may end by early "
           + "stopping, when simulations with frozen weights no longer improve."
     },
     exitCodeList = {ExitCode.OK_TEXT, ExitCode.FAILED_TEXT, ExitCode.BAD_INPUT_TEXT, ExitCode.INTERRUPTED_TEXT, ExitCode.ENDED_EARLY_TEXT},
