@@ -1,10 +1,8 @@
 package io.entrain.cluster.shard;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 
 /**
  * Runs one shard of the network on GPUs: the {@link ShardActor} of a node that has some. It gets one message for a loop. Its thread then
@@ -27,11 +25,8 @@ final class GpuWorker extends ShardActor {
   }
 
   @Override
-  public Receive<RunLoop> createReceive() {
-    return newReceiveBuilder().onMessage(RunLoop.class, this::onLoop).onSignal(PostStop.class, _ -> onPostStop()).build();
-  }
-
-  private Behavior<RunLoop> onPostStop() {
+  Behavior<RunLoop> onPostStop() {
+    super.onPostStop();
     shards.release(shard);
     return this;
   }

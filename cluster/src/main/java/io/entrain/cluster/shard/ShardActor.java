@@ -2,6 +2,7 @@ package io.entrain.cluster.shard;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -48,12 +49,21 @@ class ShardActor extends AbstractBehavior<ShardActor.RunLoop> {
   }
 
   @Override
-  public Receive<RunLoop> createReceive() {
-    return newReceiveBuilder().onMessage(RunLoop.class, this::onLoop).build();
+  public final Receive<RunLoop> createReceive() {
+    return newReceiveBuilder().onMessage(RunLoop.class, this::onLoop).onSignal(PostStop.class, _ -> onPostStop()).build();
+  }
+
+  /**
+   * An actor can be stopped with a loop still in its mailbox, while the other shards have begun that loop and wait for this one. The host
+   * cannot free them if it is being stopped itself, because it gets no message or signal until all its children have stopped.
+   */
+  Behavior<RunLoop> onPostStop() {
+    shards.abort("shard " + (shard + 1) + " of this epoch has stopped");
+    return this;
   }
 
   /** Runs a loop on this thread. */
-  final Behavior<RunLoop> onLoop(RunLoop run) {
+  private Behavior<RunLoop> onLoop(RunLoop run) {
     run.replyTo().tell(result(run.loop()));
     return this;
   }
