@@ -157,9 +157,8 @@ public final class CouplingEstimator {
       FluctuationCovariance.OfTraces covariance = plain;
       for (int i = 0; i < weights.length; i++) {
         StimulationResponse response = responses.get(i);
-        covariance =
-            covariance
-                .plus(response.traces(plain.trace()), response.rates(), (weights[i] - 1) * response.samples() / fluctuations.samples());
+        double share = (weights[i] - 1) * response.samples() / fluctuations.samples();
+        covariance = covariance.plus(response.traces(plain.trace()), response.linearisedRates(), share);
       }
       Regression regression = new Regression(fluctuations, covariance, expected);
       double[][] couplings = regression.couplings(all, knownSigns, choice.screened);

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 
 /** What a stimulation changed in the recorded neurons, on average over its trials and the time that it lasted. */
 public final class StimulationResponse {
+  /** The rate of a noisy neuron is about a power of its input (Miller and Troyer 2002, J Neurophysiol 87:653). */
+  private static final double TRANSFER_EXPONENT = 3;
+
   private final Stimulation stimulation;
 
   /** For each trial, the rate of each neuron less its mean in the undisturbed trials of the same condition, 1/ms. */
@@ -21,6 +24,9 @@ public final class StimulationResponse {
   /** The same differences in each bin of the trial, summed over the trials, [neuron][bin], spikes. */
   private final double[][] sums;
 
+  /** The undisturbed rate of each neuron in the time of the stimulation, summed over the trials, 1/ms. */
+  private final double[] baselineSums;
+
   private final int from;
   private final int to;
   private int controlTrials;
@@ -28,6 +34,7 @@ public final class StimulationResponse {
   private StimulationResponse(BinnedTrials all, List<Stimulation> tasks) {
     stimulation = tasks.getFirst();
     sums = new double[all.neurons()][all.bins()];
+    baselineSums = new double[all.neurons()];
     from = Math.clamp(Math.round(stimulation.fromMs() / SpikeCounts.BIN_MS), 0, all.bins() - 1);
     to = Math.clamp(Math.round(stimulation.toMs() / SpikeCounts.BIN_MS), from + 1, all.bins());
     tasks.stream().filter(task -> all.ofTask(task.undisturbed()).length > 0).forEach(task -> add(all, task));
@@ -63,6 +70,7 @@ public final class StimulationResponse {
       }
       trials.add(during(change, 1 / SpikeCounts.BIN_MS));
     }
+    RowSums.add(baselineSums, during(control, 1 / SpikeCounts.BIN_MS), own.length);
     controlTrials += all.ofTask(task.undisturbed()).length;
   }
 
@@ -88,9 +96,21 @@ public final class StimulationResponse {
     return (double) trials.size() * (to - from);
   }
 
-  /** Mean change of the rate of each neuron, 1/ms. */
-  double[] rates() {
-    return during(sums, 1 / SpikeCounts.BIN_MS / trials.size());
+  /**
+   * Mean change of the rate of each neuron, as it would be if the rate were linear in the input, 1/ms. Couplings describe small changes,
+   * but a rate falls ever more slowly as it approaches 0, so that a large decrease needs more input than its size suggests. Only the part
+   * of a decrease beyond its standard error counts as large; otherwise noise would lower the mean.
+   */
+  double[] linearisedRates() {
+    double[] changes = during(sums, 1 / SpikeCounts.BIN_MS / trials.size());
+    for (int neuron = 0; neuron < changes.length; neuron++) {
+      double decrease = -changes[neuron] - changeHz(neuron).error() / 1000;
+      if (decrease > 0) {
+        double fraction = Math.min(1, decrease * trials.size() / baselineSums[neuron]);
+        changes[neuron] *= TRANSFER_EXPONENT * (1 - StrictMath.pow(1 - fraction, 1 / TRANSFER_EXPONENT)) / fraction;
+      }
+    }
+    return changes;
   }
 
   /** Mean change of the spike trace of each neuron, 1/ms. */
@@ -103,7 +123,7 @@ public final class StimulationResponse {
   /** Whether couplings account for the changes of other neurons within a standard error, both neuron by neuron and in their mean. */
   boolean isExplainedBy(double[][] couplings, SpikeTrace trace, int[] others) {
     double[] traces = traces(trace);
-    double[] rates = rates();
+    double[] rates = linearisedRates();
     double[] residualsHz = Arrays.stream(others).mapToDouble(i -> 1000 * (rates[i] - Vectors.dot(couplings[i], traces))).toArray();
     double[] errorsHz = Arrays.stream(others).mapToDouble(i -> changeHz(i).error()).toArray();
     return Vectors.dot(residualsHz, residualsHz) <= Vectors.dot(errorsHz, errorsHz)
