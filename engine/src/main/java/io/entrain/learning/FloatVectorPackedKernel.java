@@ -93,7 +93,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     }
   }
 
-  /** Row a, the last of an odd number of rows. The loop includes column a, see {@link #applyToRow}. */
+  /** Row a, the last of an odd number of rows. The loop includes column a, where it writes a value to y that the sum replaces. */
   private static void multiplyLastRow(float[] p, int n, float[] x, float[] y, int a, int lane) {
     FloatVector xa = fromArray(SPECIES, x, BEGIN + a);
     FloatVector ya = FloatVector.zero(SPECIES);
@@ -134,56 +134,89 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
 
   @Override
   public void applyPendingAndMultiply(float[] p, int n, float[] pending, int at, float[] x, float[] y) {
-    for (int row = 0; row < n; row++) {
-      for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
-        applyToRow(p, n, pending, at, x, y, row, lane);
+    int paired = PackedTriangle.pairedRows(n);
+    for (int row = 0; row < paired; row += PackedTriangle.ROWS) {
+      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
+        applyToTwoRows(p, n, pending, at, x, y, row, lane);
+      }
+    }
+    if (paired < n) {
+      for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
+        applyToLastRow(p, n, pending, at, paired, lane);
+        multiplyLastRow(p, n, x, y, paired * LANES + lane, lane);
       }
     }
   }
 
-  /** One row at a time, for lack of registers. The loop includes the diagonal, where it writes a value to y that the sum replaces. */
-  private static void applyToRow(float[] p, int n, float[] pending, int q, float[] x, float[] y, int row, int lane) {
+  /**
+   * A pair of rows, so that each vector of the pending updates is loaded once for both; registers suffice for only one part of the batch.
+   * The loop includes the diagonal of the upper row, where it writes a value to y that the sum replaces.
+   */
+  private static void applyToTwoRows(float[] p, int n, float[] pending, int q, float[] x, float[] y, int row, int lane) {
     int r = q + n * LANES;
     int s = r + n * LANES;
     int t = s + n * LANES;
     int a = row * LANES + lane;
     FloatVector minus = FloatVector.broadcast(SPECIES, -1);
     FloatVector q0 = fromArray(SPECIES, pending, q + a).mul(minus);
-    FloatVector q1 = fromArray(SPECIES, pending, q + a + NEXT).mul(minus);
+    FloatVector q1 = fromArray(SPECIES, pending, q + a + LANES).mul(minus);
     FloatVector r0 = fromArray(SPECIES, pending, r + a).mul(minus);
-    FloatVector r1 = fromArray(SPECIES, pending, r + a + NEXT).mul(minus);
+    FloatVector r1 = fromArray(SPECIES, pending, r + a + LANES).mul(minus);
     FloatVector s0 = fromArray(SPECIES, pending, s + a).mul(minus);
-    FloatVector s1 = fromArray(SPECIES, pending, s + a + NEXT).mul(minus);
+    FloatVector s1 = fromArray(SPECIES, pending, s + a + LANES).mul(minus);
     FloatVector t0 = fromArray(SPECIES, pending, t + a).mul(minus);
-    FloatVector t1 = fromArray(SPECIES, pending, t + a + NEXT).mul(minus);
+    FloatVector t1 = fromArray(SPECIES, pending, t + a + LANES).mul(minus);
     FloatVector x0 = fromArray(SPECIES, x, BEGIN + a);
-    FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + NEXT);
+    FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + LANES);
     FloatVector y0 = FloatVector.zero(SPECIES);
     FloatVector y1 = y0;
+    int upper = FloatPackedKernel.index(n, row, 0) + lane;
+    int lower = FloatPackedKernel.index(n, row + 1, 0) + lane;
+    int upperStep = PackedTriangle.toOddColumn(n, row) * LANES;
+    int lowerStep = PackedTriangle.toOddColumn(n, row + 1) * LANES;
+    for (int b = lane; b < a + LANES; b += LANES) {
+      FloatVector other = fromArray(SPECIES, pending, q + b);
+      FloatVector p0 = q0.fma(other, fromArray(SPECIES, p, upper));
+      FloatVector p1 = q1.fma(other, fromArray(SPECIES, p, lower));
+      other = fromArray(SPECIES, pending, r + b);
+      p0 = r0.fma(other, p0);
+      p1 = r1.fma(other, p1);
+      other = fromArray(SPECIES, pending, s + b);
+      p0 = s0.fma(other, p0);
+      p1 = s1.fma(other, p1);
+      other = fromArray(SPECIES, pending, t + b);
+      p0 = t0.fma(other, p0);
+      p1 = t1.fma(other, p1);
+      p0.intoArray(p, upper);
+      p1.intoArray(p, lower);
+      other = fromArray(SPECIES, x, BEGIN + b);
+      y0 = p0.fma(other, y0);
+      y1 = p1.fma(other, y1);
+      p1.fma(x1, p0.fma(x0, fromArray(SPECIES, y, BEGIN + b))).intoArray(y, BEGIN + b);
+      upper += upperStep;
+      lower += lowerStep;
+      upperStep = LANES - upperStep;
+      lowerStep = LANES - lowerStep;
+    }
+    fromArray(SPECIES, p, lower - (LANES - lowerStep)).fma(x1, y0).intoArray(y, BEGIN + a);
+    FloatVector last = t1.fma(t1.neg(), s1.fma(s1.neg(), r1.fma(r1.neg(), q1.fma(q1.neg(), fromArray(SPECIES, p, lower)))));
+    last.intoArray(p, lower);
+    last.fma(x1, y1).intoArray(y, BEGIN + a + LANES);
+  }
+
+  /** The last of an odd number of rows. */
+  private static void applyToLastRow(float[] p, int n, float[] pending, int at, int row, int lane) {
     int element = FloatPackedKernel.index(n, row, 0) + lane;
     int step = PackedTriangle.toOddColumn(n, row) * LANES;
-    for (int b = lane; b < a + LANES; b += LANES) {
-      FloatVector value = q0.fma(fromArray(SPECIES, pending, q + b), fromArray(SPECIES, p, element));
-      value = r0.fma(fromArray(SPECIES, pending, r + b), value);
-      value = s0.fma(fromArray(SPECIES, pending, s + b), value);
-      value = t0.fma(fromArray(SPECIES, pending, t + b), value);
-      value.intoArray(p, element);
-      y0 = value.fma(fromArray(SPECIES, x, BEGIN + b), y0);
-      value.fma(x0, fromArray(SPECIES, y, BEGIN + b)).intoArray(y, BEGIN + b);
-      if (NEXT > 0) {
-        value = q1.fma(fromArray(SPECIES, pending, q + b + NEXT), fromArray(SPECIES, p, element + NEXT));
-        value = r1.fma(fromArray(SPECIES, pending, r + b + NEXT), value);
-        value = s1.fma(fromArray(SPECIES, pending, s + b + NEXT), value);
-        value = t1.fma(fromArray(SPECIES, pending, t + b + NEXT), value);
-        value.intoArray(p, element + NEXT);
-        y1 = value.fma(fromArray(SPECIES, x, BEGIN + b + NEXT), y1);
-        value.fma(x1, fromArray(SPECIES, y, BEGIN + b + NEXT)).intoArray(y, BEGIN + b + NEXT);
+    for (int b = lane; b < n * LANES; b += LANES) {
+      FloatVector value = fromArray(SPECIES, p, element);
+      for (int q = at; q < at + PENDING_STEPS * n * LANES; q += n * LANES) {
+        value = fromArray(SPECIES, pending, q + row * LANES + lane).neg().fma(fromArray(SPECIES, pending, q + b), value);
       }
+      value.intoArray(p, element);
       element += step;
       step = LANES - step;
     }
-    y1.intoArray(y, BEGIN + a + NEXT);
-    y0.intoArray(y, BEGIN + a);
   }
 
   @Override
