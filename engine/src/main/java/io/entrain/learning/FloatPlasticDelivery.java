@@ -15,6 +15,9 @@ import java.util.Arrays;
 public final class FloatPlasticDelivery {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
+  /** Weights of up to this size stay in the caches, so that further passes only cost time. */
+  private static final long MAX_CACHED_BYTES = 4 << 20;
+
   private final FloatPlasticSynapses synapses;
   private final FloatWeightKernel kernel = FloatWeightKernel.create();
 
@@ -56,7 +59,14 @@ public final class FloatPlasticDelivery {
         add(charge, spikes.neuron(i));
       }
     }
-    if (synapses.rows.target.length > 0) {
+    if (synapses.rows.target.length == 0) {
+      return;
+    }
+    if (synapses.bytes() <= MAX_CACHED_BYTES && !synapses.haveLimits()) {
+      for (int i = 0; i < spikes.size(); i++) {
+        addRows(charge, spikes.neuron(i));
+      }
+    } else {
       int rows = listRows(spikes);
       load(rows);
       for (int row = 0; row < rows; row++) {
@@ -88,6 +98,16 @@ public final class FloatPlasticDelivery {
     int end = synapses.single.begin[neuron + 1];
     for (int synapse = synapses.single.begin[neuron]; synapse < end; synapse++) {
       charge[targets[synapse]] += synapses.limited(store[indices[synapse]], neuron);
+    }
+  }
+
+  /** Adds the charge of a spike through rows of synapses, in one pass. */
+  private void addRows(float[] charge, int neuron) {
+    int[] targets = synapses.rows.target;
+    int[] indices = synapses.rows.weight;
+    int end = synapses.rows.begin[neuron + 1];
+    for (int row = synapses.rows.begin[neuron]; row < end; row++) {
+      addRow(charge, targets[row], indices[row]);
     }
   }
 

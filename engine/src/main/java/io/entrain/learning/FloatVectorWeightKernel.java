@@ -63,6 +63,12 @@ final class FloatVectorWeightKernel implements FloatWeightKernel {
 
   @Override
   public void addRow(float[] weights, int at, int n, float[] charge, int to) {
+    if (n == LANES) { // the usual size of a group; the compiler unrolls a loop of constant length
+      for (int i = 0; i < LANES; i += SPECIES.length()) {
+        load(charge, to + i).add(load(weights, at + i)).intoArray(charge, to + i);
+      }
+      return;
+    }
     int i = 0;
     for (; i < SPECIES.loopBound(n); i += SPECIES.length()) {
       load(charge, to + i).add(load(weights, at + i)).intoArray(charge, to + i);
