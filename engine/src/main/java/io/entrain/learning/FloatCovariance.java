@@ -107,11 +107,14 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     float[] values = ((RealArray.Float32) target).values();
     float[] triangle = packed[layout.batch(local)];
     int n = layout.inputs(layout.batch(local));
-    int lane = layout.lane(local);
     int next = at;
     for (int row = 0; row < layout.inDegree(local); row++) {
+      int element = FloatPackedKernel.index(n, row, 0) + layout.lane(local);
+      int step = PackedTriangle.toOddColumn(n, row) * LANES;
       for (int column = 0; column <= row; column++) {
-        values[next++] = triangle[FloatPackedKernel.index(n, row, column) + lane];
+        values[next++] = triangle[element];
+        element += step;
+        step = LANES - step;
       }
     }
   }
@@ -121,11 +124,14 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     float[] values = ((RealArray.Float32) source).values();
     float[] triangle = packed[layout.batch(local)];
     int n = layout.inputs(layout.batch(local));
-    int lane = layout.lane(local);
     int next = at;
     for (int row = 0; row < layout.inDegree(local); row++) {
+      int element = FloatPackedKernel.index(n, row, 0) + layout.lane(local);
+      int step = PackedTriangle.toOddColumn(n, row) * LANES;
       for (int column = 0; column <= row; column++) {
-        triangle[FloatPackedKernel.index(n, row, column) + lane] = values[next++];
+        triangle[element] = values[next++];
+        element += step;
+        step = LANES - step;
       }
     }
   }

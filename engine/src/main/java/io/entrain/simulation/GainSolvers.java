@@ -27,6 +27,7 @@ import io.entrain.learning.WidenedCovariance;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the solver for each combination of the precisions of state and P, with the initial covariances P. */
 final class GainSolvers {
@@ -79,22 +80,29 @@ final class GainSolvers {
     InitialCovariance initial = new InitialCovariance(penalties(model), model.changePenalty());
     double scale = ((CovarianceConfig.Stored) model.numerics().covariance()).scale();
     SynapseTable synapses = model.plasticSynapses();
+    double[] lastSigns = {};
+    @Nullable RealArray covariance = null;
     for (int local = 0; local < layout.range().size(); local++) {
       int n = layout.inDegree(local);
       if (n == 0 || layout.firstMember(local) != local) {
         continue;
       }
-      double[] weights = new double[n];
+      double[] signs = new double[n];
       int row = synapses.begin(layout.range().from() + local);
       for (int input = 0; input < n; input++) {
-        weights[input] = synapses.weights().get(row + input);
+        signs[input] = Math.signum(synapses.weights().get(row + input));
       }
-      double[] triangle = new double[n * (n + 1) / 2];
-      initial.fill(Arrays.copyOfRange(synapses.partners(), row, row + n), weights, triangle);
-      for (int i = 0; i < triangle.length; i++) {
-        triangle[i] *= scale;
+      // Without a penalty on changes, P depends only on the signs of the weights, which most neurons have in common.
+      if (covariance == null || model.changePenalty() != null || !Arrays.equals(signs, lastSigns)) {
+        double[] triangle = new double[n * (n + 1) / 2];
+        initial.fill(Arrays.copyOfRange(synapses.partners(), row, row + n), signs, triangle);
+        for (int i = 0; i < triangle.length; i++) {
+          triangle[i] *= scale;
+        }
+        covariance = RealArray.copyOf(solver.precision(), triangle, triangle.length);
+        lastSigns = signs;
       }
-      solver.set(local, RealArray.copyOf(solver.precision(), triangle, triangle.length), 0, triangle.length);
+      solver.set(local, covariance, 0, covariance.length());
     }
     return solver;
   }

@@ -31,28 +31,24 @@ public final class FloatStaticSynapses {
   /** Weight of each synapse; null if every synapse has the weight of its run. */
   private final float @Nullable [] weight;
 
-  private int[] runBegin;
-  private int[] runOffset;
-  private float[] runWeight;
+  private int[] runBegin = {};
+  private int[] runOffset = {};
+  private float[] runWeight = {};
   private int runs;
 
   /** Selects the synapses onto {@code range} from a table with one row per presynaptic neuron. */
   public FloatStaticSynapses(SynapseTable table, NeuronRange range) {
     int neurons = table.rows().size();
-    int size = 0;
-    for (int synapse = 0; synapse < table.synapses(); synapse++) {
-      size += range.contains(table.partners()[synapse]) && table.weights().get(synapse) != 0 ? 1 : 0;
-    }
+    int capacity = countOnto(table.partners(), range.from(), range.to());
     firstRun = new int[neurons + 1];
     firstNegativeRun = new int[neurons];
-    char[] targets = new char[size];
-    float[] weights = new float[size];
-    buildRuns(table, range, true, targets, weights);
+    char[] targets = new char[capacity];
+    int size = buildRuns(table, range, targets, null);
     boolean uniform = (long) runs * MIN_MEAN_RUN_LENGTH <= size;
+    weight = uniform ? null : new float[size];
     if (!uniform) {
-      buildRuns(table, range, false, targets, weights);
+      buildRuns(table, range, targets, weight);
     }
-    weight = uniform ? null : weights;
     runBegin = Arrays.copyOf(runBegin, runs + 1);
     runBegin[runs] = size;
     runOffset = Arrays.copyOf(runOffset, runs);
@@ -62,11 +58,20 @@ public final class FloatStaticSynapses {
     postsynaptic = bits == null ? targets : new char[0];
   }
 
+  private static int countOnto(int[] partners, int from, int to) {
+    int count = 0;
+    for (int partner : partners) {
+      count += partner >= from && partner < to ? 1 : 0;
+    }
+    return count;
+  }
+
   /**
-   * Fills in all synapses and divides them into runs. If {@code byWeight}, synapses in one run have the same weight; otherwise only the
-   * same sign.
+   * Fills in all synapses, divides them into runs, and returns their number.
+   *
+   * @param weights null: synapses in one run have the same weight; otherwise only the same sign, and their weights are written here
    */
-  private void buildRuns(SynapseTable table, NeuronRange range, boolean byWeight, char[] targets, float[] weights) {
+  private int buildRuns(SynapseTable table, NeuronRange range, char[] targets, float @Nullable [] weights) {
     StaticRow row = new StaticRow(table, range);
     runs = 0;
     runBegin = new int[1 << 10];
@@ -77,23 +82,27 @@ public final class FloatStaticSynapses {
       row.read(neuron);
       firstRun[neuron] = runs;
       firstNegativeRun[neuron] = -1;
-      for (int i = 0; i < row.size(); i++) {
+      for (int i = 0; i < row.size(); i = row.endOfRun(i)) {
         float value = (float) row.weight(i);
         int offset = row.postsynaptic(i) / StaticRow.SECTION * StaticRow.SECTION;
         if (value < 0 && firstNegativeRun[neuron] < 0) {
           firstNegativeRun[neuron] = runs;
         }
-        if (runs == firstRun[neuron] || startsRun(value, offset, byWeight)) {
-          startRun(next, value, offset);
+        if (runs == firstRun[neuron] || startsRun(value, offset, weights == null)) {
+          startRun(next + i, value, offset);
         }
-        targets[next] = (char) (row.postsynaptic(i) - offset);
-        weights[next++] = value;
+        if (weights != null) {
+          Arrays.fill(weights, next + i, next + row.endOfRun(i), value);
+        }
       }
+      row.copyIndices(targets, next);
+      next += row.size();
       if (firstNegativeRun[neuron] < 0) {
         firstNegativeRun[neuron] = runs;
       }
     }
     firstRun[firstNegativeRun.length] = runs;
+    return next;
   }
 
   private boolean startsRun(float value, int offset, boolean byWeight) {

@@ -52,8 +52,8 @@ final class FloatSynapseBits {
     if (SPECIES.length() > Byte.SIZE) {
       return null;
     }
-    long mostBytes = Math.min((long) postsynaptic.length * VECTORS_PER_SYNAPSE * SPECIES.length() / Byte.SIZE, Integer.MAX_VALUE / 2);
     int runs = runOffset.length;
+    long mostBytes = Math.min((long) runBegin[runs] * VECTORS_PER_SYNAPSE * SPECIES.length() / Byte.SIZE, Integer.MAX_VALUE / 2);
     int[] begin = new int[runs + 1];
     int[] firstNeuron = new int[runs];
     for (int run = 0; run < runs; run++) {
