@@ -18,6 +18,9 @@ public final class UniformLimits {
 
   /** Sets the limit of a neuron; 0: its number is never below it. */
   public void set(int neuron, double limit) {
+    if (limits[neuron] == limit) { // as most are from one row of rates to the next
+      return;
+    }
     limits[neuron] = limit;
     upperWords[neuron / 2 + neuron % 2 * odd()] = limit > 0 ? (long) (Math.min(limit, 1) * 0x1p32) : -1;
   }

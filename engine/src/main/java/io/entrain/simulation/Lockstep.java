@@ -178,6 +178,10 @@ final class Lockstep implements LocalSpikes {
     }
 
     private void awaitOthers() {
+      if (times.length == 1) { // in a small network, reading the clock would be a tenth of a step
+        member.awaitOthers();
+        return;
+      }
       long arrived = System.nanoTime();
       member.awaitOthers();
       threads += System.nanoTime() - arrived;
