@@ -17,7 +17,9 @@ import io.entrain.simulation.StimulusRows;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.synapse.NeuronBlock;
 import io.entrain.synapse.SpikeList;
+import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates random initial potentials and noise for a trial. They depend only on the seed, the kind of trial and its number. Neurons that
@@ -41,6 +43,9 @@ public final class RandomTrialInputs implements TrialInputs {
   private final int neurons;
   private final TimeConfig time;
   private final double probabilityPerHz;
+
+  /** The feed-forward neurons that fire in each step, as far as they have been drawn; null if they are not kept. */
+  private int @Nullable [][] kept;
 
   /**
    * @param kind kind of trial; selects the random streams
@@ -147,8 +152,26 @@ public final class RandomTrialInputs implements TrialInputs {
     return perturbation;
   }
 
+  /** Keeps the feed-forward spikes from now on, for a trial in which they are asked for several times. Returns this object. */
+  public RandomTrialInputs keepingSpikes() {
+    kept = firing.length == 0 ? null : new int[time.steps() + 1][];
+    return this;
+  }
+
   @Override
   public void feedForwardSpikes(int step, SpikeList spikes) {
+    if (kept == null) {
+      add(step, firing, draw(step), spikes);
+      return;
+    }
+    if (kept[step] == null) {
+      kept[step] = Arrays.copyOf(firing, draw(step));
+    }
+    add(step, kept[step], kept[step].length, spikes);
+  }
+
+  /** Returns the number of neurons in {@link #firing}. */
+  private int draw(int step) {
     int row = time.feedForwardRow(step);
     if (row != probabilitiesRow) {
       RealArray rates = tables.feedForwardRates().rows()[row];
@@ -157,10 +180,13 @@ public final class RandomTrialInputs implements TrialInputs {
       }
       probabilitiesRow = row;
     }
+    return uniforms.drawBelow(probabilities, trial, step, firing);
+  }
+
+  private void add(int step, int[] fired, int count, SpikeList spikes) {
     NeuronPerturbation change = perturbation.orElse(null);
-    int count = uniforms.drawBelow(probabilities, trial, step, firing);
     for (int i = 0; i < count; i++) {
-      int neuron = neurons + firing[i];
+      int neuron = neurons + fired[i];
       if (change == null || !change.silences(step, neuron)) {
         spikes.add(neuron);
       }

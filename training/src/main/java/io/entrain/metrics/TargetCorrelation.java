@@ -56,16 +56,14 @@ public final class TargetCorrelation {
   }
 
   private static boolean constantOrNaN(double[] series) {
-    double min = Double.POSITIVE_INFINITY;
-    double max = Double.NEGATIVE_INFINITY;
+    boolean varies = false;
     for (double value : series) {
       if (Double.isNaN(value)) {
         return true;
       }
-      min = Math.min(min, value);
-      max = Math.max(max, value);
+      varies |= value != series[0];
     }
-    return !(min < max);
+    return !varies;
   }
 
   private static double mean(double[] series) {

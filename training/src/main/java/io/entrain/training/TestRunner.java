@@ -244,7 +244,7 @@ public final class TestRunner {
 
   private TimedTrial runOne(LocalNetworkPart network, int trial, int task) {
     long start = System.nanoTime();
-    RandomTrialInputs inputs = inputs("test", trial);
+    RandomTrialInputs inputs = inputs("test", trial).keepingSpikes();
     TrialRecorder recorder = recorder(chosen, correlations.get(task));
     List<TrialObserver> observers = new ArrayList<>(List.of(recorder, spikeTotals.get(task).trial(inputs), overview.trial(task)));
     SpikeLog log = spikes;
