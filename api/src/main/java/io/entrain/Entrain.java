@@ -286,7 +286,7 @@ public final class Entrain {
    */
   @Deprecated
   public List<LoopSummary> train(io.entrain.training.TrainOptions options, TrainingListener listener) {
-    return experiment().train(options, threads == 0 ? NetworkTrainer.usefulThreads(neurons()) : threads, listener);
+    return experiment().train(options, threads == 0 ? NetworkTrainer.usefulThreads(config()) : threads, listener);
   }
 
   /**

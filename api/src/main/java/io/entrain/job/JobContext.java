@@ -39,6 +39,6 @@ public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trai
   /** Number of threads that simulate a network in lockstep. Warns if they will be very slow. */
   int threadsFor(ExperimentConfig config) {
     SlowProcessor.warning().ifPresent(warning -> listener.warn(new Warning(Warning.Kind.RUN, warning)));
-    return threads == null ? NetworkTrainer.usefulThreads(config.population().neurons()) : threads;
+    return threads == null ? NetworkTrainer.usefulThreads(config) : threads;
   }
 }

@@ -3,6 +3,7 @@ package io.entrain.training;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.NeuronValues;
 import io.entrain.config.RollingWindow;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class NetworkTrainer {
   /** With fewer neurons, a thread spends more time waiting for others than computing. */
   private static final int NEURONS_PER_THREAD = 1000;
+
+  /** Drawing its noise takes several times as long as the rest of a step of a neuron. */
+  private static final int NOISY_NEURONS_PER_THREAD = 400;
 
   private final ExperimentConfig config;
   private final NeuronConstants constants;
@@ -75,9 +79,18 @@ public final class NetworkTrainer {
     return new NetworkTrainer(backend, experiment, new NetworkCut(List.of(all), backend.partitions(threads)), null);
   }
 
-  /** The number of threads that simulate one network of this size fastest on this machine. */
+  /** The number of threads that simulate one network of this size, without noise, fastest on this machine. */
   public static int usefulThreads(int neurons) {
     return Math.clamp(neurons / NEURONS_PER_THREAD, 1, Runtime.getRuntime().availableProcessors());
+  }
+
+  /** The number of threads that simulate the network of these parameters fastest on this machine. */
+  public static int usefulThreads(ExperimentConfig config) {
+    int neurons = config.population().neurons();
+    boolean noiseless = config.dynamics().noise().sig() instanceof NeuronValues.Uniform(double sig) && sig == 0;
+    return noiseless
+        ? usefulThreads(neurons)
+        : Math.clamp(neurons / NOISY_NEURONS_PER_THREAD, 1, Runtime.getRuntime().availableProcessors());
   }
 
   /** Neurons of each shard of this process. */
