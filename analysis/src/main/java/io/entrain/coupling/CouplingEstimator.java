@@ -14,6 +14,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,13 +196,14 @@ public final class CouplingEstimator {
       for (boolean screened : screenings()) {
         double[][] free = regression.couplings(targets, knownSigns, screened);
         double[][] signed = regression.couplings(targets, regression.signs(free), screened);
-        Prediction ofFree = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, free)));
-        Prediction ofSigned = Prediction.of(expected, leftOut, targets, List.of(new SynapticWeights(tauMs, signed)));
+        List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(new SynapticWeights(tauMs, each))).toList();
+        List<Prediction> predictions = Prediction.ofEach(expected, leftOut, targets, both, 1);
+        Prediction ofFree = predictions.getFirst();
+        Prediction ofSigned = predictions.getLast();
         boolean oneSign = !isClear(ofFree.gainOver(ofSigned));
         Prediction.Estimate explained = (oneSign ? ofSigned : ofFree).explained();
         if (explained.value() > CERTAINTY * explained.error()) {
-          List<SynapticWeights> weights = List.of(new SynapticWeights(tauMs, oneSign ? signed : free));
-          Prediction inWindows = Prediction.of(expected, leftOut, targets, weights, WINDOW_BINS);
+          Prediction inWindows = Prediction.of(expected, leftOut, targets, oneSign ? both.getLast() : both.getFirst(), WINDOW_BINS);
           if (best == null || explained.value() > best.explained.value() || isClear(inWindows.gainOver(best.inWindows))) {
             best = new Choice(tauMs, screened, oneSign, explained, inWindows);
           }

@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,13 +45,13 @@ public final class HeldOutTrials {
    * @param network weights between the recorded neurons
    */
   public SingleTrialScore score(Couplings couplings, List<SynapticWeights> network) {
-    double chance = IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
-        .mapToDouble(sources -> correlation(network.stream().map(weights -> weights.exchanged(sources)).toList()))
-        .sum();
-    return new SingleTrialScore(
-        correlation(network),
-        chance / EXCHANGES,
-        correlation(List.of(new SynapticWeights(couplings.tauMs(), couplings.incoming()))));
+    List<List<SynapticWeights>> alternatives = new ArrayList<>();
+    alternatives.add(network.stream().map(weights -> weights.onto(targets)).toList());
+    alternatives.add(List.of(new SynapticWeights(couplings.tauMs(), couplings.incoming()).onto(targets)));
+    IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
+        .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
+    double[] scores = Prediction.ofEach(expected, heldOut, targets, alternatives, 1).stream().mapToDouble(this::correlation).toArray();
+    return new SingleTrialScore(scores[0], Arrays.stream(scores).skip(2).sum() / EXCHANGES, scores[1]);
   }
 
   /** Neurons in random order, always the same for a number. */
@@ -67,8 +68,7 @@ public final class HeldOutTrials {
   }
 
   /** Mean over the neurons that fire. A neuron whose fluctuations are not predicted at all counts as 0. */
-  private double correlation(List<SynapticWeights> weights) {
-    Prediction prediction = Prediction.of(expected, heldOut, targets, weights.stream().map(each -> each.onto(targets)).toList());
+  private double correlation(Prediction prediction) {
     return IntStream.range(0, targets.length).filter(i -> sum(prediction.squares(), i) > 0).mapToDouble(i -> {
       double predicted = sum(prediction.ofPredicted(), i);
       return predicted > 0 ? sum(prediction.products(), i) / Math.sqrt(predicted * sum(prediction.squares(), i)) : 0;

@@ -130,12 +130,11 @@ final class JointObservation {
     return count;
   }
 
-  /** A covariance over all bins as one over those in which the neurons were observed. It stays positive semidefinite. */
+  /** Rescales a covariance over all bins, in place, to those in which the neurons were observed. It stays positive semidefinite. */
   double[][] whileObserved(double[][] covariance) {
     double all = (double) strata.length * endBin / (endBin - firstBin);
     double[] scales = IntStream.range(0, ofNeuron.length).mapToDouble(i -> Math.sqrt(all / Math.max(1, together(i, i)))).toArray();
-    return IntStream.range(0, scales.length)
-        .mapToObj(i -> IntStream.range(0, scales.length).mapToDouble(j -> covariance[i][j] * scales[i] * scales[j]).toArray())
-        .toArray(double[][]::new);
+    IntStream.range(0, scales.length).forEach(i -> Arrays.setAll(covariance[i], j -> covariance[i][j] * scales[i] * scales[j]));
+    return covariance;
   }
 }

@@ -3,7 +3,9 @@ package io.entrain.coupling;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -20,49 +22,59 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
    *
    * @param targets neurons that are predicted
    * @param weights rate per trace, or current per trace if only the correlation matters; one row for each target. All are summed
+   * @param together number of successive bins whose sum is predicted
    */
-  static Prediction of(ExpectedCounts expected, int[] trials, int[] targets, List<SynapticWeights> weights) {
-    return of(expected, trials, targets, weights, 1);
+  static Prediction of(ExpectedCounts expected, int[] trials, int[] targets, List<SynapticWeights> weights, int together) {
+    return ofEach(expected, trials, targets, List.of(weights), together).getFirst();
   }
 
-  /** The same for the sums of {@code together} successive bins. */
-  static Prediction of(ExpectedCounts expected, int[] trials, int[] targets, List<SynapticWeights> weights, int together) {
-    Prediction sums =
-        new Prediction(
-            new double[trials.length][targets.length], new double[trials.length][targets.length],
-            new double[trials.length][targets.length]);
-    List<List<Inputs>> inputs = weights.stream().map(each -> Arrays.stream(each.incoming()).map(Inputs::of).toList()).toList();
-    int[] needed =
-        IntStream.concat(Arrays.stream(targets), inputs.stream().flatMap(List::stream).flatMapToInt(row -> Arrays.stream(row.sources)))
-            .collect(BitSet::new, BitSet::set, BitSet::or).stream().toArray();
+  /** The same for several alternative weights. The fluctuations and their traces, which take most of the time, are computed once. */
+  static List<Prediction> ofEach(
+      ExpectedCounts expected, int[] trials, int[] targets, List<List<SynapticWeights>> alternatives, int together) {
+    List<Prediction> predictions = alternatives.stream().map(_ -> empty(trials.length, targets.length)).toList();
+    List<List<Inputs>> inputs = alternatives.stream().map(weights -> weights.stream().map(Inputs::of).toList()).toList();
+    IntStream sources = inputs.stream().flatMap(List::stream).flatMap(each -> Arrays.stream(each.sources)).flatMapToInt(Arrays::stream);
+    int[] needed = IntStream.concat(Arrays.stream(targets), sources).collect(BitSet::new, BitSet::set, BitSet::or).stream().toArray();
     IntStream.range(0, trials.length).parallel().forEach(trial -> {
       double[][] actual = new double[expected.neurons()][];
       Arrays.stream(needed).forEach(neuron -> actual[neuron] = expected.fluctuation(trials[trial], neuron));
-      double[][] predicted = Arrays.stream(targets).mapToObj(target -> new double[actual[target].length]).toArray(double[][]::new);
-      for (int part = 0; part < weights.size(); part++) {
-        SpikeTrace trace = new SpikeTrace(weights.get(part).tauMs());
-        double[][] traces = new double[actual.length][];
-        for (int neuron : needed) {
-          traces[neuron] = actual[neuron].clone();
-          trace.apply(traces[neuron]);
-        }
-        for (int i = 0; i < targets.length; i++) {
-          Inputs row = inputs.get(part).get(i);
-          RowSums.add(predicted[i], traces, row.sources, row.factors, 0, row.sources.length);
-        }
-      }
+      Map<Double, double[][]> traces = new HashMap<>();
       for (int i = 0; i < targets.length; i++) {
         if (!expected.observes(trials[trial], targets[i])) {
           continue;
         }
         double[] fluctuation = summed(actual[targets[i]], together);
-        double[] prediction = summed(predicted[i], together);
-        sums.squares[trial][i] = Vectors.dot(fluctuation, fluctuation);
-        sums.ofPredicted[trial][i] = Vectors.dot(prediction, prediction);
-        sums.products[trial][i] = Vectors.dot(prediction, fluctuation);
+        for (int alternative = 0; alternative < inputs.size(); alternative++) {
+          double[] predicted = new double[actual[targets[i]].length];
+          for (Inputs part : inputs.get(alternative)) {
+            double[][] ofSources = traces.computeIfAbsent(part.tauMs, tauMs -> traces(actual, needed, tauMs));
+            RowSums.add(predicted, ofSources, part.sources[i], part.factors[i], 0, part.sources[i].length);
+          }
+          predictions.get(alternative).set(trial, i, fluctuation, summed(predicted, together));
+        }
       }
     });
-    return sums;
+    return predictions;
+  }
+
+  private static Prediction empty(int trials, int targets) {
+    return new Prediction(new double[trials][targets], new double[trials][targets], new double[trials][targets]);
+  }
+
+  private void set(int trial, int target, double[] fluctuation, double[] prediction) {
+    squares[trial][target] = Vectors.dot(fluctuation, fluctuation);
+    ofPredicted[trial][target] = Vectors.dot(prediction, prediction);
+    products[trial][target] = Vectors.dot(prediction, fluctuation);
+  }
+
+  private static double[][] traces(double[][] fluctuations, int[] neurons, double tauMs) {
+    SpikeTrace trace = new SpikeTrace(tauMs);
+    double[][] traces = new double[fluctuations.length][];
+    for (int neuron : neurons) {
+      traces[neuron] = fluctuations[neuron].clone();
+      trace.apply(traces[neuron]);
+    }
+    return traces;
   }
 
   private static double[] summed(double[] bins, int together) {
@@ -76,11 +88,17 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     return sums;
   }
 
-  /** The neurons whose weights onto a target are not 0, and the spikes in a bin that their traces cause. */
-  private record Inputs(int[] sources, double[] factors) {
-    static Inputs of(double[] weights) {
-      int[] sources = IntStream.range(0, weights.length).filter(source -> weights[source] != 0).toArray();
-      return new Inputs(sources, Arrays.stream(sources).mapToDouble(source -> weights[source] * SpikeCounts.BIN_MS).toArray());
+  /** For each target, the neurons whose weights onto it are not 0, and the spikes in a bin that their traces cause. */
+  private record Inputs(double tauMs, int[][] sources, double[][] factors) {
+    static Inputs of(SynapticWeights weights) {
+      double[][] rows = weights.incoming();
+      Inputs inputs = new Inputs(weights.tauMs(), new int[rows.length][], new double[rows.length][]);
+      for (int target = 0; target < rows.length; target++) {
+        double[] row = rows[target];
+        inputs.sources[target] = IntStream.range(0, row.length).filter(source -> row[source] != 0).toArray();
+        inputs.factors[target] = Arrays.stream(inputs.sources[target]).mapToDouble(source -> row[source] * SpikeCounts.BIN_MS).toArray();
+      }
+      return inputs;
     }
   }
 

@@ -71,12 +71,12 @@ public record SynapticWeights(double tauMs, double[][] incoming) {
     return new SynapticWeights(tauMs, Arrays.stream(targets).mapToObj(target -> incoming[target]).toArray(double[][]::new));
   }
 
-  /** The same synapses, but each from another neuron: {@code sources[i]} takes the place of neuron {@code i}. */
-  SynapticWeights exchanged(int[] sources) {
-    double[][] changed = new double[incoming.length][incoming.length];
-    for (int target = 0; target < changed.length; target++) {
+  /** The rows of some neurons, with each synapse from another neuron: {@code sources[i]} takes the place of neuron {@code i}. */
+  SynapticWeights exchanged(int[] sources, int[] targets) {
+    double[][] changed = new double[targets.length][sources.length];
+    for (int i = 0; i < targets.length; i++) {
       for (int source = 0; source < sources.length; source++) {
-        changed[target][sources[source]] = sources[source] == target ? 0 : incoming[target][source];
+        changed[i][sources[source]] = sources[source] == targets[i] ? 0 : incoming[targets[i]][source];
       }
     }
     return new SynapticWeights(tauMs, changed);
