@@ -3,6 +3,7 @@ package io.entrain.comparison;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Numbers of spikes in bins, summed over trials, and how much they change from one trial to the next. A series is a neuron in a task,
@@ -36,12 +37,10 @@ final class BinnedSpikes {
     Arrays.stream(last).forEach(ofBins -> Arrays.fill(ofBins, Double.NaN));
     squaresOfChanges = new double[tasks * neurons];
     variancesOfChanges = new double[tasks * neurons];
-    double[][] counts = new double[neurons][bins];
-    for (Trial trial : spikes.trials()) {
-      if (trial.task() < tasks) {
-        add(trial, counts, binMs, spikes.binMs());
-      }
-    }
+    IntStream.range(0, tasks).parallel().forEach(task -> {
+      double[][] counts = new double[neurons][bins];
+      spikes.trials().stream().filter(trial -> trial.task() == task).forEach(trial -> add(trial, counts, binMs, spikes.binMs()));
+    });
     for (int series = 0; series < sums.length; series++) {
       for (int bin = 0; bin < bins; bin++) {
         sums[series][bin] *= (double) trials[series] / Math.max(1, observed[series][bin]);

@@ -1,6 +1,7 @@
 package io.entrain.comparison;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -73,24 +74,26 @@ public final class MeanOfOtherTrials implements Baseline {
     int parts = (int) Math.ceil(binMs / FINE_MS);
     double fineMs = binMs / parts;
     BinnedSpikes all = new BinnedSpikes(some, some.neurons(), tasks, bins * parts, fineMs);
+    List<Smoothing> smoothings = Arrays.stream(WIDTHS_MS).mapToObj(widthMs -> new Smoothing(widthMs, bins, parts, fineMs)).toList();
     double[] errors = new double[WIDTHS_MS.length];
     for (int fold : folds) {
       SpikeTrains own = some.select(trial -> trial.fold() == fold);
       BinnedSpikes fine = new BinnedSpikes(own, some.neurons(), tasks, bins * parts, fineMs);
       BinnedSpikes judged = new BinnedSpikes(own, some.neurons(), tasks, bins, binMs);
-      for (int width = 0; width < errors.length; width++) {
-        Smoothing smoothing = new Smoothing(WIDTHS_MS[width], bins, parts, fineMs);
-        errors[width] += IntStream.range(0, all.series()).filter(series -> all.trials(series) > fine.trials(series))
-            .filter(judged::repeated)
-            .mapToDouble(series -> {
-              double[] others = all.sum(series).clone();
-              Arrays.setAll(others, bin -> others[bin] - fine.sum(series)[bin]);
-              return judged.squaredDistance(smoothing.apply(others, all.trials(series) - fine.trials(series)), series);
-            }).sum();
-      }
+      IntStream.range(0, errors.length).parallel().forEach(width -> errors[width] += error(smoothings.get(width), all, fine, judged));
     }
     int best = IntStream.range(0, errors.length).reduce(0, (one, other) -> errors[other] < errors[one] ? other : one);
     return WIDTHS_MS[best];
+  }
+
+  /** How badly the other trials predict those of a fold, which are given both in fine bins and in those that are judged. */
+  private static double error(Smoothing smoothing, BinnedSpikes all, BinnedSpikes fine, BinnedSpikes judged) {
+    return IntStream.range(0, all.series()).filter(series -> all.trials(series) > fine.trials(series)).filter(judged::repeated)
+        .mapToDouble(series -> {
+          double[] others = all.sum(series).clone();
+          Arrays.setAll(others, bin -> others[bin] - fine.sum(series)[bin]);
+          return judged.squaredDistance(smoothing.apply(others, all.trials(series) - fine.trials(series)), series);
+        }).sum();
   }
 
   /** Smooths numbers of spikes in fine bins, and adds them up in those to predict. At the ends, the Gaussian is cut. */

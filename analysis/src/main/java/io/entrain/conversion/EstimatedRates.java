@@ -90,6 +90,9 @@ public final class EstimatedRates implements RatesToLearn {
       }
     }
     List<Stimulation> stimulations = session.stimulations().stream().map(each -> each.with(!names.contains(each.name()))).toList();
+    if (stimulations.equals(session.stimulations())) {
+      return this;
+    }
     return new EstimatedRates(
         recording,
         new Session(session.neurons(), session.trials(), session.tasks(), session.timing(), stimulations, session.provenance()), events,
@@ -210,6 +213,11 @@ public final class EstimatedRates implements RatesToLearn {
       return Optional.empty();
     }
     return Optional.of(fitted);
+  }
+
+  /** The trials to be learned; empty if the rates are those of the file. */
+  public Optional<SpikeTrains> trials() {
+    return trials;
   }
 
   Path recording() {

@@ -215,15 +215,14 @@ public final class PilotRunRefinement implements TargetRefinement {
 
   private static NeuronTable refined(NeuronTable targets, float[] targetHz, float[] excess, RicciardiTransfer[] transfers) {
     int neurons = transfers.length;
-    RealArray[] rows = new RealArray[targets.rows().length];
-    for (int row = 0; row < rows.length; row++) {
+    RealArray[] rows = IntStream.range(0, targets.rows().length).parallel().mapToObj(row -> {
       double[] values = new double[neurons];
       for (int neuron = 0; neuron < neurons; neuron++) {
         int i = row * neurons + neuron;
         values[neuron] = targets.get(row, neuron) + change(transfers[neuron], targetHz[i], targetHz[i] + excess[i]);
       }
-      rows[row] = RealArray.copyOf(targets.rows()[row].precision(), values, neurons);
-    }
+      return RealArray.copyOf(targets.rows()[row].precision(), values, neurons);
+    }).toArray(RealArray[]::new);
     return new NeuronTable(targets.neurons(), rows);
   }
 

@@ -2,9 +2,9 @@ package io.entrain.conversion;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Estimates the firing rates behind recorded spikes by a Wiener filter: each frequency of the mean response is multiplied by the share of
@@ -53,12 +53,10 @@ final class ResponseEstimate {
     this.binMs = binMs;
     frequencies = Math.min(rows, MOST_FREQUENCIES);
     double[][] cosines = cosines(0);
-    List<Spectrum> tasks = new ArrayList<>();
-    for (int task = 0; task < spikes.tasks(); task++) {
-      int number = task;
-      Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == number).toList(), cosines);
-      tasks.add(expectedHz.isEmpty() ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.get(task), cosines)));
-    }
+    List<Spectrum> tasks = IntStream.range(0, spikes.tasks()).parallel().mapToObj(task -> {
+      Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == task).toList(), cosines);
+      return expectedHz.isEmpty() ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.get(task), cosines));
+    }).toList();
     responses = reduced ? filtered(tasks) : tasks.stream().map(task -> smoothed(task.mean())).toList();
   }
 
@@ -152,32 +150,40 @@ final class ResponseEstimate {
   }
 
   private Spectrum spectrum(List<Trial> trials, double[][] cosines) {
-    double[][] sum = new double[frequencies][neurons];
-    double[][] squares = new double[frequencies][neurons];
+    double[][] sum = new double[neurons][frequencies];
+    double[][] squares = new double[neurons][frequencies];
     double[][] own = new double[neurons][frequencies];
     for (Trial trial : trials) {
-      for (double[] coefficients : own) {
-        Arrays.fill(coefficients, 0);
-      }
       for (int spike = 0; spike < trial.timesMs().length; spike++) {
         int row = (int) (trial.timesMs()[spike] / binMs);
-        double[] coefficients = own[trial.neurons()[spike]];
-        for (int f = 0; row < rows && f < frequencies; f++) {
-          coefficients[f] += trial.count(spike) * cosines[row][f];
+        if (row < rows) {
+          add(own[trial.neurons()[spike]], cosines[row], trial.count(spike));
         }
       }
-      for (int f = 0; f < frequencies; f++) {
-        for (int neuron = 0; neuron < neurons; neuron++) {
-          sum[f][neuron] += own[neuron][f];
-          squares[f][neuron] += own[neuron][f] * own[neuron][f];
-        }
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        moveToSums(own[neuron], sum[neuron], squares[neuron]);
       }
     }
     int n = trials.size();
     Spectrum spectrum =
-        new Spectrum(map((f, i) -> sum[f][i] / n), map((f, i) -> (squares[f][i] - sum[f][i] * sum[f][i] / n) / ((double) n * (n - 1))));
+        new Spectrum(map((f, i) -> sum[i][f] / n), map((f, i) -> (squares[i][f] - sum[i][f] * sum[i][f] / n) / ((double) n * (n - 1))));
     ObservedMeans.of(trials, neurons, rows, binMs, cosines).forEach(partial -> partial.writeTo(spectrum.mean(), spectrum.noise()));
     return spectrum;
+  }
+
+  private static void add(double[] coefficients, double[] cosines, double count) {
+    for (int f = 0; f < coefficients.length; f++) {
+      coefficients[f] += count * cosines[f];
+    }
+  }
+
+  /** Adds the coefficients of a trial, and their squares, to the sums, and clears them for the next trial. */
+  private static void moveToSums(double[] coefficients, double[] sums, double[] squares) {
+    for (int f = 0; f < coefficients.length; f++) {
+      sums[f] += coefficients[f];
+      squares[f] += coefficients[f] * coefficients[f];
+      coefficients[f] = 0;
+    }
   }
 
   /** The coefficients of each task after the filter. */

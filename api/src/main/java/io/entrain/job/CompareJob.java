@@ -141,7 +141,7 @@ public final class CompareJob {
     int loop = testedLoop(spikes);
     int heldOutFold = heldOut ? fold : 0;
     Optional<SingleTrialScore> singleTrials =
-        new SingleTrialCheck(directory, recording, heldOutFold, results.score().isPoor(), couplings).run(loop, reporter);
+        new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, results.score().isPoor(), couplings).run(loop, reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, directory));
     RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).ifPresent(trials -> {
       ExperimentConfig config = ConfigLoader.inspect(directory).experiment();

@@ -138,6 +138,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         reporter.during("estimating the recorded rates", () -> estimate(heldOutFold, choices.events())).predicting(choices.predict());
     RecordedCouplings couplings =
         new RecordedCouplings(recording, heldOutFold, choices.couplings(), choices.excitatory(), choices.predict(), reporter);
+    couplings.useTrialsOf(rates);
     Supplier<String> parameters =
         () -> LongSteps.addTo(couplings.parameters(rates, choices.inputs(), settings, directory), rates, settings, directory);
     if (NewParameterFile.writeIfMissing(directory, parameters, this::precedesFit)) {

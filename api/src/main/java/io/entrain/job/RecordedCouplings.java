@@ -8,6 +8,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.CouplingStart;
 import io.entrain.conversion.CouplingStrength;
+import io.entrain.conversion.EstimatedRates;
 import io.entrain.conversion.RatesToLearn;
 import io.entrain.conversion.RecordedNetwork;
 import io.entrain.coupling.CouplingEstimate;
@@ -48,6 +49,9 @@ final class RecordedCouplings {
   private final int tasks;
   private final Reporter reporter;
 
+  /** The trials outside of the held-out fold, if they have been read already. */
+  private Optional<SpikeTrains> read = Optional.empty();
+
   /** The last estimate; null: there is none. */
   private @Nullable CouplingEstimate estimate;
 
@@ -79,6 +83,11 @@ final class RecordedCouplings {
       boolean[] matches = neurons.matching("`excitatory`", excitatory);
       Arrays.setAll(signs, neuron -> matches[neuron] ? 1 : -1);
     }
+  }
+
+  /** Takes the trials of these rates, which must be those of the same recording and fold, in place of reading them again. */
+  void useTrialsOf(EstimatedRates rates) {
+    read = rates.trials();
   }
 
   /**
@@ -170,8 +179,8 @@ final class RecordedCouplings {
       return;
     }
     CouplingEstimate result = reporter.during("estimating couplings between neurons", () -> {
-      SpikeTrains trials =
-          SpikeTrains.read(recording).select(trial -> trial.fold() != heldOutFold - 1 && !predicted.contains(trial.task()));
+      SpikeTrains trials = read.orElseGet(() -> SpikeTrains.read(recording))
+          .select(trial -> trial.fold() != heldOutFold - 1 && !predicted.contains(trial.task()));
       return CouplingEstimator.estimate(trials, signs, stimulations, tauMs);
     });
     if (result instanceof CouplingEstimate.NotDetermined(String reason)) {

@@ -25,11 +25,13 @@ import java.util.Optional;
 /**
  * Finds out whether the weights of a network predict single trials of the recording that it has learned.
  *
+ * @param trials all trials of the recording
  * @param heldOutFold from 1; 0 if no trials are known to be held out
  * @param poorFit as in {@link Identifiability}, with which it is kept
  * @param baseline the couplings of the other folds, if they are estimated already
  */
-record SingleTrialCheck(Path directory, Path recording, int heldOutFold, boolean poorFit, Optional<CouplingEstimate> baseline) {
+record SingleTrialCheck(
+    Path directory, Path recording, SpikeTrains trials, int heldOutFold, boolean poorFit, Optional<CouplingEstimate> baseline) {
   /**
    * Scores the tested checkpoint and the newest one, keeps the scores in the data directory, and warns if they are too low.
    *
@@ -52,7 +54,7 @@ record SingleTrialCheck(Path directory, Path recording, int heldOutFold, boolean
     }
     Optional<Session> session = ConvertedRecording.session(recording);
     int controlTasks = session.map(Session::undisturbedTasks).orElse(Integer.MAX_VALUE);
-    SpikeTrains recorded = SpikeTrains.read(recording).select(trial -> trial.task() < controlTasks);
+    SpikeTrains recorded = trials.select(trial -> trial.task() < controlTasks);
     HeldOutTrials heldOut = new HeldOutTrials(recorded, heldOutFold);
     return switch (baseline.orElseGet(() -> CouplingEstimator.estimate(recorded.select(trial -> trial.fold() != heldOutFold - 1)))) {
       case NotDetermined(String reason) -> Identifiability.unknown(reason);
