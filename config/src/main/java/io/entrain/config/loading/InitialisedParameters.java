@@ -57,6 +57,9 @@ final class InitialisedParameters {
 
   /** The settings without {@code PScale}, if the initialisation has used its default in place of a value that is too large. */
   private Config withInitialScale(Config settings, Path directory) {
+    if (!settings.hasPath(ParameterReading.SCALE)) {
+      return settings;
+    }
     Config without = settings.withoutPath(ParameterReading.SCALE);
     return changes(new ParameterReading(settings, directory)).containsKey(ParameterReading.SCALE)
         && !changes(new ParameterReading(without, directory)).containsKey(ParameterReading.SCALE) ? without : settings;
