@@ -14,7 +14,6 @@ import io.entrain.job.Warning;
 import io.entrain.metrics.TestResults;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
-import io.entrain.plot.TypicalNeuronsFigure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the stages of a fit, then its {@link FitSummary}, its files, and what to do next. */
@@ -52,9 +50,10 @@ final class FitOutput extends TrainOutput {
   private final Path directory;
   private final Format format;
 
-  /** Figures of the test are drawn while those of the comparison are. */
+  /** Figures of the test are drawn during the comparison, and while its figures are drawn. */
   private final ExecutorService drawing = Executors.newSingleThreadExecutor();
-  private CompletableFuture<List<Path>> testFigures = new CompletableFuture<>();
+  private CompletableFuture<Void> firstFigures = new CompletableFuture<>();
+  private CompletableFuture<Path> typicalNeurons = new CompletableFuture<>();
   private @Nullable TestResults tested;
   private int stage;
   private long stageBeganNs = System.nanoTime();
@@ -104,6 +103,8 @@ final class FitOutput extends TrainOutput {
       }
       case TestJob.Result result -> {
         tested = result.results();
+        firstFigures =
+            CompletableFuture.runAsync(() -> DirectoryFigures.drawBeforeComparison(result.results(), directory, format), drawing);
         printStage("Simulated %d trials per condition with the weights of loop %d".formatted(tested.trials(), tested.checkpointLoop()));
       }
       case CompareJob.Result result -> {
@@ -122,14 +123,10 @@ final class FitOutput extends TrainOutput {
     stageBeganNs = nowNs;
   }
 
-  /** Begins to draw the figures of the test. They show the held-out trials, which are known after the comparison. */
+  /** Begins to draw the figures of the test that show the held-out trials, which are known after the comparison. */
   private void drawTest() {
     TestResults results = Objects.requireNonNull(tested);
-    testFigures = CompletableFuture.supplyAsync(
-        () -> Stream.concat(
-            Stream.of(TypicalNeuronsFigure.write(results, directory, format)),
-            DirectoryFigures.drawTestAndCurve(results, directory, format).stream()).toList(),
-        drawing);
+    typicalNeurons = firstFigures.thenApplyAsync(_ -> DirectoryFigures.drawAfterComparison(results, directory, format), drawing);
   }
 
   @Override
@@ -167,11 +164,11 @@ final class FitOutput extends TrainOutput {
     if (evaluation.comparison().isEmpty()) {
       drawTest();
     }
-    List<Path> figures = during("drawing figures", testFigures::join);
+    Path figure = during("drawing figures", typicalNeurons::join);
     screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
     FitSummary.print(evaluation, warnings, screen);
     screen.line("");
-    screen.line("Figure  " + figures.getFirst());
+    screen.line("Figure  " + figure);
     if (screen.isBrief()) {
       screen.line("Log     " + directory.resolve(DETAILS));
     }

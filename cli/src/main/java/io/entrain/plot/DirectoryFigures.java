@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Draws all results in a data directory. */
@@ -21,9 +22,25 @@ public final class DirectoryFigures implements Figures {
 
   /** Draws the learning curve, and the figures of a test that has just ended. */
   public static List<Path> drawTestAndCurve(TestResults results, Path directory, Format format) {
+    return drawTestAndCurve(results, directory, format, _ -> true);
+  }
+
+  private static List<Path> drawTestAndCurve(TestResults results, Path directory, Format format, Predicate<String> chosen) {
     List<Path> files = new ArrayList<>(LearningCurveFigure.write(LearningCurveFile.read(directory), results, directory, format));
-    files.addAll(TestFigures.write(results, directory, format, null));
+    files.addAll(TestFigures.write(results, directory, format, null, chosen));
     return files;
+  }
+
+  /** Draws those figures of a fit that need not wait for the comparison with the recording. */
+  public static void drawBeforeComparison(TestResults results, Path directory, Format format) {
+    drawTestAndCurve(results, directory, format, name -> !name.equals(TestFigures.PSTH));
+  }
+
+  /** Draws the other figures of the test of a fit, which show the held-out trials. Returns that of typical neurons. */
+  public static Path drawAfterComparison(TestResults results, Path directory, Format format) {
+    Path typical = TypicalNeuronsFigure.write(results, directory, format);
+    TestFigures.write(results, directory, format, null, TestFigures.PSTH::equals);
+    return typical;
   }
 
   /**

@@ -13,11 +13,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of a test: synaptic currents and peri-stimulus time histograms with their targets, and spikes. */
 public final class TestFigures {
+  /** Name of the peri-stimulus time histograms, the only figures here that show the held-out trials of a comparison. */
+  static final String PSTH = "psth";
+
   private static final int MAX_RANGES = 40;
 
   private TestFigures() {}
@@ -36,41 +43,55 @@ public final class TestFigures {
    * @throws DataFileException if a file cannot be written
    */
   public static List<Path> write(TestResults results, Path directory, Format format, int @Nullable [] neurons) {
+    return write(results, directory, format, neurons, _ -> true);
+  }
+
+  /** The same for the figures whose names, such as {@link #PSTH}, are chosen. They are drawn in parallel. */
+  static List<Path> write(TestResults results, Path directory, Format format, int @Nullable [] neurons, Predicate<String> chosen) {
     int[] positions = positions(results, neurons);
     int[] shown = results.overview().shown();
     int[] drawn = neurons == null && shown.length > 0 ? SmoothedRates.bestFirst(results, positions(results, shown)) : positions;
-    ComparedRates heldOut = ComparedRates.heldOut(directory, results).orElse(null);
-    List<Path> files = new ArrayList<>();
-    for (int task = 0; task < results.tasks().size(); task++) {
+    ComparedRates heldOut = chosen.test(PSTH) ? ComparedRates.heldOut(directory, results).orElse(null) : null;
+    List<Drawing> drawings = new ArrayList<>();
+    IntStream.range(0, results.tasks().size()).forEach(task -> {
       String suffix = "-task" + (task + 1);
-      add(
-          files, SynapticInputFigure.of(results, task, drawn), TrialTables.currents(results, task, positions), directory,
-          "syninput" + suffix, format);
-      add(
-          files, PsthFigure.of(results, heldOut, task, drawn), TrialTables.psth(results, task, positions), directory, "psth" + suffix,
-          format);
-      add(files, RasterFigure.of(results, task, drawn), TrialTables.spikes(results, task, positions), directory, "raster" + suffix, format);
+      drawings.add(
+          new Drawing(
+              "syninput", suffix, () -> SynapticInputFigure.of(results, task, drawn),
+              () -> TrialTables.currents(results, task, positions)));
+      drawings.add(
+          new Drawing(PSTH, suffix, () -> PsthFigure.of(results, heldOut, task, drawn), () -> TrialTables.psth(results, task, positions)));
+      drawings.add(
+          new Drawing("raster", suffix, () -> RasterFigure.of(results, task, drawn), () -> TrialTables.spikes(results, task, positions)));
       if (!results.tasks().get(task).sources().isEmpty()) {
-        add(
-            files, SourceCurrentsFigure.of(results, task, drawn), TrialTables.sources(results, task, positions), directory,
-            "sources" + suffix, format);
+        drawings.add(
+            new Drawing(
+                "sources", suffix, () -> SourceCurrentsFigure.of(results, task, drawn),
+                () -> TrialTables.sources(results, task, positions)));
       }
-    }
+    });
     results.overview().rates().ifPresent(
-        rates -> add(files, PopulationFigure.of(results, rates), TrialTables.population(results, rates), directory, "population", format));
-    boolean recorded = results.recordedRates();
+        rates -> drawings
+            .add(new Drawing("population", "", () -> PopulationFigure.of(results, rates), () -> TrialTables.population(results, rates))));
     results.overview().weights().filter(weights -> weights.groups().size() > 1).ifPresent(
-        weights -> add(files, WeightsFigure.of(weights, recorded), TrialTables.weights(weights), directory, "weights", format));
-    if (!results.correlations().isEmpty()) {
+        weights -> drawings
+            .add(new Drawing("weights", "", () -> WeightsFigure.of(weights, results.recordedRates()), () -> TrialTables.weights(weights))));
+    List<Path> files = drawings.parallelStream().filter(drawing -> chosen.test(drawing.name))
+        .flatMap(drawing -> drawing.write(directory, format)).collect(Collectors.toCollection(ArrayList::new));
+    if (!results.correlations().isEmpty() && chosen.test("fit")) {
       files.addAll(FitFigure.of(results).write(directory.resolve("test-fit"), format));
       files.addAll(ScoreTables.write(results, directory));
     }
     return files;
   }
 
-  private static void add(List<Path> files, Figure figure, CsvTable table, Path directory, String name, Format format) {
-    files.addAll(figure.write(directory.resolve("test-" + name), format));
-    files.add(table.write(directory.resolve("test-" + name + ".csv")));
+  /** A figure with the table of its data. */
+  private record Drawing(String name, String suffix, Supplier<Figure> figure, Supplier<CsvTable> table) {
+    Stream<Path> write(Path directory, Format format) {
+      String base = "test-" + name + suffix;
+      List<Path> pages = figure.get().write(directory.resolve(base), format);
+      return Stream.concat(pages.stream(), Stream.of(table.get().write(directory.resolve(base + ".csv"))));
+    }
   }
 
   /**
