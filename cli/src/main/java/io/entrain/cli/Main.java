@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.simulation.KernelWarmUp;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -21,11 +22,15 @@ public final class Main {
 
   private static final String ERASE_FROM_SAVED_POSITION = "\u001b8\u001b[J";
 
+  /** Set by the same script, to the name of the command, if the JVM has the profiles that {@link KernelWarmUp} needs. */
+  private static final String WARM_UP = "entrain.warm-up";
+
   public static void main(String[] args) {
     if (args.length > 0 && args[0].equals("node")) {
       // The command itself starts to listen more than half a second later.
       TerminationSignals.EndSignal.listen();
     }
+    warmUp(System.getProperty(WARM_UP, ""));
     System.setProperty("java.awt.headless", "true");
     if (System.getProperty("user.home").equals("?")) {
       System.setProperty("user.home", ""); // otherwise the JDK creates a directory '?' for its font cache
@@ -38,6 +43,15 @@ public final class Main {
       err.flush();
     }
     System.exit(run(args, System.getenv(), out, err));
+  }
+
+  private static void warmUp(String command) {
+    switch (command) {
+      case "init", "test" -> KernelWarmUp.ofSteps();
+      case "train" -> KernelWarmUp.ofLearning();
+      case "fit", "perturb" -> KernelWarmUp.ofNoise();
+      default -> {}
+    }
   }
 
   /** Runs a command and returns its exit code. */

@@ -21,8 +21,11 @@ final class StartupProfile {
   /** A network to read. */
   private static final int SMALL = 64;
 
-  /** Large enough for the JVM to compile the kernels: it also records what it needs to compile them sooner. */
-  private static final int LARGE = 1024;
+  /** Large enough for two threads, and for the JVM to compile the kernels: it also records what it needs to compile them sooner. */
+  private static final int LARGE = 2048;
+
+  /** That of the default network. From 32 on, networks have other kernels. */
+  private static final int DEFAULT_L = 29;
 
   private StartupProfile() {}
 
@@ -37,16 +40,18 @@ final class StartupProfile {
       case "control" -> control(directory);
       case "simulate" -> {
         initialise(directory, LARGE);
-        run("train", args[1], "-n", "4");
+        run("train", args[1], "-n", "12", "-c", "2");
+        run("test", args[1], "-n", "2", "--no-plot");
       }
+      case "fit" -> run("quickstart", directory.resolve("example").toString(), "--recording", "-n", "10");
       default -> throw new IllegalArgumentException(args[0]);
     }
     System.exit(ExitCode.OK); // threads of the engine may still be running
   }
 
   private static void initialise(Path directory, int neurons) throws IOException {
-    String sizes = "Ncells = " + neurons + "\nK = " + neurons / 8 + "\nL = " + neurons / 32 + "\n";
-    Files.writeString(directory.resolve("entrain.conf"), sizes + "train_duration = 500 ms\nseed = 1\n");
+    String sizes = "Ncells = " + neurons + "\nK = " + neurons / 16 + "\nL = " + Math.min(neurons / 32, DEFAULT_L) + "\n";
+    Files.writeString(directory.resolve("entrain.conf"), sizes + "seed = 1\n");
     run("init", directory.toString());
   }
 

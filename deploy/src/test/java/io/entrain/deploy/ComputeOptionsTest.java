@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The JVM ignores an option for a method that does not exist, so that a renamed kernel would only become slow. */
 class ComputeOptionsTest {
   private static final Path ENGINE = Path.of("../engine/src/main/java");
-  private static final Pattern INLINING = Pattern.compile("CompileCommand=(?:dont)?inline,(\\S+)");
+  private static final Pattern INLINING = Pattern.compile("CompileCommand=(?:dontinline|inline|CompileThresholdScaling),([^,\\s]+)");
   private static final Pattern METHOD = Pattern.compile("(?m)^ {2,4}\\w[\\w\\[\\]<> ]* (\\w+)\\([^;]*?\\{");
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,11 @@ class LauncherTest {
         for argument in "$@"; do
           case $argument in -XX:AOTCacheOutput=*) echo classes >"${argument#*=}" ;; esac
         done
+        case " $* " in *" io.entrain.cli.VectorArchive "*)
+          shift $(($# - 2))
+          echo classes >"$1"
+          printf %s "${VECTOR_OPTIONS-options}" >"$2"
+        esac
         printf '%s\\n' "LC_ALL=$LC_ALL" "$@"
         """);
     Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
@@ -225,10 +231,41 @@ class LauncherTest {
 
   @Test
   void shouldKeepACacheForEachKindOfCommand() throws IOException, InterruptedException {
-    String[][] kinds = {{"param", "plot"}, {"list", "pause"}, {"train", "test"}};
+    String[][] kinds = {{"param", "plot"}, {"list", "pause"}, {"train", "test"}, {"fit", "perturb"}};
     for (int kind = 0; kind < kinds.length; kind++) {
       assertThat(startAfterCaches(kind + 1, withCaches(), kinds[kind])).anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
     }
+  }
+
+  private static Optional<Path> vectorClasses(List<String> arguments) {
+    return arguments.stream().filter(argument -> argument.startsWith("-Xbootclasspath/a:")).findFirst()
+        .map(argument -> Path.of(argument.substring(argument.indexOf(':') + 1)));
+  }
+
+  @Test
+  void shouldReplaceTheModuleForVectorsByACopyThatItMakesIfItIsMissing() throws IOException, InterruptedException {
+    List<String> first = start(withCaches(), "node");
+    Path copy = vectorClasses(first).orElseThrow();
+    assertThat(first).contains("@" + copy.toString().replace(".jar", ".options")).noneMatch(word -> word.endsWith("compute.options"));
+    Files.delete(copy);
+    assertThat(vectorClasses(start(withCaches(), "node"))).contains(copy);
+    assertThat(copy).isNotEmptyFile();
+  }
+
+  /** With another JVM, without a cache that can be written, and with a cache that a class path cannot name. */
+  @ParameterizedTest
+  @CsvSource({"cache, ''", "/dev/null, options", "a:b, options"})
+  void shouldKeepTheModuleForVectorsIfNoCopyCanBeUsed(String cache, String options) throws IOException, InterruptedException {
+    List<String> arguments = start(Map.of("XDG_CACHE_HOME", folder.resolve(cache).toString(), "VECTOR_OPTIONS", options), "node");
+    assertThat(vectorClasses(arguments)).isEmpty();
+    assertThat(arguments).contains("@" + folder.toRealPath().resolve("lib/compute.options"));
+  }
+
+  @Test
+  void shouldWarmUpKernelsOnlyWithTheProfilesOfACache() throws IOException, InterruptedException {
+    assertThat(start(withCaches(), "train", "x")).noneMatch(argument -> argument.contains("warm-up"));
+    await().until(() -> caches().size() == 1);
+    assertThat(start(withCaches(), "train", "x")).contains("-Dentrain.warm-up=train");
   }
 
   @Test

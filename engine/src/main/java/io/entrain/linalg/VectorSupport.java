@@ -8,7 +8,17 @@ public final class VectorSupport {
   private VectorSupport() {}
 
   public static boolean available() {
-    return !isDisabled() && isOptimised() && ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
+    return !isDisabled() && isOptimised() && isPresent();
+  }
+
+  /** The classes may be in their module, or on the boot class path, where the script {@code entrain} puts them. */
+  private static boolean isPresent() {
+    try {
+      Class.forName("jdk.incubator.vector.Vector", false, null);
+      return true;
+    } catch (ClassNotFoundException _) {
+      return false;
+    }
   }
 
   private static boolean isDisabled() {

@@ -1,0 +1,110 @@
+package io.entrain.simulation;
+
+import io.entrain.cell.FloatCells;
+import io.entrain.cell.LifModel;
+import io.entrain.cell.NeuronConstants;
+import io.entrain.config.Precision;
+import io.entrain.learning.FloatPackedKernel;
+import io.entrain.learning.FloatWeightKernel;
+import io.entrain.learning.LaneLayout;
+import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronRange;
+import io.entrain.network.SynapseTable;
+import io.entrain.random.NormalField;
+import io.entrain.random.RandomStream;
+import io.entrain.random.UniformField;
+import io.entrain.random.UniformLimits;
+import io.entrain.synapse.FloatStaticSynapses;
+import io.entrain.synapse.FloatSynapticCurrents;
+import io.entrain.synapse.NeuronBlock;
+import io.entrain.synapse.SpikeList;
+import io.entrain.synapse.SynapseConstants;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Calls kernels with a few neurons, on a thread of its own, so that the JVM compiles them while a program still reads its files. Until
+ * then, every vector is an object, and a time step takes a hundred times as long.
+ *
+ * <p>This needs an AOT cache with profiles of the kernels, which makes the JVM compile them after a few calls. Without one, the calls are
+ * too few to have an effect; more would give the compiler a wrong picture of the loops.
+ */
+public final class KernelWarmUp {
+  private static final int NEURONS = 32;
+  private static final int INPUTS = 4;
+  private static final int CALLS = 140;
+
+  private KernelWarmUp() {}
+
+  /** Calls the kernels of a time step of the default network. */
+  public static void ofSteps() {
+    start(KernelWarmUp::step);
+  }
+
+  /** The same, and then those that update its weights. */
+  public static void ofLearning() {
+    start(() -> {
+      step();
+      learn();
+    });
+  }
+
+  /** Calls the kernels that draw noise and the spikes of feed-forward neurons, as fitted networks have them. */
+  public static void ofNoise() {
+    start(KernelWarmUp::draw);
+  }
+
+  private static void start(Runnable calls) {
+    Thread.ofPlatform().name("entrain-warm-up").daemon().start(calls);
+  }
+
+  static void draw() {
+    RandomStream stream = RandomStream.of(0, "warm-up");
+    NormalField normals = new NormalField(stream);
+    UniformField uniforms = new UniformField(stream);
+    UniformLimits limits = new UniformLimits(NEURONS / 4);
+    for (int step = 1; step <= CALLS; step++) {
+      normals.draw(0, 0, step, 0, NEURONS / 2, new float[NEURONS]);
+      uniforms.drawBelow(limits, 0, step, new int[NEURONS]);
+    }
+  }
+
+  static void step() {
+    NeuronRange range = new NeuronRange(0, NEURONS);
+    double[] ones = new double[NEURONS];
+    Arrays.fill(ones, 1);
+    SynapseConstants constants = new SynapseConstants(1, 1, 1, 1, ones, ones);
+    FloatSynapticCurrents currents = new FloatSynapticCurrents(constants, range, false);
+    FloatCells cells = FloatCells.of(new NeuronConstants(constants, new LifModel(0, ones, ones), 1, Optional.empty()), range);
+    int[] all = new int[NEURONS];
+    Arrays.setAll(all, neuron -> neuron);
+    RealArray weights = RealArray.copyOf(Precision.FLOAT32, ones, NEURONS);
+    FloatStaticSynapses synapses =
+        new FloatStaticSynapses(new SynapseTable(new NeuronRange(0, 1), new int[] {0, NEURONS}, all, weights), range);
+    SpikeList spike = new SpikeList(1);
+    spike.add(0);
+    NeuronBlock block = NeuronBlock.of(range)[0];
+    for (int step = 1; step <= CALLS; step++) {
+      synapses.deliver(spike, currents, 0);
+      cells.advance(currents, block, currents.external, step, new int[NEURONS], 0);
+    }
+  }
+
+  static void learn() {
+    FloatPackedKernel covariances = FloatPackedKernel.create();
+    FloatWeightKernel weights = FloatWeightKernel.create();
+    float[] p = new float[FloatPackedKernel.length(INPUTS)];
+    float[] r = new float[FloatPackedKernel.vectorLength(INPUTS)];
+    float[] k = new float[r.length];
+    float[] pending = new float[FloatPackedKernel.PENDING_STEPS * INPUTS * LaneLayout.LANES];
+    float[] lanes = new float[LaneLayout.LANES];
+    for (int call = 0; call < CALLS; call++) {
+      covariances.multiply(p, INPUTS, r, k);
+      covariances.applyPendingAndMultiply(p, INPUTS, pending, 0, r, k);
+      covariances.subtractPending(INPUTS, pending, 0, 1, r, k);
+      covariances.defer(INPUTS, r, k, pending, 0, lanes);
+      weights.addOutput(p, 0, INPUTS, r, lanes);
+      weights.correct(p, 0, INPUTS, k, lanes);
+    }
+  }
+}
