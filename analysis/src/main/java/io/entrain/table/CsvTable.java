@@ -6,7 +6,7 @@ import io.entrain.files.AtomicFile;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A table as comma-separated values (RFC 4180): a header line, then the rows. NaN gives an empty field. */
@@ -19,7 +19,7 @@ public final class CsvTable {
 
   CsvTable(String... names) {
     columns = names.length;
-    write(Stream.of(names));
+    SpreadsheetText.writeRow(writer, List.of(names));
   }
 
   /** Appends a row with a number or a text for each column. */
@@ -27,11 +27,11 @@ public final class CsvTable {
     if (row.length != columns) {
       throw new IllegalArgumentException(row.length + " cells for " + columns + " columns: " + Arrays.toString(row));
     }
-    write(Arrays.stream(row).map(cell -> cell instanceof Number number ? field(number.doubleValue()) : String.valueOf(cell)));
-  }
-
-  private void write(Stream<String> fields) {
-    SpreadsheetText.writeRow(writer, fields.toList());
+    String[] fields = new String[columns];
+    for (int i = 0; i < columns; i++) {
+      fields[i] = row[i] instanceof Number number ? field(number.doubleValue()) : SpreadsheetText.escape(String.valueOf(row[i]));
+    }
+    writer.writeRecord(fields);
   }
 
   /** Writes the table to a file, and returns this file. */

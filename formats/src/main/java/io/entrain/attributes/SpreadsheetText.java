@@ -17,7 +17,12 @@ public final class SpreadsheetText {
 
   /** Writes a row of a CSV file. All tables with users' text are written by this method. */
   public static void writeRow(CsvWriter writer, List<String> cells) {
-    writer.writeRecord(cells.stream().map(cell -> needsEscape(cell) ? "'" + cell : cell).toList());
+    writer.writeRecord(cells.stream().map(SpreadsheetText::escape).toList());
+  }
+
+  /** A text as it is written to a cell. */
+  public static String escape(String cell) {
+    return needsEscape(cell) ? "'" + cell : cell;
   }
 
   /** The text of a cell that {@link #writeRow} may have written. */
