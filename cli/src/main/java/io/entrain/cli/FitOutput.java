@@ -52,6 +52,7 @@ final class FitOutput extends TrainOutput {
 
   /** Figures of the test are drawn during the comparison, and while its figures are drawn. */
   private final ExecutorService drawing = Executors.newSingleThreadExecutor();
+  private CompletableFuture<Void> warmUp = CompletableFuture.completedFuture(null);
   private CompletableFuture<Void> firstFigures = new CompletableFuture<>();
   private CompletableFuture<Path> typicalNeurons = new CompletableFuture<>();
   private @Nullable TestResults tested;
@@ -90,8 +91,11 @@ final class FitOutput extends TrainOutput {
         printStage("Initialised the network, and calibrated its target currents");
         super.report(event);
       }
-      case TrainJob.Started _ when stage == 0 -> {
-        printStage("Found the network of an earlier fit");
+      case TrainJob.Started _ -> {
+        if (stage == 0) {
+          printStage("Found the network of an earlier fit");
+        }
+        warmUp = CompletableFuture.runAsync(() -> DirectoryFigures.warmUp(format), drawing); // a small network leaves a core idle
         super.report(event);
       }
       case TrainJob.Result result when result.complete() -> {
@@ -103,14 +107,14 @@ final class FitOutput extends TrainOutput {
       }
       case TestJob.Result result -> {
         tested = result.results();
-        firstFigures =
-            CompletableFuture.runAsync(() -> DirectoryFigures.drawBeforeComparison(result.results(), directory, format), drawing);
+        firstFigures = warmUp.thenRunAsync(() -> DirectoryFigures.drawBeforeComparison(result.results(), directory, format), drawing);
         printStage("Simulated %d trials per condition with the weights of loop %d".formatted(tested.trials(), tested.checkpointLoop()));
       }
       case CompareJob.Result result -> {
         printStage("Compared them with the recording");
         drawTest();
         CompareOutput.print(result, this);
+        warmUp.join(); // if this machine cannot draw, only the first attempt says why
         CompareOutput.draw(result, format, this);
       }
       default -> super.report(event);

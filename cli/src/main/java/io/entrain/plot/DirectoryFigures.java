@@ -11,10 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws all results in a data directory. */
 public final class DirectoryFigures implements Figures {
+  private static final int WARM_UP_PANELS = 16;
+  private static final int WARM_UP_POINTS = 120;
+
   @Override
   public List<Path> draw(Path directory, String format, int @Nullable [] neurons) {
     return draw(directory, directory.resolve(TestResultsFile.NAME), Format.parse(format), neurons);
@@ -29,6 +33,19 @@ public final class DirectoryFigures implements Figures {
     List<Path> files = new ArrayList<>(LearningCurveFigure.write(LearningCurveFile.read(directory), results, directory, format));
     files.addAll(TestFigures.write(results, directory, format, null, chosen));
     return files;
+  }
+
+  /** Draws a figure and discards it. The first one of a process takes long, because fonts and libraries are loaded. */
+  public static void warmUp(Format format) {
+    double[] x = IntStream.range(0, WARM_UP_POINTS).asDoubleStream().toArray();
+    List<PanelGrid.Panel> panels = IntStream.range(0, WARM_UP_PANELS)
+        .mapToObj(
+            panel -> new PanelGrid.Panel(
+                "panel " + panel, null,
+                new CurvePlot().band("band", x, new double[x.length], x, Theme.PALE_BLUE).line("line", x, x, Theme.LINE, Theme.BLUE)
+                    .finish(NiceScale.counting(0, x.length, 4), 4)))
+        .toList();
+    new Figure("", "", 400, 400, List.of(new PanelGrid(panels, 4, WARM_UP_PANELS / 4, new Legend(List.of()), "x", "y"))).encode(format);
   }
 
   /** Draws those figures of a fit that need not wait for the comparison with the recording. */

@@ -54,7 +54,7 @@ public record Figure(String title, String description, double widthPt, double he
     return files;
   }
 
-  private List<byte[]> encode(Format format) {
+  List<byte[]> encode(Format format) {
     try {
       return format.encoder().encode(this);
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.entrain.plot;
 
 import java.awt.Color;
 import java.awt.image.BufferedImage;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jfree.chart.plot.XYPlot;
@@ -36,9 +37,13 @@ final class HeatMap {
     int cellWidth = Math.ceilDiv(LEAST_PIXELS, columns);
     int cellHeight = Math.ceilDiv(LEAST_PIXELS, values.length);
     BufferedImage image = new BufferedImage(columns * cellWidth, values.length * cellHeight, BufferedImage.TYPE_INT_RGB);
-    for (int y = 0; y < image.getHeight(); y++) {
-      for (int x = 0; x < image.getWidth(); x++) {
-        image.setRGB(x, y, colour(values[y / cellHeight][x / cellWidth]).getRGB());
+    int[] line = new int[image.getWidth()];
+    for (int row = 0; row < values.length; row++) {
+      for (int column = 0; column < columns; column++) {
+        Arrays.fill(line, column * cellWidth, (column + 1) * cellWidth, colour(values[row][column]).getRGB());
+      }
+      for (int y = row * cellHeight; y < (row + 1) * cellHeight; y++) {
+        image.getRaster().setDataElements(0, y, line.length, 1, line);
       }
     }
     return image;
