@@ -23,8 +23,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Calls kernels with a few neurons, on a thread of its own, so that the JVM compiles them while a program still reads its files. Until
- * then, every vector is an object, and a time step takes a hundred times as long.
+ * Warms up the kernels in a background thread, so that the JIT compiler compiles them while a command is reading its files. A kernel that
+ * is not yet compiled allocates an object for every vector, and is many times slower.
  *
  * <p>This needs an AOT cache with profiles of the kernels, which makes the JVM compile them after a few calls. Without one, the calls are
  * too few to have an effect; more would give the compiler a wrong picture of the loops.
