@@ -83,7 +83,7 @@ public final class CouplingStart {
       hold(traces, STRENGTH * updates, penalty, surplus, inputs);
     }
     for (int neuron = 0; neuron < weights.length; neuron++) {
-      add(weights[neuron], surplus[neuron], 1);
+      Vectors.addScaled(weights[neuron], surplus[neuron], 1);
     }
     return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
   }
@@ -98,13 +98,9 @@ public final class CouplingStart {
       inputs.get(i).stream().forEach(source -> received[source] = traces[source]);
       double squares = Vectors.dot(received, received);
       if (squares > 0) {
-        add(surplus[i], received, -Vectors.dot(surplus[i], received) / squares);
+        Vectors.addScaled(surplus[i], received, -Vectors.dot(surplus[i], received) / squares);
       }
     }
-  }
-
-  private static void add(double[] sum, double[] values, double factor) {
-    Arrays.setAll(sum, i -> sum[i] + factor * values[i]);
   }
 
   /**
@@ -115,7 +111,7 @@ public final class CouplingStart {
     int neurons = couplings.signs().length;
     double[] sums = new double[neurons];
     for (double[] incoming : couplings.incoming()) {
-      Arrays.setAll(sums, neuron -> sums[neuron] + incoming[neuron]);
+      Vectors.addScaled(sums, incoming, 1);
     }
     BitSet excitatory = new BitSet();
     IntStream.range(0, neurons)

@@ -2,6 +2,7 @@ package io.entrain.conversion;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -157,7 +158,7 @@ final class ResponseEstimate {
       for (int spike = 0; spike < trial.timesMs().length; spike++) {
         int row = (int) (trial.timesMs()[spike] / binMs);
         if (row < rows) {
-          add(own[trial.neurons()[spike]], cosines[row], trial.count(spike));
+          Vectors.addScaled(own[trial.neurons()[spike]], cosines[row], trial.count(spike));
         }
       }
       for (int neuron = 0; neuron < neurons; neuron++) {
@@ -169,12 +170,6 @@ final class ResponseEstimate {
         new Spectrum(map((f, i) -> sum[i][f] / n), map((f, i) -> (squares[i][f] - sum[i][f] * sum[i][f] / n) / ((double) n * (n - 1))));
     ObservedMeans.of(trials, neurons, rows, binMs, cosines).forEach(partial -> partial.writeTo(spectrum.mean(), spectrum.noise()));
     return spectrum;
-  }
-
-  private static void add(double[] coefficients, double[] cosines, double count) {
-    for (int f = 0; f < coefficients.length; f++) {
-      coefficients[f] += count * cosines[f];
-    }
   }
 
   /** Adds the coefficients of a trial, and their squares, to the sums, and clears them for the next trial. */
@@ -215,9 +210,7 @@ final class ResponseEstimate {
     for (int row = 0; row < rows; row++) {
       Arrays.fill(sums, 0);
       for (int f = 0; f < frequencies; f++) {
-        for (int i = 0; i < neurons; i++) {
-          sums[i] += cosines[row][f] * coefficients[f][i];
-        }
+        Vectors.addScaled(sums, coefficients[f], cosines[row][f]);
       }
       for (int i = 0; i < neurons; i++) {
         rates[row * neurons + i] = (float) (1000 * sums[i] / binMs);

@@ -1,5 +1,6 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,7 +55,7 @@ final class ExpectedCounts {
         function[ofTask[i]] = StrictMath.cos(Math.PI * f * (i + 0.5) / ofTask.length);
       }
       for (double[] other : functions) {
-        RowSums.add(function, other, -product(function, other));
+        Vectors.addScaled(function, other, -product(function, other));
       }
       double norm = Math.sqrt(product(function, function));
       functions.add(Arrays.stream(function).map(value -> value / norm).toArray());
@@ -129,7 +130,7 @@ final class ExpectedCounts {
     List<double[]> responses = components.stream().map(component -> component.counts.weightedSum(weights, trials.bins())).toList();
     return Arrays.stream(fittedTrials()).mapToObj(trial -> {
       double[] sum = trials.counts().get(trial).weightedSum(weights, trials.bins());
-      IntStream.range(0, responses.size()).forEach(i -> RowSums.add(sum, responses.get(i), -components.get(i).ofTrial[trial]));
+      IntStream.range(0, responses.size()).forEach(i -> Vectors.addScaled(sum, responses.get(i), -components.get(i).ofTrial[trial]));
       return sum;
     }).toArray(double[][]::new);
   }

@@ -1,5 +1,6 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -90,7 +91,7 @@ final class Lasso {
       double value = ranges[i].nearest(Math.signum(wanted) * Math.max(0, Math.abs(wanted) - penalty));
       if (value != old) {
         coefficients[i] = value;
-        RowSums.add(remaining, correlations[i], old - value);
+        Vectors.addScaled(remaining, correlations[i], old - value);
         largest = Math.max(largest, Math.abs(value - old));
       }
     }

@@ -101,7 +101,7 @@ public final class LinearModel {
         double passedOn = Arrays.stream(group).mapToDouble(target -> weights.get(source, target) * before[target]).sum();
         traces[source] = trace.decay * before[source] + (1 - trace.decay) * (1.0 / group.length + passedOn);
       }
-      RowSums.add(mean, traces, 1.0 / steps);
+      Vectors.addScaled(mean, traces, 1.0 / steps);
     }
     return mean;
   }
@@ -138,7 +138,7 @@ public final class LinearModel {
         int target = group[i];
         double[] input = new double[trials.bins()];
         sources.stream().filter(source -> source != target)
-            .forEach(source -> RowSums.add(input, traces[source], weights.get(source, target) * SpikeCounts.BIN_MS));
+            .forEach(source -> Vectors.addScaled(input, traces[source], weights.get(source, target) * SpikeCounts.BIN_MS));
         for (int bin = first; bin < input.length; bin++) {
           products[i] += input[bin] * response[target][bin];
           squares[i] += response[target][bin] * response[target][bin];
@@ -147,7 +147,7 @@ public final class LinearModel {
     }
     double total = Arrays.stream(squares).sum();
     double fraction = Arrays.stream(products).sum() / total;
-    RowSums.add(products, squares, -fraction);
+    Vectors.addScaled(products, squares, -fraction);
     return new Estimate(fraction, Math.sqrt(Vectors.dot(products, products)) / total);
   }
 

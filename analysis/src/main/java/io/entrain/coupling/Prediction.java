@@ -110,7 +110,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
   /** By how much this share is larger than that of another prediction of the same trials. */
   Estimate gainOver(Prediction other) {
     double[] gain = explainedInTrials();
-    RowSums.add(gain, other.explainedInTrials(), -1);
+    Vectors.addScaled(gain, other.explainedInTrials(), -1);
     return shareOfFluctuations(gain);
   }
 

@@ -1,5 +1,7 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.Vectors;
+
 /** Sums of scaled rows. The order of additions is fixed, so that the result is the same on every machine. */
 final class RowSums {
   private RowSums() {}
@@ -13,7 +15,7 @@ final class RowSums {
           rows[indices[k + 3]], factors[k + 3]);
     }
     for (; k < to; k++) {
-      add(sum, rows[indices[k]], factors[k]);
+      Vectors.addScaled(sum, rows[indices[k]], factors[k]);
     }
   }
 
@@ -22,13 +24,6 @@ final class RowSums {
     // checkstyle:on ParameterNumber
     for (int i = 0; i < sum.length; i++) {
       sum[i] += (f * a[i] + g * b[i]) + (h * c[i] + l * d[i]);
-    }
-  }
-
-  /** Adds {@code factor * row} to {@code sum}. */
-  static void add(double[] sum, double[] row, double factor) {
-    for (int i = 0; i < sum.length; i++) {
-      sum[i] += factor * row[i];
     }
   }
 }

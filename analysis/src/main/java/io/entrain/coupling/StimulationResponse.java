@@ -62,15 +62,15 @@ public final class StimulationResponse {
       double[][] change = new double[all.neurons()][all.bins()];
       all.counts().get(trial).addTo(change, 1);
       for (int neuron = 0; neuron < change.length; neuron++) {
-        RowSums.add(change[neuron], control[neuron], -1);
+        Vectors.addScaled(change[neuron], control[neuron], -1);
         // The trials in which a neuron was observed stand for the others, too.
         double weight = all.observation().observes(trial, neuron) && controls[neuron] > 0 ? (double) own.length / observed[neuron] : 0;
         change[neuron] = Arrays.stream(change[neuron]).map(difference -> weight * difference).toArray();
-        RowSums.add(sums[neuron], change[neuron], 1);
+        Vectors.addScaled(sums[neuron], change[neuron], 1);
       }
       trials.add(during(change, 1 / SpikeCounts.BIN_MS));
     }
-    RowSums.add(baselineSums, during(control, 1 / SpikeCounts.BIN_MS), own.length);
+    Vectors.addScaled(baselineSums, during(control, 1 / SpikeCounts.BIN_MS), own.length);
     controlTrials += all.ofTask(task.undisturbed()).length;
   }
 

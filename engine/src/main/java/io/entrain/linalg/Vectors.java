@@ -12,4 +12,11 @@ public final class Vectors {
     }
     return sum;
   }
+
+  /** Adds {@code factor * values} to {@code sum}. */
+  public static void addScaled(double[] sum, double[] values, double factor) {
+    for (int i = 0; i < sum.length; i++) {
+      sum[i] += factor * values[i];
+    }
+  }
 }
