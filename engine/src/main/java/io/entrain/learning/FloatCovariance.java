@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * Covariances P of a range of neurons: one packed array per batch, and up to {@link FloatPackedKernel#PENDING_STEPS} pending rank-1 updates
- * per batch. Pending updates are applied when there is no room for another one, and at the end of a loop. Not thread-safe.
+ * per batch. Pending updates are applied when there is no room for another one, and at the end of a loop.
  */
 public final class FloatCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
@@ -17,7 +17,9 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
   private final float[][] packed;
   private final float[] pending;
   private final int[] steps;
-  private final float[] scales = new float[LANES];
+
+  /** Working memory of each batch. */
+  private final float[][] scales;
 
   public FloatCovariance(LaneLayout layout, FloatPackedKernel kernel) {
     this(layout, kernel, DEPTH);
@@ -29,6 +31,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     packed = new float[layout.batches()][];
     pending = new float[Math.addExact(FloatPackedKernel.BEGIN, Math.multiplyExact(layout.size(), depth))];
     steps = new int[layout.batches()];
+    scales = new float[layout.batches()][LANES];
     for (int batch = 0; batch < packed.length; batch++) {
       int n = layout.inputs(batch);
       packed[batch] = new float[FloatPackedKernel.length(n)];
@@ -50,7 +53,12 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
       kernel.multiply(packed[batch], n, r, k);
     }
     kernel.subtractPending(n, pending, at, steps[batch], r, k);
-    kernel.defer(n, r, k, pending, at + steps[batch]++ * n * LANES, scales);
+    kernel.defer(n, r, k, pending, at + steps[batch]++ * n * LANES, scales[batch]);
+  }
+
+  @Override
+  public boolean allowsConcurrentUpdates() {
+    return true;
   }
 
   @Override

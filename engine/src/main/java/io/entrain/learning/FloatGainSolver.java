@@ -20,6 +20,11 @@ public interface FloatGainSolver extends GainState {
    */
   void update(int batch, float[] r, float[] k);
 
+  /** Whether threads may call {@link #update} for different batches at the same time, with traces that each has gathered itself. */
+  default boolean allowsConcurrentUpdates() {
+    return false;
+  }
+
   /**
    * Copies some rows of {@link FloatPackedKernel#COLUMNS} columns of P, with all updates so far. Not possible if P is not stored.
    *

@@ -10,13 +10,19 @@ final class FloatGatheredTraces implements FloatInputTraces {
 
   private final LaneLayout layout;
   private final int[] sources;
-  private final float[][] vectors = new float[TOGETHER][];
+  private final float[][] vectors;
   private float[] traces = new float[0];
 
   /** The batch of the first vector; -1 if there is none in this update. */
   private int first = -1;
 
   FloatGatheredTraces(FloatPlasticSynapses synapses) {
+    this(synapses, TOGETHER);
+  }
+
+  /** Gathers the traces of {@code together} batches at a time. */
+  FloatGatheredTraces(FloatPlasticSynapses synapses, int together) {
+    vectors = new float[together][];
     layout = synapses.layout();
     sources = synapses.sources();
     int length = FloatPackedKernel.vectorLength(layout.maxInputs());
@@ -31,9 +37,9 @@ final class FloatGatheredTraces implements FloatInputTraces {
 
   @Override
   public float[] of(int batch) {
-    if (first != batch - batch % TOGETHER) {
-      first = batch - batch % TOGETHER;
-      for (int next = first; next < Math.min(first + TOGETHER, layout.batches()); next++) {
+    if (first != batch - batch % vectors.length) {
+      first = batch - batch % vectors.length;
+      for (int next = first; next < Math.min(first + vectors.length, layout.batches()); next++) {
         gather(next, vectors[next - first]);
       }
     }

@@ -4,6 +4,7 @@ package io.entrain.learning;
 import io.entrain.synapse.FloatNeuronArrays;
 import io.entrain.synapse.FloatSynapticCurrents;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,7 @@ public final class FloatRlsUpdater {
 
   private final float[] weights;
 
-  /**
-   * Whether batches are processed in descending order. The order alternates, because if P is slightly larger than a cache, the batches that
-   * were used last are still in it.
-   */
-  private boolean backward;
-
+  private final BatchQueue batches;
   private final float[] k;
 
   /** Error in each column of the present matrix. */
@@ -54,6 +50,17 @@ public final class FloatRlsUpdater {
       FloatWeightKernel kernel,
       WeightStep weightStep,
       @Nullable FloatWeightBounds bounds) {
+    this(synapses, covariance, kernel, weightStep, bounds, covariance.inputs(synapses), new BatchQueue(synapses.layout().batches()));
+  }
+
+  private FloatRlsUpdater(
+      FloatPlasticSynapses synapses,
+      FloatGainSolver covariance,
+      FloatWeightKernel kernel,
+      WeightStep weightStep,
+      @Nullable FloatWeightBounds bounds,
+      FloatInputTraces inputs,
+      BatchQueue batches) {
     this.synapses = synapses;
     this.layout = synapses.layout();
     this.matrices = synapses.matrices();
@@ -61,14 +68,27 @@ public final class FloatRlsUpdater {
     this.kernel = kernel;
     this.weightStep = weightStep;
     this.bounds = bounds;
-    inputs = covariance.inputs(synapses);
+    this.inputs = inputs;
+    this.batches = batches;
     weights = synapses.weights();
     k = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
     error = new float[matrices.maxColumns()];
   }
 
   /**
-   * Updates weights and covariances of all batches.
+   * Creates an updater with which a second thread takes over batches of this one, under the rules of {@link BatchQueue}. Both get the same
+   * arguments in each update. It is empty if batches share working memory, so that only one can be updated at a time.
+   */
+  public Optional<FloatRlsUpdater> createHelper() {
+    if (bounds != null || !covariance.allowsConcurrentUpdates()) {
+      return Optional.empty();
+    }
+    FloatInputTraces oneByOne = new FloatGatheredTraces(synapses, 1); // a helper often gets only the last few batches
+    return Optional.of(new FloatRlsUpdater(synapses, covariance, kernel, weightStep, null, oneByOne, batches.oppositeEnd()));
+  }
+
+  /**
+   * Updates weights and covariances of all batches that the other thread, if there is one, does not take first.
    *
    * @param step number of the step, for messages
    * @param currents synaptic currents; not modified
@@ -86,10 +106,9 @@ public final class FloatRlsUpdater {
       int column,
       @Nullable IntPredicate held,
       double @Nullable [] errors) {
-    backward = !backward;
+    batches.beginUpdate();
     inputs.begin(traces);
-    for (int next = 0; next < layout.batches(); next++) {
-      int batch = backward ? layout.batches() - 1 - next : next;
+    for (int batch = batches.poll(); batch != BatchQueue.EMPTY; batch = batches.poll()) {
       float[] r = inputs.of(batch);
       covariance.update(batch, r, k);
       if (weightStep == WeightStep.LEAST_SQUARES) {

@@ -26,9 +26,14 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
   private final FloatGainSolver solver;
   private final @Nullable FloatWeightBounds bounds;
   private final FloatRlsUpdater rls;
+
+  /** The updater with which the partner works on this partition; null if it cannot. */
+  private final @Nullable FloatRlsUpdater helper;
+
   private final double[] errors;
 
   private boolean training;
+  private boolean errorsNeeded;
   private RangeObserver observer = new RangeObserver() {};
   private float[][] targets = new float[0][];
   private int targetColumn;
@@ -58,7 +63,9 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
             ? new FloatWeightBounds(plasticSynapses, model.learning().bounds(), model.population(), FloatBoundsKernel.create())
             : null;
     rls = new FloatRlsUpdater(plasticSynapses, solver, FloatWeightKernel.create(), WeightStep.of(model.learning()), bounds);
+    helper = rls.createHelper().orElse(null);
     errors = new double[range.size()];
+    Arrays.fill(errors, Double.NaN);
   }
 
   @Override
@@ -66,6 +73,7 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
     super.begin(kind, inputs, trialObserver);
     observer = trialObserver;
     training = kind == TrialKind.TRAINING;
+    errorsNeeded = training && observer.wantsErrors();
     if (training) {
       targets = FloatExternalInput.rows(inputs.targets());
       targetColumn = inputs.targets().column(range().from());
@@ -78,10 +86,8 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
 
   @Override
   public void advance(int first, int last, boolean connected) {
-    if (training && time.updatesWeights(first)) {
-      long begin = System.nanoTime();
-      learn(first);
-      learningNanos += System.nanoTime() - begin;
+    if (errorsNeeded && time.updatesWeights(first)) {
+      observer.learned(first, time.targetRow(first), errors);
     }
     super.advance(first, last, connected);
   }
@@ -93,21 +99,25 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
     }
   }
 
-  private void learn(int step) {
-    int row = time.targetRow(step);
-    boolean errorsNeeded = observer.wantsErrors();
-    if (errorsNeeded) {
-      Arrays.fill(errors, Double.NaN);
-    }
+  @Override
+  public void learn(int step, TrainablePartition partner) {
+    long begin = System.nanoTime();
     if (bounds != null) {
-      bounds.begin((long) loop * time.targetRows() + row);
+      bounds.begin((long) loop * time.targetRows() + time.targetRow(step));
     }
+    update(rls, step);
+    if (partner instanceof FloatTrainablePartition other && other.helper != null) {
+      other.update(other.helper, step);
+    }
+    learningNanos += System.nanoTime() - begin;
+  }
+
+  /** The thread of the partner may call this, too. */
+  private void update(FloatRlsUpdater updater, int step) {
     NeuronPerturbation held = holding != null && holding.acts(step - 1) ? holding : null; // the currents are those of the step before
-    rls.update(
-        step, currents(), traces.values(), targets[row], targetColumn, held == null ? null : held::holds, errorsNeeded ? errors : null);
-    if (errorsNeeded) {
-      observer.learned(step, row, errors);
-    }
+    updater.update(
+        step, currents(), traces.values(), targets[time.targetRow(step)], targetColumn, held == null ? null : held::holds,
+        errorsNeeded ? errors : null);
   }
 
   @Override

@@ -191,6 +191,9 @@ final class Lockstep implements LocalSpikes {
       int end = member.end();
       if (kind == TrialKind.TRAINING) {
         advanceTraces(first, end);
+        if (time.updatesWeights(first)) {
+          learn(first, end);
+        }
       }
       for (int partition = thread; partition < end; partition++) {
         partitions.get(partition).advance(first, last, connected);
@@ -210,15 +213,12 @@ final class Lockstep implements LocalSpikes {
       }
     }
 
-    /**
-     * Updates the spike traces at each multiple of the learning interval up to {@code step}, and waits for the other threads if all traces
-     * are needed in this step.
-     */
+    /** Updates the spike traces at each multiple of the learning interval up to {@code step}. */
     private void advanceTraces(int step, int end) {
       int interval = time.learningInterval();
       for (int next = ((int) tracesReached.get(thread) / interval + 1) * interval; next <= step; next += interval) {
         for (int partition = thread; partition < end; partition++) {
-          ((TrainablePartition) partitions.get(partition)).advanceTraces(next);
+          trainable(partition).advanceTraces(next);
         }
         for (int index = 0; thread == 0 && index < remoteTraces.size(); index++) { // no iterator and no lambda: steps allocate nothing
           remoteTraces.get(index).advanceTo(next);
@@ -230,9 +230,22 @@ final class Lockstep implements LocalSpikes {
       for (int partition = thread; partition < end; partition++) {
         tracesReached.set(partition, step);
       }
-      if (time.updatesWeights(step)) {
-        awaitOthers();
+    }
+
+    /**
+     * Updates the weights when all spike traces are ready. Partners are at opposite ends of the network, because neighbours tend to have
+     * similar numbers of plastic inputs.
+     */
+    private void learn(int step, int end) {
+      awaitOthers();
+      for (int partition = thread; partition < end; partition++) {
+        trainable(partition).learn(step, trainable(partitions.size() - 1 - partition));
       }
+      awaitOthers();
+    }
+
+    private TrainablePartition trainable(int partition) {
+      return (TrainablePartition) partitions.get(partition);
     }
 
     private void exchange(RemoteSpikes others, int first, int last) {

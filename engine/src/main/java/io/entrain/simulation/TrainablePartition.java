@@ -5,6 +5,14 @@ public interface TrainablePartition extends Partition {
   /** Updates the spike traces of the range to the beginning of {@code step}. No other thread may read them during the call. */
   void advanceTraces(int step);
 
+  /**
+   * Updates P and the weights at the beginning of {@code step}, and then takes over what is left of the same work in {@code partner}. No
+   * partition may advance before all of them have returned. Partitions on devices learn in {@link #advance} instead.
+   *
+   * @param partner the same partition in every update, whose partner is this one; it may be this one itself
+   */
+  default void learn(int step, TrainablePartition partner) {}
+
   /** How many numbers of the covariances P exceeded their integer format since the last call. They were set to the nearest limit. */
   default long takeSaturated() {
     return 0;

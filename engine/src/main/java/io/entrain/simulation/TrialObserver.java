@@ -36,7 +36,7 @@ public interface TrialObserver {
      * Called after an update of the weights.
      *
      * @param row row of the targets that the update used, from 0
-     * @param errors error of each neuron of the range before the update; NaN for neurons that are not trained
+     * @param errors error of each neuron of the range before the update; NaN for neurons that are not trained; must not be modified
      */
     default void learned(int step, int row, double[] errors) {}
 

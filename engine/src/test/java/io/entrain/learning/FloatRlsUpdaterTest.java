@@ -13,6 +13,8 @@ import io.entrain.synapse.FloatSynapticCurrents;
 import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -125,6 +127,27 @@ class FloatRlsUpdaterTest {
       double power = IntStream.range(table.begin(row), table.end(row)).mapToDouble(i -> traces[table.partners()[i]]).map(r -> r * r).sum();
       assertThat(weights(local)).as("neuron %d of the range", local)
           .containsExactly(expectedWeights(local, 1 / (1 + power / 2)), within(1e-5));
+    }
+  }
+
+  /** The helper begins while the owner is in the middle of its first batch, so any working memory that they shared would be overwritten. */
+  @Test
+  void shouldCorrectEachWeightOnceIfAHelperTakesOver() {
+    FloatRlsUpdater owner = updater(WeightStep.ORIGINAL);
+    FloatRlsUpdater helper = owner.createHelper().orElseThrow();
+    AtomicInteger neuronsOfOwner = new AtomicInteger();
+    IntPredicate startHelper = _ -> {
+      if (neuronsOfOwner.getAndIncrement() == 0) {
+        helper.update(STEP, currents, traces, target, COLUMN, null, null);
+      }
+      return false;
+    };
+
+    owner.update(STEP, currents, traces, target, COLUMN, startHelper, null);
+
+    assertThat(neuronsOfOwner).hasValueBetween(1, LaneLayout.LANES);
+    for (int local = 0; local < RANGE.size(); local++) {
+      assertThat(weights(local)).as("neuron %d of the range", local).containsExactly(expectedWeights(local, 1), within(1e-5));
     }
   }
 

@@ -85,7 +85,7 @@ class LockstepTest {
     assertThat(run(new RecordingPartition(0, 5, 8), time(3, 8), TrialKind.TRAINING))
         .containsExactly(
             "begin", "steps 1-5", "deliver 1: neuron 0", "deliver 2: neuron 0", "deliver 3: neuron 0", "deliver 4: neuron 0",
-            "deliver 5: neuron 0", "traces 3", "traces 6", "steps 6-8", "deliver 6: neuron 0", "deliver 7: neuron 0",
+            "deliver 5: neuron 0", "traces 3", "traces 6", "learn 6 with 16", "steps 6-8", "deliver 6: neuron 0", "deliver 7: neuron 0",
             "deliver 8: neuron 0", "end");
   }
 
@@ -93,7 +93,7 @@ class LockstepTest {
   void shouldLetASinglePartitionDeliverItsSpikesUntilTheNextUpdate() {
     RecordingPartition partition = new RecordingPartition(0, 16, 1);
     new Lockstep(List.of(partition), null, null, List.of(), time(3, 1), 1).run(0, 1, TrialKind.TRAINING, null, TrialObserver.NONE);
-    assertThat(partition.calls()).containsExactly("begin", "steps 1-5", "traces 3", "traces 6", "steps 6-8", "end");
+    assertThat(partition.calls()).containsExactly("begin", "steps 1-5", "traces 3", "traces 6", "learn 6 with 0", "steps 6-8", "end");
   }
 
   @Test
@@ -172,12 +172,13 @@ class LockstepTest {
       int number = trial;
       partitions.forEach(partition -> partition.calls().clear());
       PartitionThreads.run(0, threads, lockstep, index -> lockstep.run(index, number, TrialKind.TRAINING, null, TrialObserver.NONE));
-      assertThat(partitions).allSatisfy(
-          partition -> assertThat(partition.calls()).filteredOn(call -> !call.startsWith("deliver"))
-              .containsExactly(
-                  "begin", "steps 1-1", "steps 2-2", "traces 3", "steps 3-3", "steps 4-4", "steps 5-5", "traces 6", "steps 6-6",
-                  "steps 7-7",
-                  "steps 8-8", "end"));
+      assertThat(partitions).allSatisfy(partition -> {
+        int partner = 16 * threads - partition.range().to();
+        assertThat(partition.calls()).filteredOn(call -> !call.startsWith("deliver"))
+            .containsExactly(
+                "begin", "steps 1-1", "steps 2-2", "traces 3", "learn 3 with " + partner, "steps 3-3", "steps 4-4", "steps 5-5", "traces 6",
+                "learn 6 with " + partner, "steps 6-6", "steps 7-7", "steps 8-8", "end");
+      });
       assertThat(partitions).allSatisfy(
           partition -> assertThat(partition.calls()).filteredOn(call -> call.startsWith("deliver")).hasSize(8 * threads));
     }

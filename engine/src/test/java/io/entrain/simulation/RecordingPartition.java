@@ -58,6 +58,11 @@ final class RecordingPartition implements TrainablePartition {
   }
 
   @Override
+  public void learn(int step, TrainablePartition partner) {
+    calls.add("learn " + step + " with " + partner.range().from());
+  }
+
+  @Override
   public SpikeList spikes(int step) {
     return spikes[step % spikes.length];
   }
