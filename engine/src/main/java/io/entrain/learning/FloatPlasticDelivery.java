@@ -15,9 +15,6 @@ import java.util.Arrays;
 public final class FloatPlasticDelivery {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
-  /** Weights of up to this size stay in the caches, so that further passes only cost time. */
-  private static final long MAX_CACHED_BYTES = 4 << 20;
-
   private final FloatPlasticSynapses synapses;
   private final FloatWeightKernel kernel = FloatWeightKernel.create();
 
@@ -52,7 +49,7 @@ public final class FloatPlasticDelivery {
 
   /** Adds the charge of the spikes to {@code charge}, an array in the layout of {@link FloatNeuronArrays}. */
   public void deliver(SpikeList spikes, float[] charge) {
-    for (int i = 0; i < spikes.size(); i++) {
+    for (int i = 0; synapses.single.target.length > 0 && i < spikes.size(); i++) {
       if (synapses.haveLimits()) {
         addLimited(charge, spikes.neuron(i));
       } else {
@@ -62,9 +59,12 @@ public final class FloatPlasticDelivery {
     if (synapses.rows.target.length == 0) {
       return;
     }
-    if (synapses.bytes() <= MAX_CACHED_BYTES && !synapses.haveLimits()) {
+    OutLists segments = synapses.segments;
+    if (segments != null && !synapses.haveLimits()) {
       for (int i = 0; i < spikes.size(); i++) {
-        addRows(charge, spikes.neuron(i));
+        int first = segments.begin[spikes.neuron(i)];
+        int end = segments.begin[spikes.neuron(i) + 1];
+        kernel.addSegments(synapses.weights(), segments.weight, first, end, charge, segments.target);
       }
     } else {
       int rows = listRows(spikes);
@@ -98,16 +98,6 @@ public final class FloatPlasticDelivery {
     int end = synapses.single.begin[neuron + 1];
     for (int synapse = synapses.single.begin[neuron]; synapse < end; synapse++) {
       charge[targets[synapse]] += synapses.limited(store[indices[synapse]], neuron);
-    }
-  }
-
-  /** Adds the charge of a spike through rows of synapses, in one pass. */
-  private void addRows(float[] charge, int neuron) {
-    int[] targets = synapses.rows.target;
-    int[] indices = synapses.rows.weight;
-    int end = synapses.rows.begin[neuron + 1];
-    for (int row = synapses.rows.begin[neuron]; row < end; row++) {
-      addRow(charge, targets[row], indices[row]);
     }
   }
 
@@ -161,8 +151,7 @@ public final class FloatPlasticDelivery {
     float[] store = synapses.weights();
     int from = synapses.layout().firstNeuron[lane];
     int to = synapses.layout().firstNeuron[lane + 1];
-    // The neurons of a lane ascend, so they are consecutive if the first and the last one are no further apart than this.
-    if (to > from && neurons[to - 1] - neurons[from] == to - 1 - from) {
+    if (synapses.layout().isConsecutive(lane)) {
       kernel.addRow(store, at, to - from, charge, BEGIN + neurons[from]);
       return;
     }

@@ -3,6 +3,7 @@ package io.entrain.learning;
 
 import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.synapse.FloatNeuronArrays;
 import java.util.Arrays;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class FloatPlasticSynapses implements LearnedRows {
   /** Index of the first weight in the array; it is at the start of a cache line. */
   private static final int BEGIN = FloatPackedKernel.BEGIN;
+
+  /** Weights of up to this size stay in the caches. */
+  private static final long MAX_CACHED_BYTES = 4 << 20;
 
   private final LaneLayout layout;
   private final WeightMatrices matrices;
@@ -40,6 +44,13 @@ public final class FloatPlasticSynapses implements LearnedRows {
   final OutLists rows;
 
   /**
+   * The same rows in segments of 16 consecutive neurons, which are delivered without looking up their lanes. Targets are indices in the
+   * arrays of {@link FloatNeuronArrays}. The last segment of a row is padded with weights of zero. Null if the weights do not stay in the
+   * caches, or if the neurons of a lane are not consecutive.
+   */
+  final @Nullable OutLists segments;
+
+  /**
    * Reads the rows of the layout's range from a table with one row per postsynaptic neuron.
    *
    * @param presynaptic number of neurons that can be presynaptic, including feed-forward neurons
@@ -59,6 +70,22 @@ public final class FloatPlasticSynapses implements LearnedRows {
     }
     single = new OutLists(presynaptic, visitor -> visit(false, visitor));
     rows = new OutLists(presynaptic, visitor -> visit(true, visitor));
+    boolean segmented = bytes() <= MAX_CACHED_BYTES && Arrays.stream(rows.target).allMatch(this::fitsSegments);
+    segments = segmented ? new OutLists(presynaptic, this::visitSegments) : null;
+  }
+
+  private boolean fitsSegments(int lane) {
+    int first = layout.neurons[layout.firstNeuron[lane]];
+    return layout.isConsecutive(lane) && first + NeuronRange.padded(layout.members(lane)) <= layout.range().paddedSize();
+  }
+
+  private void visitSegments(OutLists.Visitor visitor) {
+    visit(true, (source, lane, at) -> {
+      int first = FloatNeuronArrays.BEGIN + layout.neurons[layout.firstNeuron[lane]];
+      for (int member = 0; member < layout.members(lane); member += LaneLayout.LANES) {
+        visitor.entry(source, first + member, at + member);
+      }
+    });
   }
 
   /** Visits the entries of {@link #rows} if {@code shared}, else of {@link #single}. */
@@ -83,6 +110,7 @@ public final class FloatPlasticSynapses implements LearnedRows {
     this.weights = weights;
     single = synapses.single;
     rows = synapses.rows;
+    segments = synapses.segments;
   }
 
   /** Has the same connections and limits. Its weights are zero until {@link #copyTo} fills them. */

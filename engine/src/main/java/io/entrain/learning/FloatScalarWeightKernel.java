@@ -25,6 +25,13 @@ final class FloatScalarWeightKernel implements FloatWeightKernel {
   }
 
   @Override
+  public void addSegments(float[] weights, int[] at, int first, int end, float[] charge, int[] to) {
+    for (int segment = first; segment < end; segment++) {
+      addRow(weights, at[segment], LANES, charge, to[segment]);
+    }
+  }
+
+  @Override
   public void addRow(float[] weights, int at, int n, float[] charge, int to) {
     for (int i = 0; i < n; i++) {
       charge[to + i] += weights[at + i];

@@ -62,6 +62,18 @@ final class FloatVectorWeightKernel implements FloatWeightKernel {
   }
 
   @Override
+  public void addSegments(float[] weights, int[] at, int first, int end, float[] charge, int[] to) {
+    for (int segment = first; segment < end; segment++) {
+      int from = at[segment];
+      int target = to[segment];
+      for (int i = 0; i < LANES; i += SPECIES.length()) {
+        FloatVector.fromArray(SPECIES, charge, target + i).add(FloatVector.fromArray(SPECIES, weights, from + i))
+            .intoArray(charge, target + i);
+      }
+    }
+  }
+
+  @Override
   public void addRow(float[] weights, int at, int n, float[] charge, int to) {
     if (n == LANES) { // the usual size of a group; the compiler unrolls a loop of constant length
       for (int i = 0; i < LANES; i += SPECIES.length()) {

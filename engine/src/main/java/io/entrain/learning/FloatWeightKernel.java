@@ -41,6 +41,9 @@ public sealed interface FloatWeightKernel permits FloatScalarWeightKernel, Float
   /** Adds {@code n} weights of a row of a matrix, from index {@code at}, to the charges from index {@code to}. */
   void addRow(float[] weights, int at, int n, float[] charge, int to);
 
+  /** Adds 16 weights from index {@code at[i]} to the charges from index {@code to[i]}, for each i from {@code first} to {@code end - 1}. */
+  void addSegments(float[] weights, int[] at, int first, int end, float[] charge, int[] to);
+
   /** Returns the fastest implementation that is available. */
   static FloatWeightKernel create() {
     return VectorSupport.available() ? new FloatVectorWeightKernel() : new FloatScalarWeightKernel();

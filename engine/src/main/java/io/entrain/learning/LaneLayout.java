@@ -109,8 +109,17 @@ public final class LaneLayout {
   }
 
   int members(int batch, int lane) {
-    int at = batch * LANES + lane;
-    return firstNeuron[at + 1] - firstNeuron[at];
+    return members(batch * LANES + lane);
+  }
+
+  /** Number of neurons in the lane with this {@link #laneIndex}. */
+  int members(int index) {
+    return firstNeuron[index + 1] - firstNeuron[index];
+  }
+
+  /** Whether the neurons in the lane with this {@link #laneIndex} follow each other without a gap. The lane must not be empty. */
+  boolean isConsecutive(int index) {
+    return neurons[firstNeuron[index + 1] - 1] - neurons[firstNeuron[index]] == members(index) - 1;
   }
 
   /** Largest number of neurons in a lane of a batch. */

@@ -194,6 +194,7 @@ class PackedKernelTest {
       kernels[i].addOutput(own, 3, n, x, error);
       kernels[i].correct(own, 3, n, x, error);
       kernels[i].addRow(own, 3, n, x, 1);
+      kernels[i].addSegments(own, new int[] {0, 3, 1, 2}, 1, 3, x, new int[] {0, 5, 2, 1});
       results[i] = concat(own, x, error);
     }
     assertThat(results[1]).isEqualTo(results[0]);

@@ -1,0 +1,57 @@
+package io.entrain.learning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.config.Precision;
+import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronRange;
+import io.entrain.network.SynapseTable;
+import io.entrain.synapse.FloatNeuronArrays;
+import io.entrain.synapse.SpikeList;
+import java.util.Random;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FloatPlasticDeliveryTest {
+  private static final int SOURCES = 30;
+  private static final int INPUTS = 12;
+
+  /** The neurons of a group have the same inputs, in ascending order, but their own weights. */
+  private static SynapseTable synapses(int neurons, IntUnaryOperator groupOf) {
+    int[] offsets = IntStream.rangeClosed(0, neurons).map(neuron -> neuron * INPUTS).toArray();
+    int[] partners =
+        IntStream.range(0, neurons).map(groupOf).flatMap(group -> new Random(group).ints(0, SOURCES).distinct().limit(INPUTS).sorted())
+            .toArray();
+    double[] weights = new Random(1).doubles(partners.length, -1, 1).toArray();
+    return new SynapseTable(new NeuronRange(0, neurons), offsets, partners, RealArray.copyOf(Precision.FLOAT32, weights, weights.length));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "whole segments, 64, 32, false, true",
+    "padded segments that reach into the next group, 69, 23, false, true",
+    "a padded segment that would reach beyond the range, 63, 21, false, false",
+    "groups whose neurons alternate, 64, 16, true, false"
+  })
+  void shouldAddTheWeightOfEachSynapseThatFired(String name, int neurons, int groupSize, boolean interleaved, boolean segmented) {
+    SynapseTable table = synapses(neurons, neuron -> interleaved ? neuron % (neurons / groupSize) : neuron / groupSize);
+    FloatPlasticSynapses synapses = new FloatPlasticSynapses(table, new LaneLayout(table, table.rows(), Sharing.OF_INPUTS), SOURCES);
+    SpikeList spikes = new SpikeList(SOURCES);
+    IntStream.range(0, SOURCES).filter(FloatPlasticDeliveryTest::fires).forEach(spikes::add);
+    float[] charge = new FloatNeuronArrays(table.rows()).of(neuron -> neuron);
+    float[] expected = charge.clone();
+    IntStream.range(0, neurons * INPUTS).filter(synapse -> fires(table.partners()[synapse]))
+        .forEach(synapse -> expected[FloatNeuronArrays.BEGIN + synapse / INPUTS] += (float) table.weights().get(synapse));
+
+    new FloatPlasticDelivery(synapses).deliver(spikes, charge);
+
+    assertThat(synapses.segments != null).as(name).isEqualTo(segmented);
+    assertThat(charge).isEqualTo(expected);
+  }
+
+  private static boolean fires(int source) {
+    return source % 3 != 1;
+  }
+}
