@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains.Trial;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 
@@ -14,14 +15,56 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
 
   /** Counts the spikes of a trial in the bins {@code firstBin} to {@code bins - 1}, of the observed neurons only. */
   static SpikeCounts of(Trial trial, int neurons, int firstBin, int bins, IntPredicate observed) {
-    double[][] counts = new double[neurons][bins];
-    for (int spike = 0; spike < trial.neurons().length; spike++) {
-      int bin = (int) (trial.timesMs()[spike] / BIN_MS);
-      if (bin >= firstBin && bin < bins && observed.test(trial.neurons()[spike])) {
-        counts[trial.neurons()[spike]][bin] += trial.count(spike);
+    int[] neuronOf = trial.neurons();
+    int[] binOf = new int[neuronOf.length];
+    int[] counted = new int[neuronOf.length];
+    int spikes = 0;
+    for (int spike = 0; spike < neuronOf.length; spike++) {
+      binOf[spike] = (int) (trial.timesMs()[spike] / BIN_MS);
+      if (binOf[spike] >= firstBin && binOf[spike] < bins && observed.test(neuronOf[spike])) {
+        counted[spikes++] = spike;
       }
     }
-    return of(counts);
+    int[] byBin = countingSort(counted, spikes, binOf, bins);
+    return ofSorted(trial, neurons, countingSort(byBin, spikes, neuronOf, neurons), binOf);
+  }
+
+  /** Sorts the first {@code length} spikes by their keys, which are below {@code bound}. Spikes with equal keys keep their order. */
+  private static int[] countingSort(int[] spikes, int length, int[] keys, int bound) {
+    int[] next = new int[bound + 1];
+    for (int i = 0; i < length; i++) {
+      next[keys[spikes[i]] + 1]++;
+    }
+    accumulate(next);
+    int[] sorted = new int[length];
+    for (int i = 0; i < length; i++) {
+      sorted[next[keys[spikes[i]]]++] = spikes[i];
+    }
+    return sorted;
+  }
+
+  private static void accumulate(int[] numbers) {
+    for (int i = 1; i < numbers.length; i++) {
+      numbers[i] += numbers[i - 1];
+    }
+  }
+
+  /** Counts spikes that are sorted by neuron, and then by bin. */
+  private static SpikeCounts ofSorted(Trial trial, int neurons, int[] spikes, int[] binOf) {
+    int[] offsets = new int[neurons + 1];
+    int[] bins = new int[spikes.length];
+    double[] counts = new double[spikes.length];
+    int size = 0;
+    for (int spike : spikes) {
+      int neuron = trial.neurons()[spike];
+      if (offsets[neuron + 1] == 0 || bins[size - 1] != binOf[spike]) {
+        offsets[neuron + 1]++;
+        bins[size++] = binOf[spike];
+      }
+      counts[size - 1] += trial.count(spike);
+    }
+    accumulate(offsets);
+    return new SpikeCounts(offsets, Arrays.copyOf(bins, size), Arrays.copyOf(counts, size));
   }
 
   /** Stores counts {@code [neuron][bin]}. */
