@@ -39,8 +39,6 @@ public final class CouplingEstimator {
   private static final int MOST_TARGETS = 256;
   /** By how many standard errors the couplings must predict better than nothing. */
   private static final double CERTAINTY = 3;
-  /** Bins of the windows, 240 ms, in which the time constant is judged: about as long as perturbations. */
-  private static final int WINDOW_BINS = 24;
   /** Neurons whose counts in the same bins correlate more are taken for one neuron that was sorted twice. */
   private static final double SAME_NEURON = 0.5;
   /** Variance of a trace that is a rounding error, 1/ms^2. */
@@ -197,13 +195,14 @@ public final class CouplingEstimator {
         double[][] free = regression.couplings(targets, knownSigns, screened);
         double[][] signed = regression.couplings(targets, regression.signs(free), screened);
         List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(new SynapticWeights(tauMs, each))).toList();
-        List<Prediction> predictions = Prediction.ofEach(expected, leftOut, targets, both, 1);
-        Prediction ofFree = predictions.getFirst();
-        Prediction ofSigned = predictions.getLast();
-        boolean oneSign = !isClear(ofFree.gainOver(ofSigned));
-        Prediction.Estimate explained = (oneSign ? ofSigned : ofFree).explained();
+        List<Prediction.Timescales> predictions = Prediction.ofEach(expected, leftOut, targets, both);
+        Prediction.Timescales ofFree = predictions.getFirst();
+        Prediction.Timescales ofSigned = predictions.getLast();
+        boolean oneSign = !isClear(ofFree.inBins().gainOver(ofSigned.inBins()));
+        Prediction.Timescales chosen = oneSign ? ofSigned : ofFree;
+        Prediction.Estimate explained = chosen.inBins().explained();
         if (explained.value() > CERTAINTY * explained.error()) {
-          Prediction inWindows = Prediction.of(expected, leftOut, targets, oneSign ? both.getLast() : both.getFirst(), WINDOW_BINS);
+          Prediction inWindows = chosen.inWindows();
           if (best == null || explained.value() > best.explained.value() || isClear(inWindows.gainOver(best.inWindows))) {
             best = new Choice(tauMs, screened, oneSign, explained, inWindows);
           }
@@ -305,7 +304,11 @@ public final class CouplingEstimator {
 
     private int[] candidates(int target, double[] products) {
       double error = Math.sqrt(ofCounts[target][target] / samples) / SpikeCounts.BIN_MS;
-      return Screening.candidates(Arrays.stream(products).map(product -> error > 0 ? product / error : 0).toArray(), recorded);
+      double[] scores = new double[products.length];
+      for (int i = 0; error > 0 && i < scores.length; i++) {
+        scores[i] = products[i] / error;
+      }
+      return Screening.candidates(scores, recorded);
     }
 
     private boolean isSameNeuron(int one, int other) {

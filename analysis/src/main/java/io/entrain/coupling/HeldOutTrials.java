@@ -50,7 +50,8 @@ public final class HeldOutTrials {
     alternatives.add(List.of(new SynapticWeights(couplings.tauMs(), couplings.incoming()).onto(targets)));
     IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
         .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
-    double[] scores = Prediction.ofEach(expected, heldOut, targets, alternatives, 1).stream().mapToDouble(this::correlation).toArray();
+    double[] scores =
+        Prediction.ofEach(expected, heldOut, targets, alternatives).stream().mapToDouble(each -> correlation(each.inBins())).toArray();
     return new SingleTrialScore(scores[0], Arrays.stream(scores).skip(2).sum() / EXCHANGES, scores[1]);
   }
 

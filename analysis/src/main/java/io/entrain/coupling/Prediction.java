@@ -17,21 +17,22 @@ import java.util.stream.IntStream;
  * @param products of both
  */
 record Prediction(double[][] squares, double[][] ofPredicted, double[][] products) {
+  /** Bins of a window, 240 ms: about as long as perturbations. */
+  private static final int WINDOW_BINS = 24;
+
+  /** The predictions of one set of weights for single bins, and for the sums in windows of {@link #WINDOW_BINS}. */
+  record Timescales(Prediction inBins, Prediction inWindows) {}
+
   /**
-   * Predicts some of the trials.
+   * Predicts some of the trials with alternative weights. The fluctuations and their traces take most of the time, and are computed once.
    *
    * @param targets neurons that are predicted
-   * @param weights rate per trace, or current per trace if only the correlation matters; one row for each target. All are summed
-   * @param together number of successive bins whose sum is predicted
+   * @param alternatives for each one, weights whose effects are summed, with a row for each target: rate per trace, or current per trace if
+   *     only the correlation matters
    */
-  static Prediction of(ExpectedCounts expected, int[] trials, int[] targets, List<SynapticWeights> weights, int together) {
-    return ofEach(expected, trials, targets, List.of(weights), together).getFirst();
-  }
-
-  /** The same for several alternative weights. The fluctuations and their traces, which take most of the time, are computed once. */
-  static List<Prediction> ofEach(
-      ExpectedCounts expected, int[] trials, int[] targets, List<List<SynapticWeights>> alternatives, int together) {
-    List<Prediction> predictions = alternatives.stream().map(_ -> empty(trials.length, targets.length)).toList();
+  static List<Timescales> ofEach(ExpectedCounts expected, int[] trials, int[] targets, List<List<SynapticWeights>> alternatives) {
+    List<Timescales> predictions =
+        alternatives.stream().map(_ -> new Timescales(empty(trials.length, targets.length), empty(trials.length, targets.length))).toList();
     List<List<Inputs>> inputs = alternatives.stream().map(weights -> weights.stream().map(Inputs::of).toList()).toList();
     IntStream sources = inputs.stream().flatMap(List::stream).flatMap(each -> Arrays.stream(each.sources)).flatMapToInt(Arrays::stream);
     int[] needed = IntStream.concat(Arrays.stream(targets), sources).collect(BitSet::new, BitSet::set, BitSet::or).stream().toArray();
@@ -43,14 +44,17 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         if (!expected.observes(trials[trial], targets[i])) {
           continue;
         }
-        double[] fluctuation = summed(actual[targets[i]], together);
+        double[] fluctuation = actual[targets[i]];
+        double[] inWindows = windowSums(fluctuation);
+        double[] predicted = new double[fluctuation.length];
         for (int alternative = 0; alternative < inputs.size(); alternative++) {
-          double[] predicted = new double[actual[targets[i]].length];
+          Arrays.fill(predicted, 0);
           for (Inputs part : inputs.get(alternative)) {
             double[][] ofSources = traces.computeIfAbsent(part.tauMs, tauMs -> traces(actual, needed, tauMs));
             RowSums.add(predicted, ofSources, part.sources[i], part.factors[i], 0, part.sources[i].length);
           }
-          predictions.get(alternative).set(trial, i, fluctuation, summed(predicted, together));
+          predictions.get(alternative).inBins.set(trial, i, fluctuation, predicted);
+          predictions.get(alternative).inWindows.set(trial, i, inWindows, windowSums(predicted));
         }
       }
     });
@@ -77,13 +81,14 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     return traces;
   }
 
-  private static double[] summed(double[] bins, int together) {
-    if (together == 1) {
-      return bins;
-    }
-    double[] sums = new double[Math.ceilDiv(bins.length, together)];
-    for (int bin = 0; bin < bins.length; bin++) {
-      sums[bin / together] += bins[bin];
+  private static double[] windowSums(double[] bins) {
+    double[] sums = new double[Math.ceilDiv(bins.length, WINDOW_BINS)];
+    for (int window = 0; window < sums.length; window++) {
+      double sum = 0;
+      for (int bin = window * WINDOW_BINS; bin < Math.min(bins.length, (window + 1) * WINDOW_BINS); bin++) {
+        sum += bins[bin];
+      }
+      sums[window] = sum;
     }
     return sums;
   }
