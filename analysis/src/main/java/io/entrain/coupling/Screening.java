@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import java.util.Comparator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -14,6 +15,9 @@ final class Screening {
   /** Limits the time of a regression if shared input makes all neurons correlate. */
   private static final int MAX_CANDIDATES = 200;
 
+  /** The resolution of the threshold below which scores need not be ranked, in standard errors. */
+  private static final double THRESHOLD_STEP = 0.125;
+
   private Screening() {}
 
   /**
@@ -23,7 +27,9 @@ final class Screening {
    * @param tests the number of all neurons; those without a score are no candidates
    */
   static int[] candidates(double[] scores, int tests) {
-    int[] ranked = IntStream.range(0, scores.length).filter(i -> isDiscovery(scores[i], MAX_CANDIDATES, tests)).boxed()
+    double tooLow = DoubleStream.iterate(0, score -> !isDiscovery(score, MAX_CANDIDATES, tests), score -> score + THRESHOLD_STEP)
+        .max().orElse(0);
+    int[] ranked = IntStream.range(0, scores.length).filter(i -> Math.abs(scores[i]) > tooLow).boxed()
         .sorted(Comparator.comparingDouble(i -> -Math.abs(scores[i]))).limit(MAX_CANDIDATES).mapToInt(Integer::intValue).toArray();
     int count = ranked.length;
     while (count > 0 && !isDiscovery(scores[ranked[count - 1]], count, tests)) {
