@@ -28,6 +28,10 @@ final class BinnedSpikes {
 
   /** Counts the spikes of the first {@code neurons} neurons in {@code bins} bins of {@code binMs}. */
   BinnedSpikes(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs) {
+    this(spikes, neurons, tasks, bins, binMs, true);
+  }
+
+  private BinnedSpikes(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs, boolean withNoise) {
     this.neurons = neurons;
     observed = new int[tasks * neurons][bins];
     spikes.trials().stream().filter(trial -> trial.task() < tasks).forEach(trial -> countObserved(trial, bins, binMs));
@@ -39,13 +43,28 @@ final class BinnedSpikes {
     variancesOfChanges = new double[tasks * neurons];
     IntStream.range(0, tasks).parallel().forEach(task -> {
       double[][] counts = new double[neurons][bins];
-      spikes.trials().stream().filter(trial -> trial.task() == task).forEach(trial -> add(trial, counts, binMs, spikes.binMs()));
+      spikes.trials().stream().filter(trial -> trial.task() == task).forEach(trial -> {
+        count(trial, counts, binMs, spikes.binMs());
+        addToSums(trial, counts, binMs);
+        if (withNoise) {
+          addChanges(trial, counts, binMs);
+        }
+      });
     });
     for (int series = 0; series < sums.length; series++) {
       for (int bin = 0; bin < bins; bin++) {
         sums[series][bin] *= (double) trials[series] / Math.max(1, observed[series][bin]);
       }
     }
+  }
+
+  /** The {@link #sum} and the number of {@link #trials} of each series. */
+  record Sums(double[][] counts, int[] trials) {}
+
+  /** Counts like the constructor, but does not estimate the noise, which takes most of the time in narrow bins. */
+  static Sums sums(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs) {
+    BinnedSpikes binned = new BinnedSpikes(spikes, neurons, tasks, bins, binMs, false);
+    return new Sums(binned.sums, binned.trials);
   }
 
   private void countObserved(Trial trial, int bins, double binMs) {
@@ -57,7 +76,7 @@ final class BinnedSpikes {
     }
   }
 
-  private void add(Trial trial, double[][] counts, double binMs, double recordedBinMs) {
+  private void count(Trial trial, double[][] counts, double binMs, double recordedBinMs) {
     for (double[] ofNeuron : counts) {
       Arrays.fill(ofNeuron, 0);
     }
@@ -66,6 +85,20 @@ final class BinnedSpikes {
         add(trial.timesMs()[spike], trial.count(spike), recordedBinMs, counts[trial.neurons()[spike]], binMs);
       }
     }
+  }
+
+  private void addToSums(Trial trial, double[][] counts, double binMs) {
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      double[] sum = sums[trial.task() * neurons + neuron];
+      double[] ofNeuron = counts[neuron];
+      int end = trial.endBin(neuron, binMs, sum.length);
+      for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
+        sum[bin] += ofNeuron[bin];
+      }
+    }
+  }
+
+  private void addChanges(Trial trial, double[][] counts, double binMs) {
     double[] changes = new double[counts.length == 0 ? 0 : counts[0].length];
     for (int neuron = 0; neuron < neurons; neuron++) {
       int series = trial.task() * neurons + neuron;
@@ -73,7 +106,6 @@ final class BinnedSpikes {
       Arrays.fill(changes, 0);
       for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
         double count = counts[neuron][bin];
-        sums[series][bin] += count;
         changes[bin] = Double.isNaN(last[series][bin]) ? 0 : (count - last[series][bin]) * scaleOfChanges(series, bin);
         last[series][bin] = count;
       }

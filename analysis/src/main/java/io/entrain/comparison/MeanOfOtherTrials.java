@@ -1,5 +1,7 @@
 package io.entrain.comparison;
 
+import io.entrain.comparison.BinnedSpikes.Sums;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +26,10 @@ public final class MeanOfOtherTrials implements Baseline {
   /** Neurons on which the choice of the Gaussian is based, at most. */
   private static final int MOST_NEURONS = 300;
 
-  private final BinnedSpikes spikes;
+  private final Sums spikes;
   private final Smoothing smoothing;
 
-  private MeanOfOtherTrials(BinnedSpikes spikes, Smoothing smoothing) {
+  private MeanOfOtherTrials(Sums spikes, Smoothing smoothing) {
     this.spikes = spikes;
     this.smoothing = smoothing;
   }
@@ -56,13 +58,13 @@ public final class MeanOfOtherTrials implements Baseline {
    */
   private static MeanOfOtherTrials of(SpikeTrains fitted, int neurons, int tasks, int bins, double binMs) {
     int parts = (int) Math.ceil(binMs / FINE_MS);
-    BinnedSpikes spikes = new BinnedSpikes(fitted, neurons, tasks, bins * parts, binMs / parts);
+    Sums spikes = BinnedSpikes.sums(fitted, neurons, tasks, bins * parts, binMs / parts);
     return new MeanOfOtherTrials(spikes, new Smoothing(bestWidthMs(fitted, neurons, tasks, bins, binMs), bins, parts, binMs / parts));
   }
 
   @Override
   public double[] expected(int series) {
-    return smoothing.apply(spikes.sum(series), Math.max(1, spikes.trials(series)));
+    return smoothing.apply(spikes.counts()[series], Math.max(1, spikes.trials()[series]));
   }
 
   private static double bestWidthMs(SpikeTrains fitted, int neurons, int tasks, int bins, double binMs) {
@@ -73,12 +75,12 @@ public final class MeanOfOtherTrials implements Baseline {
     SpikeTrains some = fitted.everyNth(Math.ceilDiv(neurons, MOST_NEURONS));
     int parts = (int) Math.ceil(binMs / FINE_MS);
     double fineMs = binMs / parts;
-    BinnedSpikes all = new BinnedSpikes(some, some.neurons(), tasks, bins * parts, fineMs);
+    Sums all = BinnedSpikes.sums(some, some.neurons(), tasks, bins * parts, fineMs);
     List<Smoothing> smoothings = Arrays.stream(WIDTHS_MS).mapToObj(widthMs -> new Smoothing(widthMs, bins, parts, fineMs)).toList();
     double[] errors = new double[WIDTHS_MS.length];
     for (int fold : folds) {
       SpikeTrains own = some.select(trial -> trial.fold() == fold);
-      BinnedSpikes fine = new BinnedSpikes(own, some.neurons(), tasks, bins * parts, fineMs);
+      Sums fine = BinnedSpikes.sums(own, some.neurons(), tasks, bins * parts, fineMs);
       BinnedSpikes judged = new BinnedSpikes(own, some.neurons(), tasks, bins, binMs);
       IntStream.range(0, errors.length).parallel().forEach(width -> errors[width] += error(smoothings.get(width), all, fine, judged));
     }
@@ -87,12 +89,12 @@ public final class MeanOfOtherTrials implements Baseline {
   }
 
   /** How badly the other trials predict those of a fold, which are given both in fine bins and in those that are judged. */
-  private static double error(Smoothing smoothing, BinnedSpikes all, BinnedSpikes fine, BinnedSpikes judged) {
-    return IntStream.range(0, all.series()).filter(series -> all.trials(series) > fine.trials(series)).filter(judged::repeated)
+  private static double error(Smoothing smoothing, Sums all, Sums fine, BinnedSpikes judged) {
+    return IntStream.range(0, judged.series()).filter(series -> all.trials()[series] > fine.trials()[series]).filter(judged::repeated)
         .mapToDouble(series -> {
-          double[] others = all.sum(series).clone();
-          Arrays.setAll(others, bin -> others[bin] - fine.sum(series)[bin]);
-          return judged.squaredDistance(smoothing.apply(others, all.trials(series) - fine.trials(series)), series);
+          double[] others = all.counts()[series].clone();
+          Vectors.addScaled(others, fine.counts()[series], -1);
+          return judged.squaredDistance(smoothing.apply(others, all.trials()[series] - fine.trials()[series]), series);
         }).sum();
   }
 
