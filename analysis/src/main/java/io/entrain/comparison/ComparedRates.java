@@ -38,7 +38,8 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
   }
 
   private static float[][][] psths(SpikeTrains trains, int tasks, Bins bins) {
-    return IntStream.range(0, tasks).mapToObj(task -> psth(trains.select(trial -> trial.task() == task), bins)).toArray(float[][][]::new);
+    return IntStream.range(0, tasks).parallel().mapToObj(task -> psth(trains.select(trial -> trial.task() == task), bins))
+        .toArray(float[][][]::new);
   }
 
   private static float[][] psth(SpikeTrains trains, Bins bins) {

@@ -3,9 +3,11 @@ package io.entrain.comparison;
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.Quantiles;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A network compared with a recording of the same neurons and tasks. The arrays have one value per neuron, averaged over tasks; NaN if it
@@ -38,9 +40,10 @@ public record Comparison(
     Responses responses = Responses.of(model, recorded, binMs);
     BinnedSpikes ofModel = responses.model();
     BinnedSpikes ofRecording = responses.recorded();
+    List<SpikeStatistics> statistics = Stream.of(model, recorded).parallel().map(SpikeStatistics::of).toList();
     return new Comparison(
-        SpikeStatistics.of(model),
-        SpikeStatistics.of(recorded),
+        statistics.getFirst(),
+        statistics.getLast(),
         ofNeurons(responses, series -> BinnedSpikes.correlation(ofModel.sum(series), ofRecording.sum(series))),
         ofNeurons(
             responses, series -> Math.sqrt(Math.clamp(ofRecording.signalVariance(series) / ofRecording.variance(series), 0, 1))),

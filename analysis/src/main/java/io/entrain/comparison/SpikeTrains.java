@@ -141,7 +141,8 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
   SpikeTrains everyNth(int step) {
     return step == 1
         ? this
-        : new SpikeTrains(Math.ceilDiv(neurons, step), periodMs, binMs, trials.stream().map(trial -> trial.everyNth(step)).toList());
+        : new SpikeTrains(
+            Math.ceilDiv(neurons, step), periodMs, binMs, trials.parallelStream().map(trial -> trial.everyNth(step)).toList());
   }
 
   /** Whether all neurons were observed throughout all trials. */
@@ -244,6 +245,9 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
         ofSpike[count++] = spikes.neuronOfSpike()[spike];
       }
     }
-    return new Trial(spikes.trials().tasks()[trial], fold, Arrays.copyOf(own, count), Arrays.copyOf(ofSpike, count));
+    int task = spikes.trials().tasks()[trial];
+    return count == own.length
+        ? new Trial(task, fold, own, ofSpike)
+        : new Trial(task, fold, Arrays.copyOf(own, count), Arrays.copyOf(ofSpike, count));
   }
 }

@@ -225,11 +225,11 @@ final class ResponseEstimate {
 
   private double[][] map(Coefficient coefficient) {
     double[][] result = new double[frequencies][neurons];
-    for (int f = 0; f < frequencies; f++) {
+    IntStream.range(0, frequencies).parallel().forEach(f -> {
       for (int i = 0; i < neurons; i++) {
         result[f][i] = coefficient.of(f, i);
       }
-    }
+    });
     return result;
   }
 }

@@ -30,7 +30,7 @@ final class ExpectedCounts {
 
   private final BinnedTrials trials;
   private final boolean[] fitted;
-  private final List<Component> components = new ArrayList<>();
+  private final List<Component> components;
 
   /**
    * @param fitted the trials from which the responses are estimated
@@ -39,10 +39,11 @@ final class ExpectedCounts {
     this.trials = trials;
     this.fitted = fitted.clone();
     int[] strata = trials.observation().strata();
+    List<double[]> functions = new ArrayList<>();
     for (int stratum : Arrays.stream(strata).distinct().sorted().toArray()) {
-      strengths(IntStream.range(0, strata.length).filter(trial -> strata[trial] == stratum).toArray())
-          .forEach(ofTrial -> components.add(new Component(ofTrial, sum(ofTrial))));
+      functions.addAll(strengths(IntStream.range(0, strata.length).filter(trial -> strata[trial] == stratum).toArray()));
     }
+    components = functions.parallelStream().map(ofTrial -> new Component(ofTrial, sum(ofTrial))).toList();
   }
 
   /** Orthogonal functions of the trials of a task: a constant, and slow cosines. */
