@@ -21,6 +21,9 @@ final class StartupProfile {
   /** A network to read. */
   private static final int SMALL = 64;
 
+  /** Fits of large recordings update many covariances side by side, with kernels that the example does not use. This network does. */
+  private static final int MEDIUM = 928;
+
   /** Large enough for two threads, and for the JVM to compile the kernels: it also records what it needs to compile them sooner. */
   private static final int LARGE = 2048;
 
@@ -43,7 +46,11 @@ final class StartupProfile {
         run("train", args[1], "-n", "12", "-c", "2");
         run("test", args[1], "-n", "2", "--no-plot");
       }
-      case "fit" -> run("quickstart", directory.resolve("example").toString(), "--recording", "-n", "10");
+      case "fit" -> {
+        run("quickstart", directory.resolve("example").toString(), "--recording", "-n", "10");
+        initialise(directory, MEDIUM);
+        run("train", args[1], "-n", "4");
+      }
       default -> throw new IllegalArgumentException(args[0]);
     }
     System.exit(ExitCode.OK); // threads of the engine may still be running
