@@ -25,16 +25,11 @@ final class VectorArchive {
   private static final String MODULE = "jdk.incubator.vector";
   private static final String ADD_MODULE = "--add-modules=" + MODULE;
 
-  /** The options below are internal to the JVM, and were checked with this release only. Others keep the module. */
-  private static final int CHECKED_RELEASE = 25;
+  /** Marks the options that replace the module. They are in the file of options, because its checksum is in the name of the copy. */
+  private static final String WITHOUT_MODULE = "#without-module: ";
 
-  /**
-   * The JVM sets the experimental ones itself when it finds the module. With the diagnostic ones, it uses the profiles of a cache at once,
-   * and does not delay the compilation of methods that the cache knows only as inlined.
-   */
-  private static final List<String> COMPILER_OPTIONS = List.of(
-      "-XX:+UnlockExperimentalVMOptions", "-XX:+EnableVectorSupport", "-XX:+EnableVectorReboxing", "-XX:+EnableVectorAggressiveReboxing",
-      "-XX:+UnlockDiagnosticVMOptions", "-XX:+SkipTier2IfPossible", "-XX:Tier0ProfileDelayFactor=1");
+  /** Those options are internal to the JVM, and were checked with this release only. Others keep the module. */
+  private static final int CHECKED_RELEASE = 25;
 
   private VectorArchive() {}
 
@@ -42,7 +37,7 @@ final class VectorArchive {
   public static void main(String[] args) throws IOException {
     boolean possible = isChecked(Runtime.version().feature(), System.getProperty("java.vm.name"), System.getProperty("java.vm.version"));
     Path archive = Path.of(args[1]);
-    if (possible && !Files.exists(archive)) {
+    if (possible && (!Files.exists(archive) || Files.size(archive) == 0)) {
       ByteBuffer content = ByteBuffer.wrap(archive());
       AtomicFile.write(archive, channel -> AtomicFile.writeFully(channel, content));
     }
@@ -73,7 +68,7 @@ final class VectorArchive {
   private static List<String> options(List<String> withModule) {
     List<String> options = new ArrayList<>(withModule);
     options.remove(ADD_MODULE);
-    options.addAll(COMPILER_OPTIONS);
+    options.replaceAll(line -> line.replace(WITHOUT_MODULE, ""));
     Object.class.getModule().getDescriptor().exports().stream().filter(export -> export.targets().contains(MODULE))
         .map(ModuleDescriptor.Exports::source).sorted().forEach(name -> options.add("--add-exports=java.base/" + name + "=ALL-UNNAMED"));
     return options;

@@ -46,6 +46,17 @@ class VectorArchiveTest {
     assertThat(output).matches("vectors of \\d+ bits\\R0 bytes\\R");
   }
 
+  @Test
+  void shouldReplaceAnEmptyArchive(@TempDir Path folder) throws IOException {
+    Path archive = Files.createFile(folder.resolve("vectors.jar"));
+    Path options = folder.resolve("vectors.options");
+
+    VectorArchive.main(new String[] {"compute.options", archive.toString(), options.toString()});
+
+    assumeFalse(Files.size(options) == 0, "this JVM keeps the module");
+    assertThat(archive).isNotEmptyFile();
+  }
+
   /** Prints which kernels run, and what one of them allocates after it has been compiled. */
   static final class Products {
     private static final int INPUTS = 32;
