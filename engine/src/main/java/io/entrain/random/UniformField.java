@@ -44,7 +44,7 @@ public final class UniformField {
 
   /**
    * Finds the neurons whose number in one step of one trial is below their limit. The numbers are those of {@link #draw}. For almost all of
-   * them, the upper half suffices to see that they are not, which saves most of the time.
+   * them, the upper bits suffice to see that they are not, which saves most of the time.
    *
    * @param found takes the neurons in ascending order; as long as there are neurons
    * @return number of neurons found
@@ -62,7 +62,7 @@ public final class UniformField {
     int blocks = (limits.neurons() + 1) / 2;
     for (int first = 0; first < blocks; first += NormalChunk.CAPACITY) {
       begin(trial, step, first, Math.min(NormalChunk.CAPACITY, blocks - first));
-      int candidates = VectorPhilox.below(chunk, limits.upperWords(), limits.odd(), first, found, count);
+      int candidates = VectorPhilox.below(chunk, limits, first, found, count);
       for (int i = count; i < candidates; i++) {
         if (chunkNumber(found[i] - 2 * first) < limits.of(found[i])) {
           found[count++] = found[i];

@@ -1,44 +1,56 @@
 package io.entrain.random;
 
+import io.entrain.linalg.RealArray;
 import java.util.Arrays;
 
-/** A limit for the uniform number of each neuron, for {@link UniformField#drawBelow}. */
+/** A limit for the uniform number of each neuron, for {@link UniformField#drawBelow}: its rate times a common factor. */
 public final class UniformLimits {
-  private final double[] limits;
+  /** Exceeds the rounding errors of a product in single precision. */
+  private static final double ROUNDING_MARGIN = 1 + 0x1p-20;
 
-  /** Largest upper word, of 32 bits, of a number below the limit: of the even neurons, then of the odd ones. Other elements are -1. */
-  private final long[] upperWords;
+  private final int neurons;
+  private final double factor;
 
-  /** All neurons have the limit 0. */
-  public UniformLimits(int neurons) {
-    limits = new double[neurons];
-    upperWords = new long[2 * NormalChunk.padded((neurons + 1) / 2)];
-    Arrays.fill(upperWords, -1);
+  /** The rates in single precision, padded with -1 to whole vectors. */
+  private final float[] roundedRates;
+
+  private RealArray rates;
+
+  /** All neurons have the rate 0. The factor must be positive. */
+  public UniformLimits(int neurons, double factor) {
+    this.neurons = neurons;
+    this.factor = factor;
+    rates = new RealArray.Float32(new float[neurons]);
+    roundedRates = new float[2 * NormalChunk.padded((neurons + 1) / 2)];
+    Arrays.fill(roundedRates, neurons, roundedRates.length, -1);
   }
 
-  /** Sets the limit of a neuron; 0: its number is never below it. */
-  public void set(int neuron, double limit) {
-    if (limits[neuron] == limit) { // as most are from one row of rates to the next
+  /** Sets the rates of all neurons. They must not be modified while they are in use. */
+  public void setRates(RealArray values) {
+    rates = values;
+    if (values instanceof RealArray.Float32(float[] floats)) {
+      System.arraycopy(floats, 0, roundedRates, 0, neurons);
       return;
     }
-    limits[neuron] = limit;
-    upperWords[neuron / 2 + neuron % 2 * odd()] = limit > 0 ? (long) (Math.min(limit, 1) * 0x1p32) : -1;
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      roundedRates[neuron] = (float) values.get(neuron);
+    }
   }
 
   int neurons() {
-    return limits.length;
+    return neurons;
   }
 
   double of(int neuron) {
-    return limits[neuron];
+    return rates.get(neuron) * factor;
   }
 
-  long[] upperWords() {
-    return upperWords;
+  float[] roundedRates() {
+    return roundedRates;
   }
 
-  /** Index in {@link #upperWords} of the first odd neuron. */
-  int odd() {
-    return upperWords.length / 2;
+  /** If a number is below its limit, its upper 24 bits, as an integer, are at most the rounded rate times this scale. */
+  float scale() {
+    return (float) (factor * 0x1p24 * ROUNDING_MARGIN);
   }
 }

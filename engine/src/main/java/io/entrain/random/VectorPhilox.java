@@ -1,13 +1,16 @@
 package io.entrain.random;
 
 import io.entrain.linalg.DoubleLanes;
+import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.LongVector;
+import jdk.incubator.vector.Vector;
 import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
 /** {@link Philox} for successive blocks with the Vector API: one block per lane, each word in the lower half of 64 bits. */
 final class VectorPhilox {
   private static final VectorSpecies<Long> SPECIES = DoubleLanes.SPECIES.withLanes(long.class);
+  private static final VectorSpecies<Float> FLOATS = SPECIES.withLanes(float.class);
   private static final LongVector IOTA = LongVector.zero(SPECIES).addIndex(1);
   private static final long LOW = 0xFFFFFFFFL;
 
@@ -48,35 +51,28 @@ final class VectorPhilox {
   }
 
   /**
-   * Finds the neurons whose upper word is at most their limit: two for each block of a chunk that {@link #words} has filled.
+   * Finds the neurons whose number may be below their limit, judging by its upper 24 bits. Each block of a chunk that {@link #words} has
+   * filled has two neurons.
    *
-   * @param limits for words 0 of all blocks of the field, then from {@code odd} on for words 2
    * @param first first block of the chunk
    * @param found takes the neurons in ascending order, from index {@code count} on
    * @return the new count
    */
-  static int below(NormalChunk chunk, long[] limits, int odd, int first, int[] found, int count) {
+  static int below(NormalChunk chunk, UniformLimits limits, int first, int[] found, int count) {
+    float[] rates = limits.roundedRates();
+    float scale = limits.scale();
     int next = count;
     for (int b = 0; b < chunk.blocks; b += SPECIES.length()) {
-      long even = atMost(chunk.words, b, limits, first + b);
-      long uneven = atMost(chunk.words, b + chunk.blocks, limits, odd + first + b);
-      for (long lanes = even | uneven; lanes != 0; lanes &= lanes - 1) {
-        int lane = Long.numberOfTrailingZeros(lanes);
-        int neuron = 2 * (first + b + lane);
-        if ((even >>> lane & 1) != 0) {
-          found[next++] = neuron;
-        }
-        if ((uneven >>> lane & 1) != 0) {
-          found[next++] = neuron + 1;
-        }
+      int neuron = 2 * (first + b);
+      LongVector even = LongVector.fromArray(SPECIES, chunk.words, b).and(LOW);
+      LongVector odd = LongVector.fromArray(SPECIES, chunk.words, b + chunk.blocks).lanewise(VectorOperators.LSHL, 32);
+      Vector<Float> upperBits = even.or(odd).reinterpretAsInts().lanewise(VectorOperators.LSHR, 8).convert(VectorOperators.I2F, 0);
+      long lanes = FloatVector.fromArray(FLOATS, rates, neuron).mul(scale).compare(VectorOperators.GE, upperBits).toLong();
+      for (; lanes != 0; lanes &= lanes - 1) {
+        found[next++] = neuron + Long.numberOfTrailingZeros(lanes);
       }
     }
     return next;
-  }
-
-  private static long atMost(long[] words, int from, long[] limits, int limitsFrom) {
-    LongVector word = LongVector.fromArray(SPECIES, words, from).and(LOW);
-    return word.compare(VectorOperators.LE, LongVector.fromArray(SPECIES, limits, limitsFrom)).toLong();
   }
 
   /** 64-bit product of two 32-bit words. Both are masked, so that the compiler uses a 32-bit multiplication. */

@@ -62,7 +62,7 @@ public final class KernelWarmUp {
     RandomStream stream = RandomStream.of(0, "warm-up");
     NormalField normals = new NormalField(stream);
     UniformField uniforms = new UniformField(stream);
-    UniformLimits limits = new UniformLimits(NEURONS / 4);
+    UniformLimits limits = new UniformLimits(NEURONS / 4, 1);
     for (int step = 1; step <= CALLS; step++) {
       normals.draw(0, 0, step, 0, NEURONS / 2, new float[NEURONS]);
       uniforms.drawBelow(limits, 0, step, new int[NEURONS]);

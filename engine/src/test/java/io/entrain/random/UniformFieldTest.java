@@ -3,9 +3,13 @@ package io.entrain.random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.config.Precision;
+import io.entrain.linalg.RealArray;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class UniformFieldTest {
   private final UniformField field = new UniformField(RandomStream.of(1, "test"));
@@ -44,22 +48,41 @@ class UniformFieldTest {
   void shouldFindTheNeuronsWhoseNumberIsBelowTheirLimit() {
     for (int neurons : new int[] {1, 2, 15, 16, 127, 128, 129, 300}) {
       double[] numbers = draw(3, 7, neurons);
-      UniformLimits limits = new UniformLimits(neurons);
+      double[] rates = new double[neurons];
       for (int neuron = 0; neuron < neurons; neuron++) {
-        limits.set(neuron, switch (neuron % 5) {
+        rates[neuron] = switch (neuron % 5) {
           case 0 -> numbers[neuron];
           case 1 -> Math.nextUp(numbers[neuron]);
           case 2 -> 0;
           case 3 -> 1;
           default -> 0.3;
-        });
+        };
       }
+      UniformLimits limits = new UniformLimits(neurons, 1);
+      limits.setRates(new RealArray.Float64(rates));
       int[] found = new int[neurons];
       int count = field.drawBelow(limits, 3, 7, found);
       assertThat(Arrays.copyOf(found, count)).isEqualTo(
           IntStream.range(0, neurons)
               .filter(neuron -> neuron % 5 == 1 || neuron % 5 == 3 || neuron % 5 == 4 && numbers[neuron] < 0.3).toArray());
     }
+  }
+
+  /** Each limit is within a rounding error of its number, where a comparison in single precision alone would often be wrong. */
+  @ParameterizedTest
+  @EnumSource(names = {"FLOAT32", "FLOAT64"})
+  void shouldLoseNoNeuronByRounding(Precision precision) {
+    double factor = 1e-4;
+    double[] numbers = draw(3, 7, 10_001);
+    RealArray rates = RealArray.copyOf(precision, Arrays.stream(numbers).map(u -> Math.nextUp(u / factor)).toArray(), numbers.length);
+    UniformLimits limits = new UniformLimits(numbers.length, factor);
+    limits.setRates(rates);
+    int[] found = new int[numbers.length];
+
+    int count = field.drawBelow(limits, 3, 7, found);
+
+    assertThat(Arrays.copyOf(found, count)).isNotEmpty()
+        .isEqualTo(IntStream.range(0, numbers.length).filter(neuron -> numbers[neuron] < rates.get(neuron) * factor).toArray());
   }
 
   @Test

@@ -84,10 +84,10 @@ public final class RandomTrialInputs implements TrialInputs {
     this.perturbation = perturbation;
     uniforms = new UniformField(RandomStream.of(config.seed(), kind + "-feed-forward"));
     firing = new int[config.population().feedForward()];
-    probabilities = new UniformLimits(config.population().feedForward());
     neurons = config.population().neurons();
     time = config.time();
     probabilityPerHz = config.time().dtMs() / 1000;
+    probabilities = new UniformLimits(firing.length, probabilityPerHz);
   }
 
   private static NeuronPerturbation holding(ExperimentConfig config, Stimulation stimulation) {
@@ -174,10 +174,7 @@ public final class RandomTrialInputs implements TrialInputs {
   private int draw(int step) {
     int row = time.feedForwardRow(step);
     if (row != probabilitiesRow) {
-      RealArray rates = tables.feedForwardRates().rows()[row];
-      for (int i = 0; i < firing.length; i++) {
-        probabilities.set(i, rates.get(i) * probabilityPerHz);
-      }
+      probabilities.setRates(tables.feedForwardRates().rows()[row]);
       probabilitiesRow = row;
     }
     return uniforms.drawBelow(probabilities, trial, step, firing);
