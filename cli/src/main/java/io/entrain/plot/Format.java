@@ -33,6 +33,9 @@ import org.apache.batik.svggen.SVGGeneratorContext;
 import org.apache.batik.svggen.SVGGraphics2D;
 import org.apache.batik.svggen.SVGGraphics2DIOException;
 import org.apache.batik.svggen.SimpleImageHandler;
+import org.apache.fontbox.ttf.TTFParser;
+import org.apache.fontbox.ttf.TrueTypeFont;
+import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
@@ -95,8 +98,10 @@ public enum Format {
     public List<byte[]> encode(Figure figure) throws IOException {
       try (PDDocument document = new PDDocument();
           var fontFile = Typeface.open();
+          TrueTypeFont glyphs = new TTFParser().parse(new RandomAccessReadBuffer(fontFile));
           var text = new PdfBoxGraphics2DFontTextDrawer()) {
-        PDFont font = PDType0Font.load(document, fontFile, true);
+        glyphs.setEnableGsub(false); // labels are measured without ligatures, and looking for them compiles a pattern for every word
+        PDFont font = PDType0Font.load(document, glyphs, true);
         text.registerFont(Typeface.NAME, font);
         for (Figure.Page page : figure.pages()) {
           document.addPage(page(document, figure, page, text));
