@@ -14,13 +14,19 @@ import org.junit.jupiter.api.Test;
 
 /** The JVM ignores an option for a method that does not exist, so that a renamed kernel would only become slow. */
 class ComputeOptionsTest {
-  private static final Path ENGINE = Path.of("../engine/src/main/java");
-  private static final Pattern INLINING = Pattern.compile("CompileCommand=(?:dontinline|inline|CompileThresholdScaling),([^,\\s]+)");
+  private static final List<String> MODULES = List.of("engine", "training", "analysis");
+
+  /** Options for the methods of libraries name their package, and are not checked. */
+  private static final Pattern INLINING =
+      Pattern.compile("CompileCommand=(?:dontinline|inline|CompileThresholdScaling),((?:\\*|io\\.entrain)[^,\\s]+)");
   private static final Pattern METHOD = Pattern.compile("(?m)^ {2,4}\\w[\\w\\[\\]<> ]* (\\w+)\\([^;]*?\\{");
 
   @Test
   void shouldNameOnlyMethodsThatExist() throws IOException {
-    List<String> methods = methodsOfEngine();
+    List<String> methods = new ArrayList<>();
+    for (String module : MODULES) {
+      methods.addAll(methodsOf(Path.of("..", module, "src/main/java")));
+    }
     List<MatchResult> options = INLINING.matcher(Files.readString(Path.of("../cli/compute.options"))).results().toList();
 
     assertThat(options).isNotEmpty();
@@ -30,11 +36,11 @@ class ComputeOptionsTest {
     }
   }
 
-  private static List<String> methodsOfEngine() throws IOException {
+  private static List<String> methodsOf(Path sources) throws IOException {
     List<String> methods = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(ENGINE)) {
+    try (Stream<Path> files = Files.walk(sources)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        String type = ENGINE.relativize(file).toString().replace(".java", "").replaceAll("[/\\\\]", ".");
+        String type = sources.relativize(file).toString().replace(".java", "").replaceAll("[/\\\\]", ".");
         METHOD.matcher(Files.readString(file)).results().forEach(method -> methods.add(type + "::" + method.group(1)));
       }
     }
