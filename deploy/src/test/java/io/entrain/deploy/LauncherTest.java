@@ -282,6 +282,21 @@ class LauncherTest {
     assertThat(start(variables, "--version")).anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ENTRAIN_JAVA_OPTS, -Xmx1g -XX:UseAVX=2",
+    "JDK_JAVA_OPTIONS, -XX:MaxVectorSize=16",
+    "JAVA_TOOL_OPTIONS, -XX:UseSVE=0",
+    "_JAVA_OPTIONS, -XX:UseAVX=2"
+  })
+  void shouldUseNoCacheIfAnOptionChangesTheVectorLength(String variable, String options) throws IOException, InterruptedException {
+    Map<String, String> variables = new HashMap<>(withCaches());
+    variables.put("ENTRAIN_CACHE", "now");
+    assertThat(start(variables, "train", "x")).anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
+    variables.put(variable, options);
+    assertThat(start(variables, "train", "x")).contains("train").noneMatch(argument -> argument.startsWith("-XX:AOTCache="));
+  }
+
   @Test
   void shouldStartWithoutACacheIfNoneCanBeWritten() throws IOException, InterruptedException {
     assertThat(start(Map.of("XDG_CACHE_HOME", "/dev/null"), "param", "x")).contains("param")
