@@ -68,7 +68,9 @@ class DistributionIT {
         benchmarks/gpu-bundle.sh gpu.tar
         tar -xf gpu.tar
         rm -r bin lib
-        env -i PATH=/usr/bin:/bin HOME="$PWD" entrain-gpu/bin/entrain verify entrain-gpu/engine/src/test/resources/golden/ricciardi.h5
+        cd entrain-gpu
+        # A cache that is made in the background would still be written while the directory is deleted.
+        env -i PATH=/usr/bin:/bin HOME="$1" ENTRAIN_CACHE=now bin/entrain verify engine/src/test/resources/golden/ricciardi.h5
         """;
     assertThat(run("sh", "-e", "-c", script, "sh", copy.toString())).contains("PASS  ricciardi");
   }
