@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * recorded neurons permit: wider ones could not build sharp responses, and narrower ones would only be more.
  *
  * <p>A network that keeps its couplings must build all of its currents from these neurons, also the constant one that sets the mean rate of
- * each neuron. Errors in it are proportional to the rates, so they hide responses that are weak beside these. Such a network gets tonic
- * neurons, more tiles and a longer lead-in, and no random stimulus, whose effect would last into the window.
+ * each neuron. Such a network gets a longer lead-in, and no random stimulus, whose effect would last into the window. Errors in the
+ * constant current are proportional to the rates; if the responses are weak beside these, it also gets tonic neurons and more tiles.
  */
 final class EventInputs {
   private static final String WINDOW_START = "window_start";
@@ -51,6 +51,8 @@ final class EventInputs {
   /** Time constants of the plastic current before the targets begin, in which neurons have their inputs already. */
   private static final double LEAD_IN = 2;
 
+  private static final double COUPLED_LEAD_IN = 5;
+
   private static final double PENALTY_FACTOR = 0.6;
 
   /** Responses are weak if their variance is below this fraction of the mean square of the rates. */
@@ -58,13 +60,16 @@ final class EventInputs {
 
   private static final int TONIC_NEURONS = 20;
   private static final double WEAK_DENSITY_FACTOR = 2;
-  private static final double WEAK_LEAD_IN = 5;
+
+  private static final String NO_STIMULUS = """
+
+      stimulus.args.sig = 0            # no random stimulus, whose effect would last into the activity to be learned
+      """;
 
   private static final String FOR_WEAK_RESPONSES = """
 
       # The responses are weak beside the mean rates, so these must be precise.
       feedforward_rates.args.tonic = "min(%d, floor(LX/3))" # of the LX neurons, so many always fire at the peak rate
-      stimulus.args.sig = 0            # no random stimulus before the activity to be learned
       """.formatted(TONIC_NEURONS);
 
   private final RatesToLearn rates;
@@ -72,6 +77,7 @@ final class EventInputs {
   private final double decayMs;
   private final List<Event> events;
   private final ResponseWidths widths;
+  private final boolean keepsCouplings;
   private final boolean weak;
 
   /**
@@ -86,7 +92,8 @@ final class EventInputs {
     this.decayMs = decayMs;
     events = events(rates, inputs);
     ResponseSharpness sharpness = new ResponseSharpness(rates);
-    weak = coupled && inputs == Inputs.TILED && sharpness.isWeakerThan(WEAK_RESPONSES);
+    keepsCouplings = coupled && inputs == Inputs.TILED;
+    weak = keepsCouplings && sharpness.isWeakerThan(WEAK_RESPONSES);
     double widestMs = Math.rint(sharpness.widthMs(SHORTEST_MS, LONGEST_MS));
     widths = new ResponseWidths(Math.max(LEAST_WIDTH_MS, Math.rint(FIRST_WIDTH * widestMs)), widestMs);
   }
@@ -120,7 +127,7 @@ final class EventInputs {
             .collect(Collectors.joining("\n")));
     int responding = inputs == Inputs.TILED ? tiles() : Math.clamp(10L * rates.tasks(), 20, 100) * events.size();
     values.put("count", String.valueOf(responding + (weak ? TONIC_NEURONS : 0)));
-    values.put("lead", RecordedNetwork.ms(Math.rint((weak ? WEAK_LEAD_IN : LEAD_IN) * decayMs)));
+    values.put("lead", RecordedNetwork.ms(Math.rint((keepsCouplings ? COUPLED_LEAD_IN : LEAD_IN) * decayMs)));
     values.put("responses", inputs.name().toLowerCase(Locale.ROOT));
     values.put("narrowest", RecordedNetwork.ms(widths.narrowestMs()));
     values.put("widest", RecordedNetwork.ms(widths.widestMs()));
@@ -134,7 +141,7 @@ final class EventInputs {
   }
 
   private String text(Map<String, String> values) {
-    return ConfigTemplate.EVENTS.text(values) + (weak ? FOR_WEAK_RESPONSES : "");
+    return ConfigTemplate.EVENTS.text(values) + (keepsCouplings ? NO_STIMULUS : "") + (weak ? FOR_WEAK_RESPONSES : "");
   }
 
   /** The number of neurons with tiled responses: in proportion to the number of widths in the longest intervals between events. */

@@ -99,8 +99,16 @@ class RecordedNetworkTest {
   void shouldAddTonicInputsOnlyForWeakResponsesWithCouplings() {
     ExperimentConfig weak = config(parametersOfSine(2, true));
     assertThat(weak.generators().feedForwardRates().integer("tonic")).isEqualTo(20);
-    assertThat(weak.generators().stimulus().number("sig")).isZero();
-    assertThat(parametersOfSine(9, true) + parametersOfSine(2, false)).doesNotContain("tonic", "stimulus.args");
+    assertThat(parametersOfSine(9, true) + parametersOfSine(2, false)).doesNotContain("tonic");
+  }
+
+  @Test
+  void shouldLetANetworkWithCouplingsSettleBeforeTheWindow() {
+    assertThat(List.of(parametersOfSine(2, true), parametersOfSine(9, true))).allSatisfy(parameters -> {
+      assertThat(config(parameters).generators().stimulus().number("sig")).isZero();
+      assertThat(parameters).contains("lead_in = \"min(stim_off, 200 ms)\"");
+    });
+    assertThat(config(parametersOfSine(9, false)).generators().stimulus().number("sig")).isPositive();
   }
 
   @Test
