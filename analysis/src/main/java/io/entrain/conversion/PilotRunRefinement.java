@@ -109,7 +109,8 @@ public final class PilotRunRefinement implements TargetRefinement {
     SynapseTable estimated = draft.model().plasticSynapses();
     if (couplings == null || draft.model().changePenalty() == null
         || (first.correctable() <= MIN_CORRECTABLE && couplings.suffices(first))) {
-      return new Refined(corrected(targets, targetHz, first, transfers), estimated);
+      List<float[]> excessHz = withWholeBias(first.excessHz(), targetHz, draft.undisturbed().tasks().size());
+      return new Refined(corrected(targets, targetHz, excessHz, transfers), estimated);
     }
     // Where couplings amplify errors, these also change with further training, so a short run would mislead.
     complete = true;
@@ -119,7 +120,7 @@ public final class PilotRunRefinement implements TargetRefinement {
     Pilot best = couplings.choose(loops > MAX_LOOPS ? pilot.apply(1) : first, pilot);
     Experiment chosen = weakened.apply(best.strength());
     List<NeuronTable> refined = correctRepeatedly(
-        targets, best, MAX_ROUNDS, (tables, last) -> corrected(tables, targetHz, last, transfers),
+        targets, best, MAX_ROUNDS, (tables, last) -> corrected(tables, targetHz, last.excessHz(), transfers),
         (tables, round) -> run(withTargets(chosen, tables), best.strength(), plan.apply(round), targetHz, threads, progress));
     return new Refined(refined, chosen.model().plasticSynapses());
   }
@@ -146,6 +147,37 @@ public final class PilotRunRefinement implements TargetRefinement {
     return corrected;
   }
 
+  /**
+   * Enlarges an excess, so that one step removes all of its bias: the fraction by which the population fires too much. The step is small
+   * because the excess of a single neuron is noisy, but the bias is known from all of them.
+   *
+   * @param undisturbed the number of tasks, the first ones, in which the bias is measured
+   */
+  static List<float[]> withWholeBias(List<float[]> excessHz, List<float[]> targetHz, int undisturbed) {
+    double bias = bias(excessHz, targetHz.subList(0, undisturbed));
+    return IntStream.range(0, excessHz.size()).mapToObj(task -> {
+      float[] enlarged = excessHz.get(task).clone();
+      for (int i = 0; i < enlarged.length; i++) {
+        enlarged[i] += (float) ((1 / STEP_SIZE - 1) * bias * targetHz.get(task)[i]);
+      }
+      return enlarged;
+    }).toList();
+  }
+
+  /** A rate of 0 stands for a missing target, so its excess does not count. */
+  private static double bias(List<float[]> excessHz, List<float[]> targetHz) {
+    double excess = 0;
+    double wanted = 0;
+    for (int task = 0; task < targetHz.size(); task++) {
+      float[] rates = targetHz.get(task);
+      for (int i = 0; i < rates.length; i++) {
+        excess += rates[i] > 0 ? excessHz.get(task)[i] : 0;
+        wanted += rates[i];
+      }
+    }
+    return wanted > 0 ? excess / wanted : 0;
+  }
+
   private static Experiment withTargets(Experiment draft, List<NeuronTable> targets) {
     return new Experiment(draft.config(), draft.model(), IntStream.range(0, targets.size()).mapToObj(task -> {
       TaskTables tables = draft.tasks().get(task);
@@ -154,9 +186,9 @@ public final class PilotRunRefinement implements TargetRefinement {
   }
 
   private static List<NeuronTable> corrected(
-      List<NeuronTable> targets, List<float[]> targetHz, Pilot pilot, RicciardiTransfer[] transfers) {
+      List<NeuronTable> targets, List<float[]> targetHz, List<float[]> excessHz, RicciardiTransfer[] transfers) {
     return IntStream.range(0, targets.size())
-        .mapToObj(task -> refined(targets.get(task), targetHz.get(task), pilot.excessHz().get(task), transfers)).toList();
+        .mapToObj(task -> refined(targets.get(task), targetHz.get(task), excessHz.get(task), transfers)).toList();
   }
 
   private Pilot run(Experiment draft, double strength, PilotRun.Plan plan, List<float[]> targetHz, int threads, ProgressListener progress) {

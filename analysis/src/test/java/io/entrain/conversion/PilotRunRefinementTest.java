@@ -27,6 +27,15 @@ class PilotRunRefinementTest {
     assertThat(PilotRunRefinement.unexplained(new SpikeTrains(1, 1000, trials), List.of(targetHz), 20)).isCloseTo(6.25, within(0.01));
   }
 
+  /** The first task has a bias of 10 %, and a neuron without a target. The second has a stimulation. */
+  @Test
+  void shouldDoubleOnlyTheBiasOfThePopulationForTheHalfStep() {
+    List<float[]> targetHz = List.of(new float[] {10, 30, 0}, new float[] {20, 5, 0});
+    List<float[]> excessHz = List.of(new float[] {3, 1, 50}, new float[] {-8, 0, 0});
+    assertThat(PilotRunRefinement.withWholeBias(excessHz, targetHz, 1))
+        .containsExactly(new float[] {4, 4, 50}, new float[] {-6, 0.5f, 0});
+  }
+
   /** Each case lists the correctable errors of successive pilot runs, and how many corrections are kept. */
   @ParameterizedTest
   @CsvSource({"0.02, 1", "0.1 0.02, 2", "0.4 0.3 0.2 0.1, 4", "0.1 0.2, 0", "0.2 0.1 0.16, 1", "0.04 0.05 0.02, 3"})
