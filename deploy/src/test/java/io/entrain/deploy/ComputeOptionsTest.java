@@ -33,7 +33,7 @@ class ComputeOptionsTest {
 
     assertThat(options).isNotEmpty();
     for (MatchResult option : options) {
-      Pattern named = Pattern.compile(option.group(1).replace("*", ".*"));
+      Pattern named = Pattern.compile(option.group(1).replace(".Double", ".Float").replace("*", ".*")); // twins are generated
       assertThat(methods.stream().anyMatch(named.asMatchPredicate())).as("a method %s exists", option.group(1)).isTrue();
     }
   }
