@@ -192,19 +192,30 @@ class FloatPartition implements Partition, RangeView {
     return counts;
   }
 
+  /** Each current has a loop of its own, because the compiler does not vectorise a loop that contains a switch. */
   @Override
   public final void copyCurrents(SynapticCurrent current, double[] out) {
     float[] ue = currents.ue;
     float[] ui = currents.ui;
     float[] up = currents.up;
-    for (int i = 0; i < range().size(); i++) {
-      int at = BEGIN + i;
-      out[i] =
-          switch (current) {
-            case TOTAL -> ((ue[at] + ui[at]) + currents.noise[at]) + up[at];
-            case PLASTIC -> up[at];
-            case BALANCED -> ue[at] + ui[at];
-          };
+    float[] ofNoise = currents.noise;
+    int size = range().size();
+    switch (current) {
+      case TOTAL -> {
+        for (int i = 0; i < size; i++) {
+          out[i] = ((ue[BEGIN + i] + ui[BEGIN + i]) + ofNoise[BEGIN + i]) + up[BEGIN + i];
+        }
+      }
+      case PLASTIC -> {
+        for (int i = 0; i < size; i++) {
+          out[i] = up[BEGIN + i];
+        }
+      }
+      case BALANCED -> {
+        for (int i = 0; i < size; i++) {
+          out[i] = ue[BEGIN + i] + ui[BEGIN + i];
+        }
+      }
     }
   }
 
