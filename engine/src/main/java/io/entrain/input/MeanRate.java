@@ -19,6 +19,7 @@ public final class MeanRate {
 
   private static final double HIGHEST = 6;
   private static final int INTERVALS = 10_000;
+  private static final double LAST_PLACE = INTERVALS - 1e-9;
   private static final double TOLERANCE = 1e-6;
 
   private final PopulationConfig population;
@@ -47,11 +48,7 @@ public final class MeanRate {
     double high = HIGHEST;
     while (high - low > TOLERANCE) {
       double shift = (low + high) / 2;
-      double sum = 0;
-      for (double row : rows) {
-        sum += rate(row + external - shift);
-      }
-      if (sum > wanted * rows.length) {
+      if (sumOfRates(rows, external, shift) > wanted * rows.length) {
         low = shift;
       } else {
         high = shift;
@@ -62,9 +59,20 @@ public final class MeanRate {
     }
   }
 
+  private double sumOfRates(double[] rows, double external, double shift) {
+    double sum = 0;
+    for (double row : rows) {
+      sum += rate(row + external - shift);
+    }
+    return sum;
+  }
+
   /** The tabulated rate, with linear interpolation. */
   private double rate(double current) {
-    double place = Math.clamp((current - LOWEST) * INTERVALS / (HIGHEST - LOWEST), 0, INTERVALS - 1e-9);
+    double place = (current - LOWEST) * INTERVALS / (HIGHEST - LOWEST);
+    if (place < 0 || place > LAST_PLACE) { // this is rare, and much cheaper to test than to clamp
+      place = Math.clamp(place, 0, LAST_PLACE);
+    }
     int below = (int) place;
     return rates[below] + (place - below) * (rates[below + 1] - rates[below]);
   }
