@@ -7,6 +7,7 @@ import io.entrain.network.SynapseTable;
 import io.entrain.random.NormalField;
 import io.entrain.random.RandomStream;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +67,8 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
 
   /** The digest of a table; {@code firstRow} is the number of rows of earlier tasks. */
   public static long of(long firstRow, NeuronTable table) {
-    long sum = 0;
-    for (int row = 0; row < table.rows().length; row++) {
-      sum += ofRow(firstRow + row, table.neurons().from(), table.rows()[row]);
-    }
-    return sum;
+    return IntStream.range(0, table.rows().length).parallel()
+        .mapToLong(row -> ofRow(firstRow + row, table.neurons().from(), table.rows()[row])).sum();
   }
 
   /**
@@ -102,16 +100,17 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
   }
 
   private static long ofStatic(SynapseTable table) {
-    NeuronRange rows = table.rows();
+    return IntStream.range(table.rows().from(), table.rows().to()).parallel().mapToLong(neuron -> ofStatic(table, neuron)).sum();
+  }
+
+  private static long ofStatic(SynapseTable table, int presynaptic) {
+    RealArray weights = table.weights();
+    int[] partners = table.partners();
+    int end = table.end(presynaptic);
     long sum = 0;
-    for (int presynaptic = rows.from(); presynaptic < rows.to(); presynaptic++) {
-      for (int synapse = table.begin(presynaptic); synapse < table.end(presynaptic); synapse++) {
-        long bits = switch (table.weights()) {
-          case RealArray.Float32(float[] singles) -> bits(singles[synapse]);
-          case RealArray.Float64(double[] doubles) -> bits(doubles[synapse]);
-        };
-        sum += hash((long) presynaptic << Integer.SIZE | table.partners()[synapse], bits);
-      }
+    for (int synapse = table.begin(presynaptic); synapse < end; synapse++) {
+      long bits = weights instanceof RealArray.Float32(float[] singles) ? bits(singles[synapse]) : bits(weights.get(synapse));
+      sum += hash((long) presynaptic << Integer.SIZE | partners[synapse], bits);
     }
     return sum;
   }
