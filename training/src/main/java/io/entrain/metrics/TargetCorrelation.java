@@ -1,5 +1,6 @@
 package io.entrain.metrics;
 
+import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 
@@ -24,14 +25,18 @@ public final class TargetCorrelation {
     for (int first = 0; first < range.size(); first += BLOCK) {
       int count = Math.min(BLOCK, range.size() - first);
       for (int row = 0; row < rows; row++) {
-        for (int i = 0; i < count; i++) {
-          x[i][row] = averages[row][first + i];
-          y[i][row] = targets.get(row, range.from() + first + i);
-        }
+        copyRow(new RealArray.Float64(averages[row]), first, count, x, row);
+        copyRow(targets.rows()[row], targets.column(range.from() + first), count, y, row);
       }
       for (int i = 0; i < count; i++) {
         correlations[range.from() + first + i] = of(x[i], y[i]);
       }
+    }
+  }
+
+  private static void copyRow(RealArray values, int first, int count, double[][] series, int row) {
+    for (int i = 0; i < count; i++) {
+      series[i][row] = values.get(first + i);
     }
   }
 

@@ -103,10 +103,7 @@ public record TestCorrelations(
       TargetCorrelation.ofRange(averages, targets, range, ofTrial);
       double[] squaresOfTrial = new double[range.size()];
       for (int row = 0; row < averages.length; row++) {
-        for (int i = 0; i < range.size(); i++) {
-          double error = averages[row][i] - targets.get(row, range.from() + i);
-          squaresOfTrial[i] += error * error;
-        }
+        addSquaredErrors(row, averages[row], range, squaresOfTrial);
       }
       synchronized (this) {
         for (int neuron = range.from(); neuron < range.to(); neuron++) {
@@ -118,10 +115,21 @@ public record TestCorrelations(
           added[neuron]++;
         }
         for (int row = 0; row < currents.length; row++) {
-          for (int i = 0; i < range.size(); i++) {
-            currents[row][range.from() + i] += Math.round(Math.scalb(averages[row][i], shift));
-          }
+          addCurrents(row, averages[row], range);
         }
+      }
+    }
+
+    private void addSquaredErrors(int row, double[] averages, NeuronRange range, double[] sums) {
+      for (int i = 0; i < range.size(); i++) {
+        double error = averages[i] - targets.get(row, range.from() + i);
+        sums[i] += error * error;
+      }
+    }
+
+    private void addCurrents(int row, double[] averages, NeuronRange range) {
+      for (int i = 0; i < range.size(); i++) {
+        currents[row][range.from() + i] += Math.round(Math.scalb(averages[i], shift));
       }
     }
 
