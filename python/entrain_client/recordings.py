@@ -241,7 +241,7 @@ def fit(
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    noise-corrected R² 90.3 % (baseline 91.9 %)
+    noise-corrected R² 90.6 % (baseline 91.9 %)
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
