@@ -192,7 +192,7 @@ class FloatPartition implements Partition, RangeView {
     return counts;
   }
 
-  /** Each current has a loop of its own, because the compiler does not vectorise a loop that contains a switch. */
+  /** The switch is outside the loops, so that the JIT compiler can vectorise them. */
   @Override
   public final void copyCurrents(SynapticCurrent current, double[] out) {
     float[] ue = currents.ue;
