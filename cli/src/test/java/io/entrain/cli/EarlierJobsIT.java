@@ -3,6 +3,7 @@ package io.entrain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Continues fits, a sweep and trainings that commit 3b7f51d1 stored, with the commands that began them. The recordings are synthetic. Each
- * file NAME.expected has loop, task and digest of the next three loops, as that commit computed them.
+ * Continues fits, a sweep and trainings that the commits 3b7f51d1 and b5276534 stored, with the commands that began them. The recordings
+ * are synthetic. Each file NAME.expected has what that commit computed; for a directory, these are loop, task and digest of the next three
+ * loops.
  */
 class EarlierJobsIT {
   @TempDir
@@ -31,7 +33,7 @@ class EarlierJobsIT {
     for (String directory : directories) {
       loops.addAll(StoredRelease.lastLoops(stored.resolve(directory), 3));
     }
-    assertThat(loops).isEqualTo(Files.readAllLines(stored.resolve(name + ".expected")));
+    assertThat(loops).isEqualTo(expected(stored, name));
   }
 
   /** {@code plain}: two tasks with noise; {@code rows}: {@code PCompute = rows} with a synaptic delay. */
@@ -71,5 +73,61 @@ class EarlierJobsIT {
     assertLastLoops("stimulated", "stimulated");
     CommandRun.succeed("test", network, "-n", 4, "-t", 1, "--no-plot", "--spikes", "all");
     assertThat(CommandRun.succeed("compare", network, stored.resolve("stimulated.h5"), "--fold", 1)).contains("B (not learned)");
+  }
+
+  /**
+   * Unpacks a fit of b5276534 with couplings, six loops and a perturbation, and returns its directory. Its provenance names the held-out
+   * fold 2 and the recording, in which one unit was not observed all the time. Its figures and the files {@code test*} were removed.
+   */
+  private static Path fitWithProvenance(Path folder) throws IOException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/b5276534.zip"), folder);
+    return folder.resolve("fitted");
+  }
+
+  private static List<String> expected(Path folder, String name) throws IOException {
+    return Files.readAllLines(folder.resolve(name + ".expected"));
+  }
+
+  @Test
+  void shouldReportTheStoredPerturbation(@TempDir Path folder) throws IOException {
+    Path network = fitWithProvenance(folder);
+    CommandRun.succeed("report", network);
+    assertThat(network.resolve("report.html")).content(StandardCharsets.UTF_8).contains("shared input would look the same");
+  }
+
+  /** The scores need the observed time and the held-out fold. Only the first nine columns are compared, because more may be appended. */
+  @Test
+  void shouldGiveTheSameScores(@TempDir Path folder) throws IOException {
+    Path network = fitWithProvenance(folder);
+    Path scores = network.resolve("comparison-variance.csv");
+    Files.delete(scores);
+    CommandRun.succeed("compare", network, folder.resolve("session.h5"), "--format", "svg");
+    assertThat(Files.readAllLines(scores)).map(row -> String.join(",", List.of(row.split(",", -1)).subList(0, 9)))
+        .isEqualTo(expected(folder, "scores"));
+  }
+
+  /** The verdicts need the recording, which only the provenance names. */
+  @Test
+  void shouldGiveTheSameVerdicts(@TempDir Path folder) throws IOException {
+    Path network = fitWithProvenance(folder);
+    String neurons = "area == \"A\" && type == \"exc\"";
+    String table =
+        CommandRun.succeed("perturb", network, "--silence", neurons, "--from", "0.1s", "--to", "0.3s", "-n", 4, "-t", 1, "--no-plot");
+    assertThat(table.lines().filter(line -> line.matches("[AB] \\(.*")).map(line -> line.replaceAll(" +", " ")))
+        .containsExactlyElementsOf(expected(folder, "verdicts"));
+  }
+
+  @Test
+  void shouldTrainOnWithTheSameDigests(@TempDir Path folder) throws IOException {
+    Path network = fitWithProvenance(folder);
+    CommandRun.succeed("train", network, "-n", 3, "-t", 1, "-r", "latest");
+    assertThat(StoredRelease.lastLoops(network, 3)).isEqualTo(expected(folder, "fitted"));
+  }
+
+  @Test
+  void shouldContinueTheFitWithTheSameDigests(@TempDir Path folder) throws IOException {
+    Path network = fitWithProvenance(folder);
+    CommandRun.succeed("fit", network, folder.resolve("session.h5"), "-n", 9, "-t", 1);
+    assertThat(StoredRelease.lastLoops(network, 3)).isEqualTo(expected(folder, "fitted"));
   }
 }

@@ -11,6 +11,7 @@ import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
 import io.entrain.provenance.Release;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,13 +21,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recordings and clusters that earlier releases stored. {@code EarlierReleasesIT} in {@code experiment} continues data directories. */
+/** Recordings and clusters that earlier releases stored. {@code EarlierReleasesIT} in {@code training} continues data directories. */
 class EarlierReleaseIT {
   private static final int MINUTES = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +44,7 @@ class EarlierReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9c1aea20", "3b7f51d1"})
+  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534"})
   void shouldLearnAConvertedRecordingAndCompareWithIt(String release) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-recorded.zip"), directory);
     Path recording = directory.resolve("recording.h5");
@@ -54,7 +56,7 @@ class EarlierReleaseIT {
 
   /** The same network gives the same numbers under the same names. If a wrong result is corrected, change it in the file. */
   @ParameterizedTest
-  @CsvSource({"9c1aea20, train", "9c1aea20, test", "3b7f51d1, train", "3b7f51d1, test"})
+  @CsvSource({"9c1aea20, train", "9c1aea20, test", "3b7f51d1, train", "3b7f51d1, test", "b5276534, train", "b5276534, test"})
   void shouldPrintTheSameResults(String release, String command) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-validated.zip"), directory);
     CommandRun run =
@@ -94,12 +96,7 @@ class EarlierReleaseIT {
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     StoredRelease.unpack(archive, directory);
     Path token = directory.resolve("token");
-    Map<String, Object> settings =
-        Map.of(
-            "root", directory.toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
-    EntrainNode node =
-        EntrainNode.start(
-            ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
+    EntrainNode node = startNode(directory, token);
     try {
       String address = node.started().get(MINUTES, TimeUnit.MINUTES).membership().api();
       for (String expected : Files.readAllLines(directory.resolve("expected.csv"))) {
@@ -111,5 +108,47 @@ class EarlierReleaseIT {
       node.leave();
       node.awaitEnd();
     }
+  }
+
+  /**
+   * All runs belong to "owner". In {@code tested}, a training and a test job have ended. In {@code half}, the node was killed at loop 23 of
+   * 100, and a test job waits for that training.
+   */
+  @Test
+  void shouldCompleteTheJobsOfAKilledClusterForTheirOwner() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/b5276534.zip"), directory);
+    Path root = directory.resolve("runs");
+    Path token = directory.resolve("token");
+    Path fetched = directory.resolve("fetched");
+    EntrainNode node = startNode(root, token);
+    try {
+      String address = node.started().get(MINUTES, TimeUnit.MINUTES).membership().api();
+      for (JsonNode run : runs(address, token)) {
+        succeed("watch", run.path("id").asText(), "--address", address, "--token", token);
+      }
+      assertThat(runs(address, token)).hasSize(4).allSatisfy(run -> {
+        assertThat(run.path("state").asText()).isEqualTo("completed");
+        assertThat(run.path("owner").asText()).isEqualTo("owner");
+      });
+      succeed("fetch", "tested", "--to", fetched, "--address", address, "--token", token);
+    } finally {
+      node.leave();
+      node.awaitEnd();
+    }
+    assertThat(StoredRelease.lastLoops(root.resolve("half"), 3)).isEqualTo(Files.readAllLines(directory.resolve("half.expected")));
+    assertThat(root.resolve("half/events.jsonl")).content(StandardCharsets.UTF_8).contains("network of loop 100");
+    assertThat(fetched.resolve("test.h5")).hasSameBinaryContentAs(root.resolve("tested/test.h5"));
+    succeed("report", fetched);
+  }
+
+  private static EntrainNode startNode(Path root, Path token) {
+    Map<String, Object> settings =
+        Map.of("root", root.toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
+    return EntrainNode.start(
+        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, new SubmittedJobs(), _ -> {});
+  }
+
+  private static JsonNode runs(String address, Path token) throws IOException {
+    return JSON.readTree(succeed("list", "--address", address, "--token", token, "--output", "json")).path("runs");
   }
 }
