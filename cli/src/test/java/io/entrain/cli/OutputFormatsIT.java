@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OutputFormatsIT {
   private static final Path LISTING = Path.of("src/test/resources/interfaces/output.txt");
+  private static final Path ORIGINAL = Path.of("../analysis/src/test/resources/trainspikingnet/release-exact");
 
   @TempDir
   Path recorded;
@@ -24,8 +25,11 @@ class OutputFormatsIT {
   @TempDir
   Path shared;
 
+  @TempDir
+  Path stored;
+
   /** Eight trials of two kinds, in which twelve neurons of two areas fire six times. */
-  private Path convertedRecording() throws IOException {
+  private Path convertedRecording(OutputFormats now) throws IOException {
     StringBuilder spikes = new StringBuilder("spike_time,unit,area\n");
     StringBuilder trials = new StringBuilder("start_time,stop_time,side\n");
     for (int trial = 0; trial < 8; trial++) {
@@ -38,16 +42,31 @@ class OutputFormatsIT {
       }
     }
     Path converted = shared.resolve("recording.h5");
-    succeed(
-        "convert", Files.writeString(recorded.resolve("spikes.csv"), spikes), converted, "--trials",
-        Files.writeString(recorded.resolve("trials.csv"), trials), "--window", "0s:400ms", "--by", "side", "--folds", 2);
+    now.addJson(
+        "convert", succeed(
+            "convert", Files.writeString(recorded.resolve("spikes.csv"), spikes), converted, "--trials",
+            Files.writeString(recorded.resolve("trials.csv"), trials), "--window", "0s:400ms", "--by", "side", "--folds", 2, "--output",
+            "json"));
+    now.addJson("inspect", succeed("inspect", converted, "--output", "json"));
     return converted;
+  }
+
+  /** Continues a stored fit, because the warnings and verdicts of a new one change whenever {@code fit} learns something else. */
+  private void addFit(OutputFormats now) throws IOException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/b5276534.zip"), stored);
+    Path network = stored.resolve("fitted");
+    Path recording = stored.resolve("session.h5");
+    now.addJson("fit", succeed("fit", network, recording, "-n", 7, "--output", "json"));
+    now.addJson("compare", succeed("compare", network, recording, "--output", "json"));
+    now.addJson("perturb", succeed("perturb", network, "--silence", "neuron <= 8", "-n", 4, "--no-plot", "--output", "json"));
+    now.addJson("report", succeed("report", network, "--output", "json"));
+    now.addJson("provenance", Files.readString(network.resolve("provenance.json")).replaceAll("\\R", ""));
   }
 
   @Test
   void shouldKeepAllFieldsColumnsAndDatasets() throws IOException {
     OutputFormats now = new OutputFormats();
-    Path recording = convertedRecording();
+    Path recording = convertedRecording(now);
     Path data = shared.resolve("data");
     now.addJson(
         "init",
@@ -67,8 +86,10 @@ class OutputFormatsIT {
     now.addParameters(succeed("param", data, "--output", "json"));
     now.addJson("plan", succeed("plan", data, "--output", "json"));
     now.addJson("devices", succeed("devices", "--output", "json"));
-    succeed("sweep", small, "--seeds", 2, "-n", 1, "--ntrials", 2);
+    now.addJson("sweep", succeed("sweep", small, "--seeds", 2, "-n", 1, "--ntrials", 2, "--output", "json"));
+    now.addJson("import", succeed("import", ORIGINAL, recorded.resolve("imported"), "-r", 2, "--output", "json"));
     now.addFiles(shared);
+    addFit(now);
 
     if (System.getProperty("interfaces.renew") != null) {
       Files.write(LISTING, now.lines());
