@@ -21,7 +21,7 @@ from .results import PerturbationResults, TestResults
 from .synapses import Synapses
 from .training import Training
 
-__version__ = "0.4.0"
+__version__ = "0.5.0"
 
 __all__ = [
     "Cluster", "Comparison", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults", "Prediction", "Record",
