@@ -62,11 +62,15 @@ public record VarianceShare(
 
   /** Whether the network clearly explains much less of held-out trials than the mean of the fitted ones does. */
   public boolean isPoor() {
-    return isPoor(explained.error());
+    return isPoor(0);
   }
 
-  /** The same if the explained share is known to be this uncertain. */
-  public boolean isPoor(double error) {
+  /**
+   * The same if the explained share differs this much between folds. A few neurons that fire far too much make the error of the network as
+   * large as its loss, so that error counts only up to the error of the baseline.
+   */
+  public boolean isPoor(double spread) {
+    double error = Math.max(spread, Math.min(explained.error(), explainedByMean.error()));
     return hasSignal() && explained.value() + error < MIN_OF_BASELINE * explainedByMean.value();
   }
 

@@ -20,13 +20,15 @@ const Verdicts = () => {
     return null;
   }
   const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
-  const others = fit.warnings.filter(warning => warning !== doubt && warning.kind !== "run");
+  const failure = fit.warnings.find(warning => warning.kind === "failed_fit");
+  const others = fit.warnings.filter(warning => warning !== doubt && warning !== failure && warning.kind !== "run");
   const score = fit.single_trials;
   return html`<section id="verdicts">
     ${fit.verdict && html`<p>${withFlags(fit.verdict.text)}</p>`}
+    ${failure && html`<p class="problem">${failure.message}</p>`}
     ${doubt ? html`<p class="problem"><strong>Connectivity check: ${score ? "failed" : "not possible"}.</strong>${" "}
       ${withFlags(doubt.message)}</p>`
-    : score && html`<p><strong>Connectivity check: passed.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
+    : score && !failure && html`<p><strong>Connectivity check: passed.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
       ${" "}(shuffle control ${fixed(score.chance, 3)}). Shared input from unrecorded neurons can also produce this result.</p>`}
     ${others.map(warning => html`<p class="soft">Note: ${withFlags(warning.message)}</p>`)}</section>`;
 };

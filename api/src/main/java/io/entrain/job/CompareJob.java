@@ -7,6 +7,7 @@ import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.LearnedRates;
 import io.entrain.comparison.MeanOfOtherTrials;
+import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
@@ -19,6 +20,7 @@ import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.SafeText;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
@@ -52,6 +54,8 @@ public final class CompareJob {
 
   /** Below this ratio of their Fano factors, trials of the network vary much less than recorded ones. */
   private static final double MIN_FANO_RATIO = 0.75;
+
+  private static final int MAX_NAMES = 5;
 
   /**
    * What to compare.
@@ -138,6 +142,7 @@ public final class CompareJob {
         unverified ? "PSTH of the other folds" : "PSTH of the training trials",
         StimulationEffect.of(allModel, allRecorded, fold, stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
+    wrongRates(MeanRates.of(model, recorded, binMs)).ifPresent(reporter::warn);
     int loop = testedLoop(spikes);
     int heldOutFold = heldOut ? fold : 0;
     Optional<SingleTrialScore> singleTrials =
@@ -234,6 +239,17 @@ public final class CompareJob {
           areaShares.stream().skip(fold == 0 ? 0 : areaShares.size() / 2).map(naming).toList().reversed(),
           InputBalance.mean(InputBalance.read(file), model.neurons()), neurons, stimulations, baselineName);
     }
+  }
+
+  /** Names the neurons whose mean rate is far off. */
+  static Optional<Warning> wrongRates(MeanRates rates) {
+    List<Integer> neurons = rates.farOff();
+    String names = SafeText.list(
+        neurons, MAX_NAMES,
+        i -> String.format(Locale.ROOT, "neuron %d (%.1f Hz instead of %.1f)", i + 1, rates.modelHz()[i], rates.recordedHz()[i]));
+    String message = "In %d of the %d neurons, the mean rate differs from the recorded one by more than a factor of %d: %s"
+        .formatted(neurons.size(), rates.modelHz().length, MeanRates.MIN_RATIO, names);
+    return neurons.isEmpty() ? Optional.empty() : Optional.of(new Warning(Warning.Kind.WRONG_RATES, message));
   }
 
   /** Warns if trials of the network vary much less than recorded ones. */

@@ -232,6 +232,11 @@ public final class FitJob {
             new CompareJob.Request(request.directory(), request.recording(), CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
             couplings);
     reporter.report(comparison);
+    if (comparison.results().score().isPoor()) {
+      reporter.warn(
+          Warning.Kind.FAILED_FIT,
+          "This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
+    }
     return Optional.of(comparison);
   }
 }

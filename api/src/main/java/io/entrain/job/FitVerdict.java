@@ -2,17 +2,16 @@ package io.entrain.job;
 
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.NeuronVariances;
+import io.entrain.comparison.Outliers;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.files.SafeText;
 import io.entrain.metrics.RecordedTrials;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * What limits the result of a fit, and what to do about it: a decision without side effects.
@@ -87,7 +86,8 @@ public record FitVerdict(Limit limit, String text) {
     }
     double error = uncertainty(score, comparison);
     // The error of a fit that has failed is large, too, but more trials would not help it.
-    if (!score.explainedByMean().isKnown() || !score.isPoor(error) && (!score.explained().isKnown() || error > MAX_ERROR)) {
+    boolean failed = score.isPoor(Double.isNaN(comparison.spread()) ? 0 : comparison.spread());
+    if (!score.explainedByMean().isKnown() || !failed && (!score.explained().isKnown() || error > MAX_ERROR)) {
       String why = score.explained().isKnown() && error > MAX_ERROR && error < 1
           ? String.format(
               Locale.ROOT, "with others held out, it could as well explain %.0f or %.0f %%", 100 * (score.explained().value() - error),
@@ -106,7 +106,7 @@ public record FitVerdict(Limit limit, String text) {
       VarianceShare score, Comparison comparison, Optional<RecordedTrials> trials, Inputs inputs, boolean coupled) {
     String mean = String.format(Locale.ROOT, "the PSTH baseline explains %.0f %%", 100 * score.explainedByMean().value());
     Share missing = comparison.variances().missing();
-    boolean fallsShort = missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error());
+    boolean fallsShort = score.isPoor() || missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error());
     if (inputs == Inputs.CUES && fallsShort) {
       return new FitVerdict(
           Limit.INPUTS,
@@ -148,14 +148,7 @@ public record FitVerdict(Limit limit, String text) {
   private static List<Integer> worst(NeuronVariances variances) {
     double[] missing = new double[variances.byMean().length];
     Arrays.setAll(missing, neuron -> variances.byMean()[neuron] - variances.byNetwork()[neuron]);
-    List<Integer> order =
-        IntStream.range(0, missing.length).boxed().sorted(Comparator.comparingDouble(neuron -> -missing[neuron])).toList();
-    double left = RESIDUAL_FRACTION * Arrays.stream(missing).sum();
-    int count = 0;
-    while (count < order.size() && left > 0) {
-      left -= missing[order.get(count++)];
-    }
-    return order.subList(0, count);
+    return Outliers.largestParts(missing, RESIDUAL_FRACTION);
   }
 
   private static String names(List<Integer> neurons) {

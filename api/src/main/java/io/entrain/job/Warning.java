@@ -32,7 +32,11 @@ public record Warning(Kind kind, String message) {
     /** The recording does not support a predicted effect; its verdict has the reason. */
     DOUBTED_EFFECT,
     /** The inputs tell the network its condition all the time, so its recovery from a perturbation says nothing about memory. */
-    BUILT_IN_RECOVERY
+    BUILT_IN_RECOVERY,
+    /** The mean rates of some neurons in the network are far off their recorded ones. */
+    WRONG_RATES,
+    /** The network explains much less of the held-out responses than their PSTH baseline. */
+    FAILED_FIT
   }
 
   public Warning {

@@ -3,6 +3,7 @@ package io.entrain.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.comparison.Comparison;
+import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.NeuronVariances;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.VarianceShare;
@@ -134,6 +135,24 @@ class FitVerdictTest {
         statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1)), 0);
     assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54");
     assertThat(CompareJob.variability(comparison(all(1), 1, 0))).isEmpty();
+  }
+
+  @Test
+  void shouldNameNeuronsWhoseRateIsFarOff() {
+    assertThat(CompareJob.wrongRates(new MeanRates(new double[] {5, 28.93}, new double[] {6, 0.2})).orElseThrow().message())
+        .contains("1 of the 2 neurons", "neuron 2 (28.9 Hz instead of 0.2)");
+    assertThat(CompareJob.wrongRates(new MeanRates(all(5), all(6)))).isEmpty();
+  }
+
+  /** One neuron causes the whole loss, so the error over neurons is as large as the loss. */
+  @Test
+  void shouldNotTakeARunawayNeuronForALackOfTrials() {
+    double[] byNetwork = all(0.9);
+    byNetwork[6] = -400;
+    VarianceShare failed = judged(new Share(0.5, 0.02), new Share(-3.1, 4), 0.9);
+    assertThat(failed.isPoor()).isTrue();
+    assertThat(FitVerdict.of(failed, comparison(byNetwork, 0.9, 0.1), true, TRIALS, Inputs.TILED, true, Optional.empty()).limit())
+        .isEqualTo(Limit.COUPLINGS);
   }
 
   @Test

@@ -73,7 +73,7 @@ final class FitOutput extends TrainOutput {
     try (FitOutput console = new FitOutput(screen, command, request.directory(), format)) {
       FitJob.Result result = FitJob.run(request, contexts.of(console));
       console.print(result);
-      result.evaluation().ifPresent(console::printNextStep);
+      result.evaluation().ifPresent(evaluation -> console.printNextStep(evaluation, result.warnings()));
       return result.evaluation().isPresent();
     }
   }
@@ -139,11 +139,11 @@ final class FitOutput extends TrainOutput {
     super.stoppedEarly(why);
   }
 
-  /** Warnings about the connectivity wait for the summary. */
+  /** Warnings about the connectivity and the score wait for the summary. */
   @Override
   void show(Warning warning) {
     switch (warning.kind()) {
-      case UNDETERMINED_WEIGHTS -> {}
+      case UNDETERMINED_WEIGHTS, WRONG_RATES, FAILED_FIT -> {}
       case COUPLINGS -> screen.detail("note: " + Screen.withFlags(warning.message()));
       default -> super.show(warning);
     }
@@ -179,11 +179,12 @@ final class FitOutput extends TrainOutput {
   }
 
   /** Names the command for the report. Suggests a perturbation, if the weights predict single trials. */
-  void printNextStep(FitJob.Evaluation evaluation) {
+  private void printNextStep(FitJob.Evaluation evaluation, List<Warning> warnings) {
     screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(directory));
     screen.line("");
-    if (evaluation.comparison().filter(compared -> compared.results().score().isPoor()).isPresent()) {
-      screen.text("This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
+    Optional<Warning> failure = FitSummary.first(warnings, Warning.Kind.FAILED_FIT);
+    if (failure.isPresent()) {
+      screen.text(failure.get().message());
     } else if (evaluation.determined() && evaluation.misaligned()) {
       screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (evaluation.determined()) {

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
@@ -58,12 +59,19 @@ final class FitSummary {
         }
       });
     });
-    Optional<Warning> doubt = warnings.stream().filter(warning -> warning.kind() == Warning.Kind.UNDETERMINED_WEIGHTS).findFirst();
-    printConnectivity(evaluation.comparison().flatMap(CompareJob.Result::singleTrials), doubt, screen);
-    if (doubt.isEmpty() && screen.isBrief()) { // otherwise these notes would repeat the doubt, or have been printed
+    first(warnings, Warning.Kind.WRONG_RATES).ifPresent(warning -> screen.text(warning.message()));
+    Optional<Warning> doubt = first(warnings, Warning.Kind.UNDETERMINED_WEIGHTS);
+    Optional<SingleTrialScore> singleTrials = evaluation.comparison().flatMap(CompareJob.Result::singleTrials);
+    printConnectivity(singleTrials, doubt, first(warnings, Warning.Kind.FAILED_FIT).isPresent(), screen);
+    // Without a score, these notes would repeat the doubt. A screen that is not brief has printed them.
+    if ((doubt.isEmpty() || singleTrials.isPresent()) && screen.isBrief()) {
       warnings.stream().filter(warning -> warning.kind() == Warning.Kind.COUPLINGS)
           .forEach(warning -> screen.text("  Note: " + Screen.withFlags(warning.message())));
     }
+  }
+
+  static Optional<Warning> first(List<Warning> warnings, Warning.Kind kind) {
+    return warnings.stream().filter(warning -> warning.kind() == kind).findFirst();
   }
 
   /** {@code heldOutFold}: from 1; 0 if no trials are known to be held out. */
@@ -77,7 +85,7 @@ final class FitSummary {
       screen.text(
           "These " + score.trialCount()
               + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
-    } else if (score.explained().isKnown()) {
+    } else if (score.explained().isKnown() || score.isPoor()) {
       String which = heldOut
           ? " in trials that it has not learned"
           : score.trials().equals("all")
@@ -91,7 +99,8 @@ final class FitSummary {
           ? "Held-out trials (%d, fold %d)".formatted(score.trialCount(), heldOutFold)
           : "Recorded trials (%d)".formatted(score.trialCount());
       TextTable table = new TextTable(trials, "noise-corrected R\u00b2 \u00b1 s.e. over neurons");
-      table.add("  Network", CompareOutput.percent(score.explained()));
+      Share explained = score.explained();
+      table.add("  Network", CompareOutput.percent(explained.isKnown() ? explained : new Share(explained.value(), Double.NaN)));
       if (score.explainedByMean().isKnown()) {
         table.add("  PSTH baseline", CompareOutput.percent(score.explainedByMean()));
       }
@@ -100,11 +109,15 @@ final class FitSummary {
     }
   }
 
-  private static void printConnectivity(Optional<SingleTrialScore> score, Optional<Warning> doubt, Screen screen) {
+  private static void printConnectivity(Optional<SingleTrialScore> score, Optional<Warning> doubt, boolean failedFit, Screen screen) {
     if (doubt.isPresent()) {
       screen.line("");
       screen.line("Connectivity check: " + (score.isPresent() ? "failed" : "not possible"));
       screen.text("  " + Screen.withFlags(doubt.get().message()));
+    } else if (score.isPresent() && failedFit) {
+      screen.line("");
+      screen.line("Connectivity check: not possible");
+      screen.line("  The weights say nothing about a network that does not reproduce the responses.");
     } else if (score.isPresent()) {
       screen.line("");
       screen.line("Connectivity check: passed");

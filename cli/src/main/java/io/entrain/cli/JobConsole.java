@@ -83,7 +83,7 @@ class JobConsole implements JobListener, AutoCloseable {
   void show(Warning warning) {
     String message = Screen.withFlags(warning.message());
     switch (warning.kind()) {
-      case NOT_COMPARED, LOW_VARIABILITY, UNDETERMINED_WEIGHTS, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
+      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, UNDETERMINED_WEIGHTS, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
       default -> screen.text("note: " + message);
     }
   }
