@@ -10,16 +10,10 @@ import io.entrain.experiment.TaskTables;
 import io.entrain.initialisation.TargetRefinement;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.training.PilotRun;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.DoubleFunction;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
  * needs. Networks with static synapses keep their targets: their noise is not known well enough to compare currents.
  *
- * <p>The pilot run also validates the {@link CouplingStrength}, with the trials that are learned. Couplings amplify what one correction
- * leaves, so it may be repeated. Each repetition has new trials, because corrections would otherwise fit their noise.
+ * <p>The pilot run also validates the couplings, with the trials that are learned. It is repeated only for a {@link CouplingFallback}.
  */
 public final class PilotRunRefinement implements TargetRefinement {
   private static final int MAX_LOOPS = 20;
@@ -39,8 +32,6 @@ public final class PilotRunRefinement implements TargetRefinement {
   private static final int TRIALS = 100;
 
   private static final int MIN_TRIALS_PER_TASK = 20;
-  /** Couplings with a high loop gain make all neurons fluctuate together, so pilot runs need so many times as many trials. */
-  private static final int TRIALS_AT_HIGH_GAIN = 4;
   private static final double STEP_SIZE = 0.5;
 
   /** Largest change of a target, in units of the threshold. */
@@ -49,44 +40,23 @@ public final class PilotRunRefinement implements TargetRefinement {
   /** Differences between lower rates do not count, Hz. */
   private static final double MIN_RATE_HZ = 0.5;
 
-  /** If a network with couplings has a larger correctable error, the corrected targets get another pilot run. */
-  private static final double MIN_CORRECTABLE = 0.03;
-
-  private static final int MAX_ROUNDS = 4;
-  /** A correction has harmed if the error has grown by this factor. Pilot runs with other trials differ by less. */
-  private static final double HARMFUL = 1.5;
-
-  /** Responses below this fraction of the mean rate are too small to choose couplings by. */
-  private static final double MIN_MODULATION = 0.2;
-
   private final double afterMs;
   private final int loops;
   private final int parallel;
-  private final @Nullable CouplingStrength couplings;
-  private volatile boolean complete;
+  private final @Nullable CouplingFallback fallback;
 
   /**
    * @param afterMs time of the rates to be learned after the centres of their rows
    * @param loops number of loops of each task that the network will be trained; the pilot run has no more
    * @param parallel number of trials without learning that run at the same time; does not change the result
-   * @param couplings chooses their strength; null: they stay as they are, and targets are corrected once
+   * @param fallback null if the couplings must stay as they are
    */
-  public PilotRunRefinement(double afterMs, int loops, int parallel, @Nullable CouplingStrength couplings) {
+  public PilotRunRefinement(double afterMs, int loops, int parallel, @Nullable CouplingFallback fallback) {
     this.afterMs = afterMs;
     this.loops = Math.max(loops, 1);
     this.parallel = parallel;
-    this.couplings = couplings;
+    this.fallback = fallback;
   }
-
-  /**
-   * The outcome of a pilot run.
-   *
-   * @param excessHz by how much the rates of the network exceed those to be learned, for each task
-   * @param correctable the fraction of the variance of the responses that this is
-   * @param unexplained the fraction that the network misses. It is larger if trials differ much, as in an unstable network, because the
-   *     excess is then reduced as uncertain
-   */
-  record Pilot(double strength, List<float[]> excessHz, double correctable, double unexplained) {}
 
   @Override
   public List<NeuronTable> refine(Experiment draft, int threads, ProgressListener progress) {
@@ -103,79 +73,17 @@ public final class PilotRunRefinement implements TargetRefinement {
     double[] external = draft.model().constants().synapses().externalInput();
     List<NeuronTable> targets = draft.tasks().stream().map(task -> task.targets()).toList();
     List<float[]> targetHz = targets.stream().map(table -> ratesHz(table, transfers, external)).toList();
-    int trials = Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size())
-        * (couplings != null && couplings.hasHighLoopGain(1) ? TRIALS_AT_HIGH_GAIN : 1);
-    Pilot first = run(draft, 1, new PilotRun.Plan(Math.min(loops, MAX_LOOPS), trials, 0), targetHz, threads, progress);
     SynapseTable estimated = draft.model().plasticSynapses();
-    if (couplings == null || draft.model().changePenalty() == null
-        || (first.correctable() <= MIN_CORRECTABLE && couplings.suffices(first))) {
-      List<float[]> excessHz = withWholeBias(first.excessHz(), targetHz, draft.undisturbed().tasks().size());
-      return new Refined(corrected(targets, targetHz, excessHz, transfers), estimated);
+    if (fallback == null || draft.model().changePenalty() == null) {
+      return new Refined(corrected(targets, targetHz, run(draft, targetHz, threads, progress), transfers), estimated);
     }
-    // Where couplings amplify errors, these also change with further training, so a short run would mislead.
-    complete = true;
-    IntFunction<PilotRun.Plan> plan = round -> new PilotRun.Plan(loops, trials, round);
-    DoubleFunction<Experiment> weakened = strength -> draft.withPlasticSynapses(couplings.weakened(estimated, strength));
-    DoubleFunction<Pilot> pilot = strength -> run(weakened.apply(strength), strength, plan.apply(0), targetHz, threads, progress);
-    Pilot best = couplings.choose(loops > MAX_LOOPS ? pilot.apply(1) : first, pilot);
-    Experiment chosen = weakened.apply(best.strength());
-    List<NeuronTable> refined = correctRepeatedly(
-        targets, best, MAX_ROUNDS, (tables, last) -> corrected(tables, targetHz, last.excessHz(), transfers),
-        (tables, round) -> run(withTargets(chosen, tables), best.strength(), plan.apply(round), targetHz, threads, progress));
-    return new Refined(refined, chosen.model().plasticSynapses());
-  }
-
-  /** Whether pilot runs as long as the training were needed. The corrected targets then suit only the weights at its end. */
-  public boolean wasComplete() {
-    return complete;
-  }
-
-  /** Corrects the targets, and again after further pilot runs while the network misses much. A correction that has harmed is undone. */
-  static <T> T correctRepeatedly(T targets, Pilot first, int rounds, BiFunction<T, Pilot, T> correct, BiFunction<T, Integer, Pilot> run) {
-    T previous = targets;
-    T corrected = correct.apply(targets, first);
-    Pilot last = first;
-    for (int round = 1; round < rounds && last.correctable() > MIN_CORRECTABLE; round++) {
-      Pilot next = run.apply(corrected, round);
-      if (next.correctable() >= HARMFUL * last.correctable()) {
-        return previous;
-      }
-      previous = corrected;
-      corrected = correct.apply(corrected, next);
-      last = next;
-    }
-    return corrected;
-  }
-
-  /**
-   * Enlarges an excess, so that one step removes all of its bias: the fraction by which the population fires too much. The step is small
-   * because the excess of a single neuron is noisy, but the bias is known from all of them.
-   *
-   * @param undisturbed the number of tasks, the first ones, in which the bias is measured
-   */
-  static List<float[]> withWholeBias(List<float[]> excessHz, List<float[]> targetHz, int undisturbed) {
-    double bias = bias(excessHz, targetHz.subList(0, undisturbed));
-    return IntStream.range(0, excessHz.size()).mapToObj(task -> {
-      float[] enlarged = excessHz.get(task).clone();
-      for (int i = 0; i < enlarged.length; i++) {
-        enlarged[i] += (float) ((1 / STEP_SIZE - 1) * bias * targetHz.get(task)[i]);
-      }
-      return enlarged;
-    }).toList();
-  }
-
-  /** A rate of 0 stands for a missing target, so its excess does not count. */
-  private static double bias(List<float[]> excessHz, List<float[]> targetHz) {
-    double excess = 0;
-    double wanted = 0;
-    for (int task = 0; task < targetHz.size(); task++) {
-      float[] rates = targetHz.get(task);
-      for (int i = 0; i < rates.length; i++) {
-        excess += rates[i] > 0 ? excessHz.get(task)[i] : 0;
-        wanted += rates[i];
-      }
-    }
-    return wanted > 0 ? excess / wanted : 0;
+    CouplingFallback.Choice choice = fallback.choose((removal, correction) -> {
+      Experiment network = draft.withPlasticSynapses(removal.applyTo(estimated));
+      return run(
+          correction == null ? network : withTargets(network, corrected(targets, targetHz, correction, transfers)), targetHz, threads,
+          progress);
+    });
+    return new Refined(corrected(targets, targetHz, choice.errors(), transfers), choice.removal().applyTo(estimated));
   }
 
   private static Experiment withTargets(Experiment draft, List<NeuronTable> targets) {
@@ -185,54 +93,34 @@ public final class PilotRunRefinement implements TargetRefinement {
     }).toList());
   }
 
-  private static List<NeuronTable> corrected(
-      List<NeuronTable> targets, List<float[]> targetHz, List<float[]> excessHz, RicciardiTransfer[] transfers) {
-    return IntStream.range(0, targets.size())
-        .mapToObj(task -> refined(targets.get(task), targetHz.get(task), excessHz.get(task), transfers)).toList();
-  }
-
-  private Pilot run(Experiment draft, double strength, PilotRun.Plan plan, List<float[]> targetHz, int threads, ProgressListener progress) {
+  private PilotErrors run(Experiment draft, List<float[]> targetHz, int threads, ProgressListener progress) {
     ExperimentConfig config = draft.config();
-    int neurons = config.population().neurons();
+    PilotRun.Plan plan = new PilotRun.Plan(Math.min(loops, MAX_LOOPS), Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size()));
     List<SpikeTrains.Trial> trials = PilotRun.run(draft, plan, threads, parallel, progress)
         .stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
-    SpikeTrains spikes = new SpikeTrains(neurons, config.time().trainDurationMs(), trials);
-    List<float[]> excessHz = ResponseEstimate.excess(spikes, targetHz, config.time().learnEveryMs(), afterMs);
-    int undisturbed = draft.undisturbed().tasks().size();
-    List<float[]> certainHz = excessHz.subList(0, undisturbed);
-    List<float[]> responsesHz = targetHz.subList(0, undisturbed);
-    return new Pilot(
-        strength, excessHz, fraction(certainHz, certainHz, responsesHz, neurons),
-        unexplained(spikes.select(trial -> trial.task() < undisturbed), responsesHz, config.time().learnEveryMs()));
+    SpikeTrains spikes = new SpikeTrains(config.population().neurons(), config.time().trainDurationMs(), trials);
+    return PilotErrors.of(spikes, targetHz, draft.undisturbed().tasks().size(), config.time().learnEveryMs(), afterMs);
   }
 
-  /** The fraction of the variance of the responses that trials miss. Their noise cancels in the product of the errors of two halves. */
-  static double unexplained(SpikeTrains spikes, List<float[]> targetHz, double rowMs) {
-    List<SpikeTrains.Trial> byTask = spikes.trials().stream().sorted(Comparator.comparingInt(SpikeTrains.Trial::task)).toList();
-    List<List<float[]>> errorsHz = IntStream.range(0, 2).mapToObj(half -> {
-      List<SpikeTrains.Trial> trials = IntStream.range(0, byTask.size()).filter(i -> i % 2 == half).mapToObj(byTask::get).toList();
-      return ResponseEstimate.ofChanges(new SpikeTrains(spikes.neurons(), spikes.periodMs(), trials), targetHz, rowMs).changes(0);
+  private static List<NeuronTable> corrected(
+      List<NeuronTable> targets, List<float[]> targetHz, PilotErrors errors, RicciardiTransfer[] transfers) {
+    double[] biases = errors.biases();
+    return IntStream.range(0, targets.size()).mapToObj(task -> {
+      float[] excessHz = withWholeBias(errors.excessHz().get(task), targetHz.get(task), biases);
+      return refined(targets.get(task), targetHz.get(task), excessHz, transfers);
     }).toList();
-    return fraction(errorsHz.getFirst(), errorsHz.getLast(), targetHz, spikes.neurons());
   }
 
-  /** The product of two errors, relative to the variance of the responses. */
-  private static double fraction(List<float[]> oneHz, List<float[]> otherHz, List<float[]> targetHz, int neurons) {
-    double missed = 0;
-    double variance = 0;
-    for (int neuron = 0; neuron < neurons; neuron++) {
-      double[] target = ofNeuron(targetHz, neuron, neurons);
-      double mean = Arrays.stream(target).average().orElse(0);
-      missed += Vectors.dot(ofNeuron(oneHz, neuron, neurons), ofNeuron(otherHz, neuron, neurons));
-      variance += Arrays.stream(target).map(rate -> (rate - mean) * (rate - mean) + MIN_MODULATION * MIN_MODULATION * mean * mean).sum();
+  /**
+   * Enlarges an excess, so that one step removes all of the bias of each neuron. The step is small because the excess in a single row is
+   * noisy, but the bias is known from all rows.
+   */
+  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases) {
+    float[] enlarged = excessHz.clone();
+    for (int i = 0; i < enlarged.length; i++) {
+      enlarged[i] += (float) ((1 / STEP_SIZE - 1) * biases[i % biases.length] * targetHz[i]);
     }
-    return missed / variance;
-  }
-
-  private static double[] ofNeuron(List<float[]> tables, int neuron, int neurons) {
-    return tables.stream()
-        .flatMapToDouble(table -> IntStream.range(0, table.length / neurons).mapToDouble(row -> table[row * neurons + neuron]))
-        .toArray();
+    return enlarged;
   }
 
   private static float[] ratesHz(NeuronTable targets, RicciardiTransfer[] transfers, double[] external) {

@@ -62,7 +62,12 @@ public record Provenance(
       Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory, boolean couplings,
       @Nullable Integer maxLoops) {}
 
-  /** The arguments of {@link PilotRunRefinement}, and {@link PilotRunRefinement#wasComplete}. */
+  /**
+   * The arguments of {@link PilotRunRefinement}.
+   *
+   * @param complete whether the targets suit only the weights after the last loop. This occurs only in fits of release 0.4.0, whose pilot
+   *     runs could be as long as the training
+   */
   public record Refinement(double afterMs, int loopsPerTask, boolean complete) {}
 
   /**

@@ -154,11 +154,10 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     InitOptions resolved = SourceResolver.resolve(sources).with(context.threadsFor(config)).with(settings);
     InitOptions options = couplings.addTo(resolved, config, loopsPerTask);
     PilotRunRefinement pilotRun =
-        new PilotRunRefinement(rates.afterMs(), loopsPerTask, context.parallelism(), couplings.strength().orElse(null));
-    Provenance.Recording learned = Provenance.Recording.of(recording);
-    Supplier<Provenance> provenance = () -> new Provenance(
-        null, null, sources, learned, heldOutFold, choices,
-        new Provenance.Refinement(rates.afterMs(), loopsPerTask, pilotRun.wasComplete()), null, null);
+        new PilotRunRefinement(rates.afterMs(), loopsPerTask, context.parallelism(), couplings.fallback());
+    Provenance provenance = new Provenance(
+        null, null, sources, Provenance.Recording.of(recording), heldOutFold, choices,
+        new Provenance.Refinement(rates.afterMs(), loopsPerTask, false), null, null);
     reporter.report(InitJob.initialise(directory, options.with(pilotRun), provenance, reporter));
     return new Prepared(OptionalInt.of(heldOutFold), couplings.baseline());
   }

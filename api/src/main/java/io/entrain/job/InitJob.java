@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the network, the stimulus and the targets of a data directory, and its parameter file if there is none. */
@@ -125,8 +124,7 @@ public final class InitJob {
     Provenance provenance =
         Provenance.of(request.sources(), recording.map(Provenance.Recording::of).orElse(null), LearnedRecording.foldOf(request.sources()));
     return initialise(
-        directory, complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings()), () -> provenance,
-        reporter);
+        directory, complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings()), provenance, reporter);
   }
 
   private static void refuseBin(boolean wrong, String rule) {
@@ -148,9 +146,9 @@ public final class InitJob {
         : RecordedNetwork.parameters(RateTables.read(rates.orElseThrow(), 1000 * bin), inputs);
   }
 
-  /** The last step of every initialisation, also in fits and sweeps. {@code provenance} is called when all other files are written. */
-  static Result initialise(Path directory, InitOptions options, Supplier<Provenance> provenance, Reporter reporter) {
-    Consumer<ExperimentFiles> writer = files -> ProvenanceFile.writer(provenance.get(), directory).accept(files);
+  /** The last step of every initialisation, also in fits and sweeps. */
+  static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
+    Consumer<ExperimentFiles> writer = files -> ProvenanceFile.writer(provenance, directory).accept(files);
     InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, reporter, writer));
     report.notes().stream().filter(InitReport::isWarning).forEach(note -> reporter.warn(Warning.Kind.SILENT_NETWORK, note));
     return new Result(report, reporter.warnings());

@@ -6,8 +6,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.CouplingFallback;
 import io.entrain.conversion.CouplingStart;
-import io.entrain.conversion.CouplingStrength;
 import io.entrain.conversion.EstimatedRates;
 import io.entrain.conversion.RatesToLearn;
 import io.entrain.conversion.RecordedNetwork;
@@ -30,7 +30,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -159,10 +158,13 @@ final class RecordedCouplings {
     return neurons.textOr(TestResults.AREA, neuron, "");
   }
 
-  /** What chooses the strength of the couplings that {@link #addTo} has added. */
-  Optional<CouplingStrength> strength() {
-    List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(this::area).toList();
-    return determined().map(found -> new CouplingStrength(areas, found.loopGain(), text -> reporter.warn(Warning.Kind.COUPLINGS, text)));
+  /** What gives up the couplings that {@link #addTo} has added if the network cannot keep them. */
+  CouplingFallback fallback() {
+    return new CouplingFallback(this::warn);
+  }
+
+  private void warn(String message) {
+    reporter.warn(Warning.Kind.COUPLINGS, message);
   }
 
   /** The estimate, if it is the one that {@link SingleTrialCheck} would compute. */

@@ -80,7 +80,7 @@ public final class SweepJob implements SweepListener {
     SweepFolder folder = SweepFolder.open(directory, provenance);
     BiConsumer<Path, GivenSettings> initialiser =
         (network, settings) -> InitJob
-            .initialise(network, options.with(settings), () -> provenance, new Reporter(JobContext.local(1, JobListener.NONE)));
+            .initialise(network, options.with(settings), provenance, new Reporter(JobContext.local(1, JobListener.NONE)));
     Sweep sweep =
         new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
     reporter.report(new Started(folder.path(), combinations.size(), sweep.complete()));

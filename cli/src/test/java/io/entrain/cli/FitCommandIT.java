@@ -49,7 +49,6 @@ class FitCommandIT {
     Matcher summary = SUMMARY.matcher(run.out());
     assertThat(summary.find()).as(run.out()).isTrue();
     assertThat(Integer.parseInt(summary.group(1))).isBetween(65, 110);
-    assertThat(run.out()).as("the targets were corrected for the last loop, which is not validated").contains("the weights of loop 20");
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("PSTH", "What limits the result", "Connectivity check: passed");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();

@@ -32,9 +32,8 @@ public final class PilotRun {
    *
    * @param loops number of training loops for each task
    * @param trials number of trials for each task
-   * @param round from 0; each round has other trials
    */
-  public record Plan(int loops, int trials, int round) {}
+  public record Plan(int loops, int trials) {}
 
   /**
    * Trains a network from its initial weights and returns what it then does.
@@ -61,8 +60,7 @@ public final class PilotRun {
       Recorder recorder = new Recorder(config);
       copy.run(
           TrialKind.TEST,
-          new RandomTrialInputs(
-              config, experiment.model().constants(), "rehearsal", plan.round() * total + trial, experiment.tasks().get(task)),
+          new RandomTrialInputs(config, experiment.model().constants(), "rehearsal", trial, experiment.tasks().get(task)),
           _ -> recorder);
       progress.advanced("trials of the pilot run", done.incrementAndGet(), total);
       return recorder.spikes(task);
