@@ -19,6 +19,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,9 +69,11 @@ public final class CouplingStart {
    *
    * @param loops number of training loops that are planned
    * @param groups sets of neurons, such as areas, whose mean current into each neuron is held as well
+   * @param warnings receives a sentence if couplings are weakened
    */
-  public static InitialCouplings of(Couplings couplings, ExperimentConfig config, int loops, List<BitSet> groups) {
-    double[][] weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)));
+  public static InitialCouplings of(
+      Couplings couplings, ExperimentConfig config, int loops, List<BitSet> groups, Consumer<String> warnings) {
+    double[][] weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), warnings);
     List<BitSet> inputs =
         RecordedNetwork.isToldTheTask(config)
             ? InputGroups.of(weights, config.population().feedForward())

@@ -43,6 +43,10 @@ public final class CouplingEstimator {
   private static final double SAME_NEURON = 0.5;
   /** Variance of a trace that is a rounding error, 1/ms^2. */
   private static final double NO_VARIANCE = 1e-15;
+  /** The fraction by which one spike typically changes the rate of a coupled neuron at first. */
+  private static final double TYPICAL_EFFECT = 0.3;
+  /** A current changes a low rate in proportion to the rate. Above about this rate, it adds the same number of spikes to any rate, Hz. */
+  private static final double LINEAR_RATE_HZ = 25;
   /** The weights of trials with a stimulation that are tried: 1, 4, 16, and so on. */
   private static final double WEIGHT_STEP = 4;
   private static final double MAX_STIMULATION_WEIGHT = 256;
@@ -53,11 +57,13 @@ public final class CouplingEstimator {
   private final double[] timeConstantsMs;
   /** The number of all recorded neurons, of which the trials may have only a sample. */
   private final int recorded;
+  private final double[] ratesHz;
 
   private CouplingEstimator(
       BinnedTrials trials, int recorded, Optional<StimulatedSpikes> stimulated, int[] knownSigns, double[] timeConstantsMs) {
     this.trials = trials;
     this.recorded = recorded;
+    ratesHz = trials.ratesHz(IntStream.range(0, trials.trials()).toArray());
     this.stimulated = stimulated;
     this.knownSigns = knownSigns;
     this.timeConstantsMs = timeConstantsMs;
@@ -126,8 +132,8 @@ public final class CouplingEstimator {
     }
     Arrays.fill(fitted, true);
     ExpectedCounts ofAll = new ExpectedCounts(trials, fitted);
-    Regression regression = new Regression(new FluctuationCovariance(ofAll, trials.bins()), ofAll, best.tauMs);
-    Optional<Regression> withStimulated = stimulated.map(spikes -> weighted(spikes, ofAll, best));
+    Regression regression = new Regression(new FluctuationCovariance(ofAll, trials.bins()), best.tauMs);
+    Optional<Regression> withStimulated = stimulated.map(spikes -> weighted(spikes, best));
     double[][] couplings = couplings(regression, withStimulated, knownSigns, best.screened);
     int[] signs = regression.signs(couplings);
     if (best.oneSign) {
@@ -135,7 +141,7 @@ public final class CouplingEstimator {
     }
     return new Determined(
         new Couplings(
-            best.tauMs, couplings, signs, best.oneSign, regression.ratesHz,
+            best.tauMs, couplings, signs, best.oneSign, ratesHz, regression.errors.coincidence(),
             trials.observation().whileObserved(regression.covariance.atAnyTime()), best.explained.value(),
             best.explained.error()));
   }
@@ -144,9 +150,10 @@ public final class CouplingEstimator {
    * The regression with the trials in which neurons were stimulated. They are few, but only they tell influence from shared input. So the
    * mean change by each stimulation gets the least weight with which the couplings explain it within its noise (discrepancy principle).
    */
-  private Regression weighted(StimulatedSpikes spikes, ExpectedCounts expected, Choice choice) {
+  private Regression weighted(StimulatedSpikes spikes, Choice choice) {
     FluctuationCovariance fluctuations = spikes.covariance();
     FluctuationCovariance.OfTraces plain = fluctuations.ofTraces(choice.tauMs);
+    CovarianceErrors errors = fluctuations.errors(plain);
     List<StimulationResponse> responses = StimulationResponse.of(spikes.trials(), spikes.stimulations());
     int[] others = IntStream.range(0, trials.neurons()).filter(neuron -> !spikes.isStimulated(neuron)).toArray();
     int[] all = IntStream.range(0, trials.neurons()).toArray();
@@ -159,7 +166,7 @@ public final class CouplingEstimator {
         double share = (weights[i] - 1) * response.samples() / fluctuations.samples();
         covariance = covariance.plus(response.traces(plain.trace()), response.linearisedRates(), share);
       }
-      Regression regression = new Regression(fluctuations, covariance, expected);
+      Regression regression = new Regression(fluctuations, covariance, errors);
       double[][] couplings = regression.couplings(all, knownSigns, choice.screened);
       int[] unexplained = IntStream.range(0, weights.length)
           .filter(i -> weights[i] < MAX_STIMULATION_WEIGHT && !responses.get(i).isExplainedBy(couplings, plain.trace(), others)).toArray();
@@ -190,7 +197,7 @@ public final class CouplingEstimator {
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
     @Nullable Choice best = null;
     for (double tauMs : timeConstantsMs) {
-      Regression regression = new Regression(covariance, expected, tauMs);
+      Regression regression = new Regression(covariance, tauMs);
       for (boolean screened : screenings()) {
         double[][] free = regression.couplings(targets, knownSigns, screened);
         double[][] signed = regression.couplings(targets, regression.signs(free), screened);
@@ -247,17 +254,20 @@ public final class CouplingEstimator {
     private final FluctuationCovariance.OfTraces covariance;
     /** Standard deviations of the traces, 1/ms; 0: the neuron is silent. */
     private final double[] deviations;
-    private final double[] ratesHz;
-    private final double samples;
+    private final CovarianceErrors errors;
     private final Lasso lasso;
 
-    Regression(FluctuationCovariance fluctuations, ExpectedCounts expected, double tauMs) {
-      this(fluctuations, fluctuations.ofTraces(tauMs), expected);
+    Regression(FluctuationCovariance fluctuations, double tauMs) {
+      this(fluctuations, fluctuations.ofTraces(tauMs));
     }
 
-    Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance, ExpectedCounts expected) {
+    Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance) {
+      this(fluctuations, covariance, fluctuations.errors(covariance));
+    }
+
+    Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance, CovarianceErrors errors) {
       ofCounts = fluctuations.ofCounts();
-      samples = fluctuations.samples();
+      this.errors = errors;
       this.covariance = covariance;
       int neurons = ofCounts.length;
       double[][] ofTraces = covariance.ofTraces();
@@ -271,10 +281,7 @@ public final class CouplingEstimator {
           correlations[i][j] = product > 0 ? ofTraces[i][j] / product : 0;
         }
       });
-      ratesHz = trials.ratesHz(expected.fittedTrials());
-      double meanRate = Arrays.stream(ratesHz).average().orElseThrow() / 1000;
-      // one standard error of a coupling that is 0
-      lasso = new Lasso(correlations, Math.sqrt(meanRate / SpikeCounts.BIN_MS / samples));
+      lasso = new Lasso(correlations);
     }
 
     /** Couplings onto some of the neurons. */
@@ -285,29 +292,44 @@ public final class CouplingEstimator {
     private double[] couplings(int target, int[] signs, boolean screened) {
       Range[] ranges = new Range[signs.length];
       double[] products = new double[signs.length];
+      double[] standardErrors = errors.onto(target);
+      double[] penalties = penalties(target, standardErrors);
       JointObservation observation = trials.observation();
       int least = Math.min(MIN_JOINT_TRIALS, trials.trials());
       for (int i = 0; i < signs.length; i++) {
-        boolean related = deviations[i] > 0 && i != target && !isSameNeuron(i, target) && observation.together(i, target) >= least;
+        boolean related = deviations[i] > 0 && deviations[target] > 0 && penalties[i] > 0 && i != target && !isSameNeuron(i, target)
+            && observation.together(i, target) >= least;
         ranges[i] = related ? Range.ofSign(signs[i]) : Range.ZERO;
         products[i] = related ? covariance.withRates()[target][i] / deviations[i] : 0;
       }
-      double[] couplings = screened ? lasso.solve(products, ranges, candidates(target, products)) : lasso.solve(products, ranges);
-      // The variance of a trace comes from all trials of its neuron, but its product with the target only from those of both.
-      Arrays.setAll(
-          couplings,
-          i -> couplings[i] == 0
-              ? 0
-              : couplings[i] / deviations[i] * ((double) observation.together(i, i) / observation.together(i, target)));
+      double[] couplings = screened
+          ? lasso.solve(products, penalties, ranges, candidates(products, standardErrors))
+          : lasso.solve(products, penalties, ranges);
+      Arrays.setAll(couplings, i -> couplings[i] == 0 ? 0 : toCoupling(couplings[i], i, target));
       return couplings;
     }
 
-    private int[] candidates(int target, double[] products) {
-      double error = Math.sqrt(ofCounts[target][target] / samples) / SpikeCounts.BIN_MS;
+    /**
+     * The penalty of a coupling is one standard error. If this error exceeds a typical coupling, because few spikes support the estimate,
+     * the penalty is larger in proportion: it is then that of a Laplace prior of this scale.
+     */
+    private double[] penalties(int target, double[] standardErrors) {
+      double rateHz = ratesHz[target];
+      double typical = TYPICAL_EFFECT * rateHz / (1 + rateHz / LINEAR_RATE_HZ) / 1000 * covariance.trace().tauMs;
+      double[] penalties = new double[standardErrors.length];
+      Arrays.setAll(penalties, i -> standardErrors[i] * Math.max(1, toCoupling(standardErrors[i], i, target) / typical));
+      return penalties;
+    }
+
+    /** The variance of a trace comes from all trials of its neuron, but its product with the target only from those of both. */
+    private double toCoupling(double coefficient, int source, int target) {
+      JointObservation observation = trials.observation();
+      return coefficient / deviations[source] * ((double) observation.together(source, source) / observation.together(source, target));
+    }
+
+    private int[] candidates(double[] products, double[] standardErrors) {
       double[] scores = new double[products.length];
-      for (int i = 0; error > 0 && i < scores.length; i++) {
-        scores[i] = products[i] / error;
-      }
+      Arrays.setAll(scores, i -> products[i] == 0 ? 0 : products[i] / standardErrors[i]);
       return Screening.candidates(scores, recorded);
     }
 

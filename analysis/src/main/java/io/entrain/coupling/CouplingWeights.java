@@ -1,23 +1,34 @@
 package io.entrain.coupling;
 
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.linalg.Quantiles;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * Converts couplings to weights of plastic synapses: the current that changes the rate of a cell as much as the coupling does. It is the
  * coupling, divided by the slope of the cell's rate against its current at its mean recorded rate.
+ *
+ * <p>Couplings are a linear description, but the slope grows with the rate, by a factor of 50 for a nearly silent cell. Two limits keep the
+ * network in the range in which the description holds: one for the fluctuations that couplings cause in each neuron, and one for the gain
+ * of loops.
  */
 public final class CouplingWeights {
   /** Half of the range of currents in which the slope is measured, in units of the threshold. */
   private static final double RANGE = 0.05;
+
+  /** The slope is measured at this rate for higher ones, Hz. It hardly changes there. */
+  private static final double MAX_RATE_HZ = 150;
+
   /**
-   * Largest standard error of a weight onto a nearly silent neuron, relative to that onto a median one. The fewer spikes a neuron fires,
-   * the less its weights are known. In networks of known wiring with recordings of some minutes, the error onto a median neuron was half as
-   * large as a weight; so twice this error is as large as a weight, and a weight that is less certain would be noise.
+   * The largest standard deviation of the rate that couplings may cause in a neuron, relative to its mean rate. Larger fluctuations of a
+   * linear model are negative rates for much of the time, and they switch a cell on and off.
    */
-  private static final double LARGEST_ERROR = 2;
+  private static final double MAX_VARIATION = 1;
+
+  /** Loops amplify errors by 1 / (1 - gain). Slow fluctuations that recorded neurons share look like a loop with a gain of about 1. */
+  private static final double MAX_LOOP_GAIN = 0.6;
 
   private CouplingWeights() {}
 
@@ -25,33 +36,57 @@ public final class CouplingWeights {
    * Returns the weights {@code [postsynaptic][presynaptic neuron]}, in units of the threshold times ms.
    *
    * @param transfers rate of each cell of the network against its current
+   * @param warnings receives a sentence if loops are weakened
    */
-  public static double[][] of(Couplings couplings, RicciardiTransfer[] transfers) {
-    double[] slopes = slopes(couplings.ratesHz(), transfers);
-    return IntStream.range(0, slopes.length)
-        .mapToObj(neuron -> Arrays.stream(couplings.incoming()[neuron]).map(c -> c == 0 ? 0 : c / slopes[neuron]).toArray())
-        .toArray(double[][]::new);
+  public static double[][] of(Couplings couplings, RicciardiTransfer[] transfers, Consumer<String> warnings) {
+    int neurons = transfers.length;
+    int[][] sources = new int[neurons][];
+    double[][] weights = new double[neurons][neurons];
+    double[][] gains = new double[neurons][];
+    IntStream.range(0, neurons).parallel().forEach(to -> {
+      double[] incoming = couplings.incoming()[to];
+      double rateHz = couplings.ratesHz()[to];
+      sources[to] = IntStream.range(0, neurons).filter(from -> incoming[from] != 0).toArray();
+      double deviationHz = 1000 * deviation(incoming, sources[to], couplings.traceCovariance());
+      double scale = Math.min(1, MAX_VARIATION * rateHz / deviationHz) / slope(rateHz, transfers[to]);
+      Arrays.stream(sources[to]).forEach(from -> weights[to][from] = scale * incoming[from]);
+      // A loop is strongest when its neurons fire together, as in a response or a burst.
+      gains[to] = Arrays.stream(sources[to])
+          .mapToDouble(from -> weights[to][from] * slope(rateHz * couplings.coincidence()[to][from], transfers[to])).toArray();
+    });
+    LoopGain loops = new LoopGain(sources, gains);
+    double estimated = loops.value();
+    loops.limitTo(MAX_LOOP_GAIN);
+    for (int to = 0; to < neurons; to++) {
+      for (int i = 0; i < sources[to].length; i++) {
+        weights[to][sources[to][i]] *= loops.factors()[to][i];
+      }
+    }
+    if (loops.weakenedNeurons() > 0) {
+      warnings.accept(
+          String.format(
+              Locale.ROOT,
+              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
+                  + "effects of perturbations that these loops amplify will tend to be too small",
+              loops.weakenedNeurons(), neurons, estimated, loops.value()));
+    }
+    return weights;
   }
 
-  /**
-   * Slope of the rate (1/ms) of each cell against its current (in units of the threshold). That of nearly silent cells is limited from
-   * below.
-   */
-  static double[] slopes(double[] ratesHz, RicciardiTransfer[] transfers) {
-    double[] slopes = IntStream.range(0, ratesHz.length).mapToDouble(i -> slope(ratesHz[i], transfers[i])).toArray();
-    // the standard error of a coupling grows with the root of the rate, and that of a weight is this error divided by the slope
-    double[] inverseErrors = IntStream.range(0, ratesHz.length)
-        .filter(i -> ratesHz[i] > 0)
-        .mapToDouble(i -> slopes[i] / Math.sqrt(ratesHz[i]))
-        .toArray();
-    double least = Quantiles.of(inverseErrors).median() / LARGEST_ERROR;
-    return IntStream.range(0, ratesHz.length)
-        .mapToDouble(i -> ratesHz[i] > 0 ? Math.max(slopes[i], least * Math.sqrt(ratesHz[i])) : slopes[i])
-        .toArray();
+  /** The standard deviation of the rate that couplings predict from the recorded fluctuations, 1/ms. */
+  private static double deviation(double[] incoming, int[] sources, double[][] traceCovariance) {
+    double variance = 0;
+    for (int one : sources) {
+      for (int other : sources) {
+        variance += incoming[one] * traceCovariance[one][other] * incoming[other];
+      }
+    }
+    return Math.sqrt(Math.max(0, variance));
   }
 
+  /** The slope of the rate (1/ms) of a cell against its current (in units of the threshold). */
   private static double slope(double rateHz, RicciardiTransfer transfer) {
-    double current = transfer.meanInput(rateHz);
+    double current = transfer.meanInput(Math.min(rateHz, MAX_RATE_HZ));
     return (transfer.rate(current + RANGE) - transfer.rate(current - RANGE)) / (2 * RANGE) / 1000;
   }
 }

@@ -20,6 +20,10 @@ final class FluctuationCovariance {
   private final List<SpikeCounts> terms;
 
   private final int added;
+
+  /** The number of the first terms that are single trials. */
+  private final int trials;
+
   private final double samples;
   private double @Nullable [][] ofCounts;
 
@@ -31,7 +35,8 @@ final class FluctuationCovariance {
   /** The same, with what stimulations change in the mean responses. */
   FluctuationCovariance(ExpectedCounts expected, int bins, List<SpikeCounts> changes) {
     this.bins = bins;
-    added = expected.fittedTrials().length + changes.size();
+    trials = expected.fittedTrials().length;
+    added = trials + changes.size();
     List<SpikeCounts> subtracted = expected.components().stream().map(ExpectedCounts.Component::counts).toList();
     terms = Stream.of(expected.fittedCounts(), changes, subtracted).flatMap(List::stream).toList();
     samples = expected.fluctuatingBins() + (double) changes.size() * bins;
@@ -116,6 +121,45 @@ final class FluctuationCovariance {
       Arrays.setAll(row, i -> row[i] / SpikeCounts.BIN_MS);
     }
     return new OfTraces(trace, ofTraces, withCounts);
+  }
+
+  /** Computes the standard errors of the covariances of rates with traces. */
+  CovarianceErrors errors(OfTraces covariance) {
+    SpikeTrace trace = covariance.trace();
+    List<SpikeCounts> squares = terms.subList(0, trials).stream().map(SpikeCounts::squared).toList();
+    double[][] sameBin = ofCounts();
+    int neurons = sameBin.length;
+    double[] ofTraces = new double[neurons];
+    double[][] coincidence = meanProducts(squares, bins, false, (term, first, tile) -> {
+      fillWithCounts(term, first, tile);
+      trace.applyToColumns(tile, COLUMNS);
+      squareColumns(tile, ofTraces, first);
+    });
+    double[] ofIndependent = new double[neurons];
+    IntStream.range(0, neurons).parallel().forEach(i -> {
+      double meanSquare = squares.stream().mapToDouble(trial -> trial.sum(i)).sum() / ((double) trials * bins);
+      Arrays.setAll(coincidence[i], j -> {
+        double byChance = meanSquare * ofTraces[j] / samples;
+        return coincidence[i][j] > byChance ? coincidence[i][j] / byChance : 1;
+      });
+      double autocovariance = trace.decay / trace.ofSpike * covariance.withRates()[i][i] * SpikeCounts.BIN_MS;
+      ofIndependent[i] = Math.sqrt((Math.max(0, sameBin[i][i]) + 2 * Math.max(0, autocovariance)) / samples) / SpikeCounts.BIN_MS;
+    });
+    return new CovarianceErrors(ofIndependent, coincidence);
+  }
+
+  /** Squares the values of a tile, and adds those of each column to the sum of its neuron. */
+  private static void squareColumns(double[] tile, double[] sums, int first) {
+    double[] ofColumns = new double[COLUMNS];
+    for (int row = 0; row < tile.length; row += COLUMNS) {
+      for (int column = 0; column < COLUMNS; column++) {
+        tile[row + column] *= tile[row + column];
+        ofColumns[column] += tile[row + column];
+      }
+    }
+    for (int neuron = first; neuron < Math.min(sums.length, first + COLUMNS); neuron++) {
+      sums[neuron] += ofColumns[neuron - first];
+    }
   }
 
   private double sign(int term) {

@@ -6,20 +6,18 @@ import java.util.stream.IntStream;
 
 /**
  * Least squares with a penalty on the size of each coefficient (lasso), by coordinate descent: the coefficients b that minimise b'Gb/2 -
- * c'b + penalty |b|. The diagonal of G is 1. Safe for several threads.
+ * c'b + p'|b|. The diagonal of G is 1. Safe for several threads.
  */
 final class Lasso {
   private static final int MOST_SWEEPS = 1000;
-  /** Largest change in the last sweep, relative to the penalty. */
+  /** Largest change of a coefficient in the last sweep, relative to its penalty. */
   private static final double TOLERANCE = 1e-4;
 
   private final double[][] correlations;
-  private final double penalty;
 
   /** @param correlations the matrix G, which is symmetric */
-  Lasso(double[][] correlations, double penalty) {
+  Lasso(double[][] correlations) {
     this.correlations = correlations;
-    this.penalty = penalty;
   }
 
   /** Which values a coefficient may have. */
@@ -45,15 +43,16 @@ final class Lasso {
    * Returns the coefficients.
    *
    * @param products the vector c
+   * @param penalties the vector p; above 0 for each coefficient that may differ from 0
    */
-  double[] solve(double[] products, Range[] ranges) {
+  double[] solve(double[] products, double[] penalties, Range[] ranges) {
     double[] coefficients = new double[products.length];
     double[] remaining = products.clone();
     int sweep = 0;
     boolean all = true;
     while (sweep++ < MOST_SWEEPS) {
-      double change = sweep(coefficients, remaining, ranges, all);
-      if (change <= TOLERANCE * penalty) {
+      double change = sweep(coefficients, remaining, penalties, ranges, all);
+      if (change <= TOLERANCE) {
         if (all) {
           break;
         }
@@ -66,10 +65,10 @@ final class Lasso {
   }
 
   /** The same if only some coefficients may differ from 0. The time depends on their number, not on that of all coefficients. */
-  double[] solve(double[] products, Range[] ranges, int[] free) {
+  double[] solve(double[] products, double[] penalties, Range[] ranges, int[] free) {
     double[][] among = Arrays.stream(free).mapToObj(i -> select(correlations[i], free)).toArray(double[][]::new);
-    double[] solved =
-        new Lasso(among, penalty).solve(select(products, free), Arrays.stream(free).mapToObj(i -> ranges[i]).toArray(Range[]::new));
+    double[] solved = new Lasso(among)
+        .solve(select(products, free), select(penalties, free), Arrays.stream(free).mapToObj(i -> ranges[i]).toArray(Range[]::new));
     double[] coefficients = new double[products.length];
     IntStream.range(0, free.length).forEach(i -> coefficients[free[i]] = solved[i]);
     return coefficients;
@@ -79,8 +78,8 @@ final class Lasso {
     return Arrays.stream(indices).mapToDouble(i -> values[i]).toArray();
   }
 
-  /** Minimises along one coefficient after the other: along all, or along those that are not 0. Returns the largest change. */
-  private double sweep(double[] coefficients, double[] remaining, Range[] ranges, boolean all) {
+  /** Minimises along one coefficient after the other: along all, or along those that are not 0. Returns the largest relative change. */
+  private double sweep(double[] coefficients, double[] remaining, double[] penalties, Range[] ranges, boolean all) {
     double largest = 0;
     for (int i = 0; i < coefficients.length; i++) {
       double old = coefficients[i];
@@ -88,11 +87,11 @@ final class Lasso {
         continue;
       }
       double wanted = remaining[i] + old;
-      double value = ranges[i].nearest(Math.signum(wanted) * Math.max(0, Math.abs(wanted) - penalty));
+      double value = ranges[i].nearest(Math.signum(wanted) * Math.max(0, Math.abs(wanted) - penalties[i]));
       if (value != old) {
         coefficients[i] = value;
         Vectors.addScaled(remaining, correlations[i], old - value);
-        largest = Math.max(largest, Math.abs(value - old));
+        largest = Math.max(largest, Math.abs(value - old) / penalties[i]);
       }
     }
     return largest;

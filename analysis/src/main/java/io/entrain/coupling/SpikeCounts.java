@@ -109,6 +109,20 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
     return selected;
   }
 
+  /** The sum of the counts of a neuron. */
+  double sum(int neuron) {
+    double sum = 0;
+    for (int i = offsets[neuron]; i < offsets[neuron + 1]; i++) {
+      sum += counts[i];
+    }
+    return sum;
+  }
+
+  /** The square of each count. */
+  SpikeCounts squared() {
+    return new SpikeCounts(offsets, bins, Arrays.stream(counts).map(count -> count * count).toArray());
+  }
+
   /** The sum over the neurons of their counts times their weights, for each bin. */
   double[] weightedSum(double[] weights, int length) {
     double[] sum = new double[length];

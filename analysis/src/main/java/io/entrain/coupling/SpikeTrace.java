@@ -5,6 +5,8 @@ package io.entrain.coupling;
  * the mean over this bin of what earlier bins have left. Spikes are taken to be in the middle of their bin.
  */
 final class SpikeTrace {
+  final double tauMs;
+
   /** By how much the trace decays in a bin. */
   final double decay;
 
@@ -15,6 +17,7 @@ final class SpikeTrace {
   final double meanOfBin;
 
   SpikeTrace(double tauMs) {
+    this.tauMs = tauMs;
     decay = StrictMath.exp(-SpikeCounts.BIN_MS / tauMs);
     meanOfBin = (1 - decay) * tauMs / SpikeCounts.BIN_MS;
     ofSpike = meanOfBin * StrictMath.exp(-SpikeCounts.BIN_MS / 2 / tauMs) / tauMs;

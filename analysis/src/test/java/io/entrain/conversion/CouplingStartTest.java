@@ -24,9 +24,10 @@ class CouplingStartTest {
       """;
 
   private static final double[][] INCOMING = {{0, 0.2, -0.1, 0}, {0, 0, -0.2, 0.1}, {0, 0.1, 0, 0}, {0, 0, 0, 0}};
-  private static final double[][] COVARIANCE = {{2, 0, 0, 0}, {0, 3, 1, 0}, {0, 1, 4, 0}, {0, 0, 0, 5}};
+  private static final double[][] COINCIDENCE = {{1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}};
+  private static final double[][] COVARIANCE = {{2e-5, 0, 0, 0}, {0, 3e-5, 1e-5, 0}, {0, 1e-5, 4e-5, 0}, {0, 0, 0, 5e-5}};
   private static final Couplings COUPLINGS =
-      new Couplings(40, INCOMING, new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, COVARIANCE, 0.01, 0.001);
+      new Couplings(40, INCOMING, new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, COINCIDENCE, COVARIANCE, 0.01, 0.001);
 
   private static ExperimentConfig config(String parameters) {
     return ConfigLoader.parse(parameters, Path.of("")).experiment();
@@ -38,20 +39,20 @@ class CouplingStartTest {
   @Test
   void shouldEndAtTheCouplingsWhenAllUpdatesHavePulledAtTheWeights() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings start = CouplingStart.of(COUPLINGS, config, 30, List.of());
+    InitialCouplings start = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
-    double[][] weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)));
+    double[][] weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {});
     assertThat(end).isCloseTo(weights[0][1], within(1e-12)).isPositive();
   }
 
   @Test
   void shouldCallThoseExcitatoryThatExciteMost() {
-    BitSet excitatory = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, List.of()).excitatory();
+    BitSet excitatory = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, List.of(), _ -> {}).excitatory();
     assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
     BitSet two =
-        CouplingStart.of(COUPLINGS, config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of())
+        CouplingStart.of(COUPLINGS, config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of(), _ -> {})
             .excitatory();
     assertThat(two.stream().toArray()).containsExactly(1, 3);
   }
@@ -69,9 +70,9 @@ class CouplingStartTest {
   @Test
   void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings free = CouplingStart.of(COUPLINGS, config, 30, List.of());
-    InitialCouplings held = CouplingStart.of(COUPLINGS, config, 30, List.of(BitSet.valueOf(new long[] {0b0110})));
-    double[] estimated = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)))[0];
+    InitialCouplings free = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
+    InitialCouplings held = CouplingStart.of(COUPLINGS, config, 30, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+    double[] estimated = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {})[0];
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));

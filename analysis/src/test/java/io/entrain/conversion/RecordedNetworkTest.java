@@ -80,7 +80,8 @@ class RecordedNetworkTest {
     Arrays.fill(table, 5);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     double[][] zeros = new double[2][2];
-    Optional<Couplings> couplings = Optional.of(new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {5, 5}, zeros, 0.01, 0.001));
+    Optional<Couplings> couplings =
+        Optional.of(new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {5, 5}, zeros, zeros, 0.01, 0.001));
     assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0003 ");
     assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
   }
@@ -90,7 +91,7 @@ class RecordedNetworkTest {
     float[] table = new float[100 * 2];
     IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
     double[][] zeros = new double[2][2];
-    Couplings couplings = new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {10, 10}, zeros, 0.01, 0.001);
+    Couplings couplings = new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {10, 10}, zeros, zeros, 0.01, 0.001);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty());
   }
@@ -123,7 +124,7 @@ class RecordedNetworkTest {
     float[] table = new float[2 * many];
     Arrays.fill(table, 5);
     double[][] unused = {};
-    Couplings couplings = new Couplings(40, unused, new int[many], true, new double[many], unused, 0.01, 0.001);
+    Couplings couplings = new Couplings(40, unused, new int[many], true, new double[many], unused, unused, 0.01, 0.001);
     RateTables rates = new RateTables(many, 2, 20, List.of(table));
     String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty());
     assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters))).hasValue(40);

@@ -8,6 +8,7 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.recording.Stimulation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -127,6 +128,31 @@ final class CouplingEstimatorTest {
     assertThat(found.signs()[9]).isZero();
     assertThat(found.incoming()[9]).containsOnly(0);
     assertThat(IntStream.range(0, NEURONS).mapToDouble(to -> found.coupling(9, to))).containsOnly(0.0);
+  }
+
+  /** Neuron 8 fires one spike in the whole recording, and neuron 9 fires a burst right after it. */
+  @Test
+  void shouldNotTakeASingleBurstForACoupling() {
+    PoissonNetwork network = coupled();
+    network.ratesHz[8] = 0;
+    network.ratesHz[9] = 0.5;
+    List<Trial> trials = new ArrayList<>(network.trials(200).trials());
+    trials.set(7, new Trial(1, 0, new double[] {495, 502, 506, 512, 517, 523, 531}, new int[] {8, 9, 9, 9, 9, 9, 9}));
+    Couplings found = determined(CouplingEstimator.estimate(new SpikeTrains(NEURONS, PoissonNetwork.PERIOD_MS, trials)));
+    assertThat(found.coupling(8, 9)).isZero();
+    assertThat(found.coupling(0, 1)).isCloseTo(0.3, within(0.09));
+  }
+
+  /** The chance couplings of a nearly silent neuron onto a fast one would be the largest of all. */
+  @Test
+  void shouldFindNoLargeCouplingsFromNearlySilentNeuronsOntoFastOnes() {
+    PoissonNetwork network = new PoissonNetwork(30);
+    IntStream.rangeClosed(1, 3).forEach(to -> network.couplings[to][0] = 0.6);
+    Arrays.fill(network.ratesHz, 10, 15, 100);
+    Arrays.fill(network.ratesHz, 15, 30, 0.03);
+    Couplings found = determined(CouplingEstimator.estimate(network.trials(200)));
+    assertThat(IntStream.range(10, 15).boxed().flatMap(to -> IntStream.range(15, 30).mapToObj(from -> found.coupling(from, to))))
+        .allSatisfy(coupling -> assertThat(coupling).isCloseTo(0, within(0.3)));
   }
 
   @Test

@@ -4,34 +4,57 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.input.RicciardiTransfer;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Two neurons, whose traces have a standard deviation of 10 Hz. */
 final class CouplingWeightsTest {
   private static final RicciardiTransfer CELL = new RicciardiTransfer(0.65, 10, 1, 0);
+  private static final double TRACE_DEVIATION = 0.01;
 
-  private static double[][] weights(double... ratesHz) {
-    double[][] incoming = new double[ratesHz.length][ratesHz.length];
-    for (double[] row : incoming) {
-      row[0] = 0.02;
-    }
-    RicciardiTransfer[] cells = Collections.nCopies(ratesHz.length, CELL).toArray(RicciardiTransfer[]::new);
-    return CouplingWeights.of(new Couplings(40, incoming, new int[ratesHz.length], false, ratesHz, incoming, 0.01, 0.001), cells);
+  private final List<String> warnings = new ArrayList<>();
+
+  private double[][] weights(double forward, double backward, double secondHz, double coincidence) {
+    double variance = TRACE_DEVIATION * TRACE_DEVIATION;
+    Couplings couplings = new Couplings(
+        40, new double[][] {{0, backward}, {forward, 0}}, new int[2], false, new double[] {10, secondHz},
+        new double[][] {{1, coincidence}, {coincidence, 1}}, new double[][] {{variance, 0}, {0, variance}}, 0.01, 0.001);
+    return CouplingWeights.of(couplings, new RicciardiTransfer[] {CELL, CELL}, warnings::add);
+  }
+
+  /** By how much the rate of a cell changes with a small current, per Hz of the trace. */
+  private static double gain(double weight, double rateHz) {
+    double traceHz = 0.01;
+    return (CELL.rate(CELL.meanInput(rateHz) + weight * traceHz / 1000) - rateHz) / traceHz;
   }
 
   @Test
   void shouldGiveTheCurrentThatChangesTheRateAsTheCouplingDoes() {
-    double weight = weights(10, 10, 10)[1][0];
-    double trace = 0.05;
-    double change = CELL.rate(CELL.meanInput(10) + weight * trace) - 10;
-    assertThat(change).isCloseTo(0.02 * trace * 1000, within(0.05));
+    assertThat(gain(weights(0.5, 0.5, 10, 1)[1][0], 10)).isCloseTo(0.5, within(0.005));
+    assertThat(warnings).isEmpty();
+  }
+
+  /** The coupling would make the rate of 0.2 Hz fluctuate by 5 Hz. */
+  @Test
+  void shouldNotLetANearlySilentNeuronFluctuateByMoreThanItsRate() {
+    assertThat(1000 * TRACE_DEVIATION * gain(weights(0.5, 0, 0.2, 1)[1][0], 0.2)).isCloseTo(0.2, within(0.01));
   }
 
   @Test
-  void shouldLimitWeightsOntoNearlySilentNeurons() {
-    double[][] weights = weights(10, 10, 10, 0.01, 0);
-    double error = Math.sqrt(0.01 / 10);
-    assertThat(weights[3][0] * error).isCloseTo(2 * weights[1][0], within(1e-9));
-    assertThat(weights[4][0]).isFinite();
+  void shouldGiveASilentNeuronNoInputs() {
+    assertThat(weights(0, 0.1, 0, 1)[1]).containsOnly(0);
+  }
+
+  /** The loop has a gain of 0.5 at the mean rates, but its neurons fire together at 40 Hz. */
+  @Test
+  void shouldWeakenALoopThatIsUnstableWhileItsNeuronsFireTogether() {
+    assertThat(gain(weights(0.5, 0.5, 10, 4)[1][0], 40)).isCloseTo(0.6, within(0.02));
+    assertThat(warnings).singleElement().asString().contains("among 2 of the 2 neurons", "to 0.6", "too small");
+  }
+
+  @Test
+  void shouldKeepACouplingOutsideOfLoopsHoweverItsNeuronsFireTogether() {
+    assertThat(weights(0.9, 0, 10, 4)).isDeepEqualTo(weights(0.9, 0, 10, 1));
   }
 }

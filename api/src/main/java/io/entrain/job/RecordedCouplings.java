@@ -136,7 +136,7 @@ final class RecordedCouplings {
     if (tauMs.isEmpty() || couplings.isEmpty()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }
-    return options.with(WiringOptions.of(CouplingStart.of(couplings.get(), config, loops * tasks, heldGroups(config))));
+    return options.with(WiringOptions.of(CouplingStart.of(couplings.get(), config, loops * tasks, heldGroups(config), this::warn)));
   }
 
   /**

@@ -1,0 +1,21 @@
+package io.entrain.coupling;
+
+import java.util.Arrays;
+
+/**
+ * Standard errors of the covariances of rates with earlier spike traces, divided by the standard deviation of the trace, 1/ms. They allow
+ * for heteroscedasticity and autocorrelation, so a covariance that consists of n coincidences is at most about the root of n standard
+ * errors, however rare the spikes are, and a burst counts less than its spikes.
+ *
+ * @param ofIndependent the error for each neuron, with a trace that does not depend on it. Its variance includes the autocovariances of the
+ *     neuron, weighted with the decay of the trace (Bartlett's formula)
+ * @param coincidence the factor by which the squared counts of a neuron (first index) coincide with the squared trace of another more than
+ *     by chance; at least 1. A regression weights the bins with this square, so the factor also says how much more than on average the
+ *     neuron fires in the bins that determine the coupling
+ */
+record CovarianceErrors(double[] ofIndependent, double[][] coincidence) {
+  /** The errors of the covariances of a neuron with all traces. */
+  double[] onto(int target) {
+    return Arrays.stream(coincidence[target]).map(factor -> ofIndependent[target] * Math.sqrt(factor)).toArray();
+  }
+}
