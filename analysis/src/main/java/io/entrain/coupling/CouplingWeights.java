@@ -21,6 +21,9 @@ public final class CouplingWeights {
   /** The slope is measured at this rate for higher ones, Hz. It hardly changes there. */
   private static final double MAX_RATE_HZ = 150;
 
+  /** A cell with a long refractory period cannot fire so fast. Its slope is measured at this current at most. */
+  private static final double MAX_CURRENT = 10;
+
   /**
    * The largest standard deviation of the rate that couplings may cause in a neuron, relative to its mean rate. Larger fluctuations of a
    * linear model are negative rates for much of the time, and they switch a cell on and off.
@@ -86,7 +89,8 @@ public final class CouplingWeights {
 
   /** The slope of the rate (1/ms) of a cell against its current (in units of the threshold). */
   private static double slope(double rateHz, RicciardiTransfer transfer) {
-    double current = transfer.meanInput(Math.min(rateHz, MAX_RATE_HZ));
+    double highestHz = Math.min(MAX_RATE_HZ, transfer.rate(MAX_CURRENT));
+    double current = transfer.meanInput(Math.min(rateHz, highestHz));
     return (transfer.rate(current + RANGE) - transfer.rate(current - RANGE)) / (2 * RANGE) / 1000;
   }
 }

@@ -14,13 +14,14 @@ final class CouplingWeightsTest {
   private static final double TRACE_DEVIATION = 0.01;
 
   private final List<String> warnings = new ArrayList<>();
+  private RicciardiTransfer cell = CELL;
 
   private double[][] weights(double forward, double backward, double secondHz, double coincidence) {
     double variance = TRACE_DEVIATION * TRACE_DEVIATION;
     Couplings couplings = new Couplings(
         40, new double[][] {{0, backward}, {forward, 0}}, new int[2], false, new double[] {10, secondHz},
         new double[][] {{1, coincidence}, {coincidence, 1}}, new double[][] {{variance, 0}, {0, variance}}, 0.01, 0.001);
-    return CouplingWeights.of(couplings, new RicciardiTransfer[] {CELL, CELL}, warnings::add);
+    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, warnings::add);
   }
 
   /** By how much the rate of a cell changes with a small current, per Hz of the trace. */
@@ -51,6 +52,12 @@ final class CouplingWeightsTest {
   void shouldWeakenALoopThatIsUnstableWhileItsNeuronsFireTogether() {
     assertThat(gain(weights(0.5, 0.5, 10, 4)[1][0], 40)).isCloseTo(0.6, within(0.02));
     assertThat(warnings).singleElement().asString().contains("among 2 of the 2 neurons", "to 0.6", "too small");
+  }
+
+  @Test
+  void shouldAcceptBurstsThatAreFasterThanTheRefractoryPeriodPermits() {
+    cell = new RicciardiTransfer(0.65, 10, 1, 0, 10);
+    assertThat(weights(0.5, 0.5, 10, 50)[1][0]).isPositive();
   }
 
   @Test
