@@ -30,7 +30,7 @@ public record CouplingFallback(Consumer<String> warnings) {
 
   private static final int MAX_NAMES = 10;
 
-  /** Which couplings are removed, in the order in which this is tried. */
+  /** Which couplings are removed. */
   enum Extent {
     NONE, AMONG, ONTO, ALL
   }
@@ -84,19 +84,21 @@ public record CouplingFallback(Consumer<String> warnings) {
       return new Choice(removal, errors, remaining.unexplained());
     }
 
-    private Removal next() {
+    private Removal next(Extent extent) {
       BitSet concerned = errors.farOff();
       Outliers.largestParts(errors.missed(), ERROR_FRACTION).forEach(concerned::set);
       concerned.or(removal.neurons);
-      return new Removal(Extent.values()[removal.extent.ordinal() + 1], concerned);
+      return new Removal(extent, concerned);
     }
   }
 
   /** Returns the choice that keeps the most couplings among those that are good enough. */
   Choice choose(Pilot pilot) {
     List<Choice> choices = new ArrayList<>(List.of(Choice.of(new Removal(Extent.NONE, new BitSet()), pilot)));
-    while (choices.getLast().unexplained > MAX_UNEXPLAINED && choices.getLast().removal.extent != Extent.ALL) {
-      choices.add(Choice.of(choices.getLast().next(), pilot));
+    for (Extent extent : List.of(Extent.AMONG, Extent.ONTO, Extent.ALL)) {
+      if (choices.getLast().unexplained > MAX_UNEXPLAINED) {
+        choices.add(Choice.of(choices.getLast().next(extent), pilot));
+      }
     }
     double least = choices.stream().mapToDouble(Choice::unexplained).min().orElseThrow();
     double permitted = Math.max(MAX_UNEXPLAINED, least + MIN_IMPROVEMENT);
