@@ -74,7 +74,8 @@ class DocumentedCommandsIT {
       Pattern.compile("time left|last loop|correlation|digest.*|checkpoint loop|event: checkpoint|state .*|entrain_run_.*");
 
   /** The same for lines of a fit that need a terminal, a complete training, or the name under which the program was called. */
-  private static final Pattern OF_A_REAL_FIT = Pattern.compile("Log .*|Little is left to explain.*|(Report )?\\./entrain .*");
+  private static final Pattern OF_A_REAL_FIT =
+      Pattern.compile("Log .*|Little is left to explain.*|about as good\\.|(Report )?\\./entrain .*");
 
   private static final Pattern FIELD = Pattern.compile("\"\\w+\":");
   private static final Pattern RUN_ID = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{8}");
