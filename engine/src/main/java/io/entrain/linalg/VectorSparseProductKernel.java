@@ -29,18 +29,20 @@ final class VectorSparseProductKernel implements SparseProductKernel {
     DoubleVector f = EIGHT ? DoubleVector.fromArray(SPECIES, sums, at + 5 * LENGTH) : a;
     DoubleVector g = EIGHT ? DoubleVector.fromArray(SPECIES, sums, at + 6 * LENGTH) : a;
     DoubleVector h = EIGHT ? DoubleVector.fromArray(SPECIES, sums, at + 7 * LENGTH) : a;
+    // The products receive the calls, because the compiler knows their class. For the sums it needs a profile, and without one, as after
+    // many empty rows, it makes each vector an object.
     for (int entry = offsets[row], end = offsets[row + 1]; entry < end; entry++) {
       int from = indices[entry] * COLUMNS + column;
       DoubleVector value = DoubleVector.broadcast(SPECIES, values[entry]);
-      a = a.add(DoubleVector.fromArray(SPECIES, tile, from).mul(value));
-      b = b.add(DoubleVector.fromArray(SPECIES, tile, from + LENGTH).mul(value));
-      c = c.add(DoubleVector.fromArray(SPECIES, tile, from + 2 * LENGTH).mul(value));
-      d = d.add(DoubleVector.fromArray(SPECIES, tile, from + 3 * LENGTH).mul(value));
+      a = DoubleVector.fromArray(SPECIES, tile, from).mul(value).add(a);
+      b = DoubleVector.fromArray(SPECIES, tile, from + LENGTH).mul(value).add(b);
+      c = DoubleVector.fromArray(SPECIES, tile, from + 2 * LENGTH).mul(value).add(c);
+      d = DoubleVector.fromArray(SPECIES, tile, from + 3 * LENGTH).mul(value).add(d);
       if (EIGHT) {
-        e = e.add(DoubleVector.fromArray(SPECIES, tile, from + 4 * LENGTH).mul(value));
-        f = f.add(DoubleVector.fromArray(SPECIES, tile, from + 5 * LENGTH).mul(value));
-        g = g.add(DoubleVector.fromArray(SPECIES, tile, from + 6 * LENGTH).mul(value));
-        h = h.add(DoubleVector.fromArray(SPECIES, tile, from + 7 * LENGTH).mul(value));
+        e = DoubleVector.fromArray(SPECIES, tile, from + 4 * LENGTH).mul(value).add(e);
+        f = DoubleVector.fromArray(SPECIES, tile, from + 5 * LENGTH).mul(value).add(f);
+        g = DoubleVector.fromArray(SPECIES, tile, from + 6 * LENGTH).mul(value).add(g);
+        h = DoubleVector.fromArray(SPECIES, tile, from + 7 * LENGTH).mul(value).add(h);
       }
     }
     a.intoArray(sums, at);
