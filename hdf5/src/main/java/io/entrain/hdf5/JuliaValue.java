@@ -3,6 +3,7 @@ package io.entrain.hdf5;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.jhdf.object.datatype.BitField;
+import io.jhdf.object.datatype.DataType;
 import io.jhdf.object.datatype.Reference;
 import io.jhdf.object.datatype.VariableLength;
 import java.io.IOException;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Every failure is a {@link DataFileException}.
  *
  * <p>JLD2 stores a struct as a compound with a committed datatype. The attribute {@code julia_type} of this datatype is a struct with the
- * name and the parameters of the type in Julia, and {@code field_datatypes} refers to the committed datatypes of the fields.
+ * name and the parameters of the type in Julia. The attribute {@code field_types} refers to the committed datatypes of the fields in
+ * {@code field_names}, which include those without data. JLD2 before 0.5 writes {@code field_datatypes} instead, for stored fields only.
  */
 public final class JuliaValue {
   private static final String JULIA_TYPE = "julia_type";
@@ -88,11 +90,32 @@ public final class JuliaValue {
     }
     return read(() -> {
       JuliaLayout.Member member = type.members().get(index);
-      long typeOfField = committed == 0
-          ? 0
-          : messages(committed).attribute("field_datatypes").map(types -> types.data().getLong(index * Long.BYTES)).orElse(0L);
-      return part(name + "." + field, member.layout(), typeOfField, bytes().slice(member.offset(), member.layout().bytes()));
+      return part(name + "." + field, member.layout(), committedOfField(index), bytes().slice(member.offset(), member.layout().bytes()));
     });
+  }
+
+  /** The address of the committed datatype of a field, by its index in {@link #fields}; 0 if there is none. */
+  private long committedOfField(int index) throws IOException {
+    if (committed == 0) {
+      return 0;
+    }
+    ObjectMessages datatype = messages(committed);
+    Optional<ObjectMessages.Attribute> types = datatype.attribute("field_types");
+    if (types.isEmpty()) {
+      return datatype.attribute("field_datatypes").map(stored -> stored.data().getLong(index * Long.BYTES)).orElse(0L);
+    }
+    String field = type.members().get(index).name();
+    int declared = declaredFields(datatype).indexOf(field);
+    if (declared < 0) {
+      throw refuse("has a type that lacks the field " + SafeText.quoted(field));
+    }
+    return types.get().data().getLong(declared * Long.BYTES);
+  }
+
+  /** The names of all fields, also of those without data. */
+  private List<String> declaredFields(ObjectMessages datatype) throws IOException {
+    ObjectMessages.Attribute names = datatype.attribute("field_names").orElseThrow(() -> refuse("has an invalid type"));
+    return List.of(file.elements(name).read(DataType.readDataType(names.datatype()), names.data()));
   }
 
   /** Number of elements; 1 unless it is an array. */
