@@ -19,7 +19,7 @@ from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .synapses import Synapses
-from .tables import read_cells, read_table  # noqa: F401 (programs import read_cells from here)
+from .tables import Tables, read_cells, read_table  # noqa: F401 (programs import read_cells from here)
 from .training import Training
 
 # Recorded activity: an array, a file, or several files.
@@ -258,11 +258,12 @@ class Experiment:
         """Measures what the network has learned and how it works. Returns a record of tables, each of which has an array for each column.
 
         ``analysis.neurons.excitation`` is the column ``excitation`` of ``analysis-neurons.csv``; the other tables are ``weights``,
-        ``similarity``, ``eigenvalues`` and ``currents``. The record also has ``warnings``. Other options are those of ``entrain analyse``.
+        ``similarity``, ``eigenvalues`` and ``currents``. Its attribute ``warnings`` is a list. Other options are those of
+        ``entrain analyse``.
         """
         (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
         names = ("neurons", "weights", "similarity", "eigenvalues", "currents")
-        return Record({name: read_table(self.directory / f"analysis-{name}.csv") for name in names}, warnings=result.warnings)
+        return Tables({name: read_table(self.directory / f"analysis-{name}.csv") for name in names}, warnings=result.warnings)
 
     def export(self, to: str, **options: object) -> Path:
         """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``.

@@ -15,7 +15,7 @@ from .experiment import Experiment
 from .prediction import Prediction
 from .record import Record
 from .sessions import Session, Trials, session_file, trials_file
-from .tables import read_ids, read_table
+from .tables import Tables, read_ids, read_table
 
 _COMPARED_RATES = "comparison-rates.h5"
 
@@ -54,7 +54,7 @@ class Recording:
         return figures.recorded_rates(self.rates_hz, self.times_s, self.tasks, ax)
 
 
-class Comparison(Record):
+class Comparison(Tables):
     """How well a network explains a recording: the tables of ``entrain compare``, with an array for each column.
 
     ``variance``: the noise-corrected R² (``explained``) and the share of the variance that is not noise (``explainable``), in percent,

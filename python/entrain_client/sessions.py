@@ -8,7 +8,7 @@ from typing import Any, Iterable, Mapping, Optional, Sequence, Union
 import h5py
 import numpy as np
 
-from .command import EntrainError
+from .command import EntrainError, warn
 
 # A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity; a
 # DataFrame; a TsGroup or TsdFrame of pynapple; an NWBFile.
@@ -18,6 +18,9 @@ Session = Union[str, "os.PathLike[str]", Mapping[Any, Any], Sequence[Any], Any]
 Trials = Union[str, "os.PathLike[str]", Mapping[str, Any], Any]
 
 _PYNAPPLE_NAMES = {"start": "start_time", "end": "stop_time"}
+
+# Spike counts take few values; spike times in whole milliseconds take many.
+_MAX_DISTINCT_COUNTS = 256
 
 
 def session_file(session: Session, folder: Path, binned: bool = False, units: Optional[Mapping[str, Any]] = None) -> Path:
@@ -51,10 +54,18 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
 
 
 def _is_binned(session: Any) -> bool:
-    """Whether it is an array, but not one with a row of ascending spike times for each unit."""
+    """Whether it is an array, but not one with a row of spike times for each unit. Warns if this is a guess."""
     if not isinstance(session, np.ndarray) or session.dtype == object or session.ndim < 2:
         return False
-    return session.ndim > 2 or session.dtype == bool or bool((np.diff(session.astype(float), axis=1) < 0).any())
+    if session.ndim > 2 or session.dtype == bool:
+        return True
+    if not (np.diff(session.astype(float), axis=1) < 0).any():
+        return False
+    values = np.unique(session[np.isfinite(session)])
+    if len(values) <= _MAX_DISTINCT_COUNTS and (values == np.round(values)).all():
+        return True
+    warn(f"the array is read as unsorted spike times of {len(session)} units, a row for each; if it is binned activity, give source_bin")
+    return False
 
 
 def trials_file(trials: Trials, folder: Path) -> str:

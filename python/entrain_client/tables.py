@@ -3,11 +3,31 @@
 import csv
 import re
 from pathlib import Path
-from typing import Iterable
+from typing import Any, Iterable, Sequence
 
 import numpy as np
 
 from .record import Record
+
+
+class Tables(Record):
+    """A record of tables, with the ``warnings`` of the command that wrote them.
+
+    Loops and ``len`` see only the tables, but the warnings can also be looked up like an entry.
+    """
+
+    def __init__(self, *tables: Any, warnings: Sequence[Record] = (), **named_tables: Any) -> None:
+        super().__init__(*tables, **named_tables)
+        self.warnings = list(warnings)
+
+    def __missing__(self, name: str) -> Any:
+        return vars(self)[name]
+
+    def __contains__(self, name: object) -> bool:
+        return super().__contains__(name) or name in vars(self)
+
+    def get(self, name: str, default: Any = None) -> Any:
+        return self[name] if name in self else default
 
 
 def read_table(path: Path, whole_numbers: bool = False) -> Record:

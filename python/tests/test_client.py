@@ -73,6 +73,10 @@ class ExperimentTest(unittest.TestCase):
         self.assertEqual(analysis.neurons.excitation.shape, (64,))
         self.assertGreater(analysis.neurons.excitation.min(), 0)
         self.assertEqual(set(analysis.currents["from"]), {"excitatory", "inhibitory"})
+        self.assertEqual(list(analysis), ["neurons", "weights", "similarity", "eigenvalues", "currents"])
+        self.assertIn("warnings", analysis)
+        for warnings in (analysis["warnings"], analysis.get("warnings")):
+            self.assertIs(warnings, analysis.warnings)
 
     def test_exports_the_network(self) -> None:
         script = self.net.export("npz")

@@ -66,6 +66,16 @@ class RecordingsTest(unittest.TestCase):
         self.assertEqual(np.flatnonzero(np.isnan(recording.trials.task)).tolist(), list(range(5, 15)))
         self.assertEqual(recording.neurons.area[0], "=M1")
 
+    def test_reads_rows_of_unsorted_spike_times(self) -> None:
+        times = np.random.default_rng(1).integers(0, 1000 * TRIALS, (10, 300)) / 1000
+        expected = self.convert(np.sort(times)).rates_hz
+        with self.assertWarnsRegex(entrain.EntrainWarning, "unsorted spike times of 10 units.*source_bin"):
+            np.testing.assert_array_equal(self.convert(times).rates_hz, expected)
+
+    def test_asks_for_the_bins_of_an_array_of_counts(self) -> None:
+        with self.assertRaisesRegex(entrain.EntrainError, "--source-bin: must be given"):
+            self.convert(np.random.default_rng(1).poisson(0.2, (100 * TRIALS, 3)).astype(float))
+
     def test_reads_an_array_as_counts_in_bins(self) -> None:
         counts = np.random.default_rng(1).poisson([0.1, 0.2, 0.3], (100 * TRIALS, 3))
         recording = self.convert(counts, source_bin=0.01, units={"area": ["A", "A", "B"]})
@@ -96,6 +106,8 @@ class RecordingsTest(unittest.TestCase):
         np.testing.assert_allclose(network.results().times_s[::2], recording.times_s)
         self.assertEqual(network.results().targets.shape[1], network.targets().shape[1])
         assert network.comparison is not None
+        self.assertEqual(list(network.comparison), ["variance", "neurons"])
+        self.assertEqual(network.comparison.warnings, network.warnings)
         self.assertEqual(len(network.comparison.neurons.explained), 10)
         self.assertLess(network.comparison.explained, 200)
         self.assertGreater(network.comparison.baseline, 50)
