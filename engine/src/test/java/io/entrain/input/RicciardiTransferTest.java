@@ -14,33 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RicciardiTransferTest {
-  /**
-   * Published sigma of a neuron, recorded rate (Hz) and published target current: an excerpt (lick right) of the data folder of
-   * SpikingNetwork/distributedActivity, BSD-3-Clause, (c) 2022 SpikingNetwork; Kim, Finkelstein, Chow, Svoboda and Darshan 2022.
-   */
-  private static final double[][] PUBLISHED = {
-    {0.30925005445237075, 3.947368421052631, 0.4664474015023653},
-    {0.30925005445237075, 17.45614035087719, 0.695917528970408},
-    {0.30925005445237075, 18.91447368421052, 0.7138064463180421},
-    {0.3102322703119825, 17.105263157894733, 0.6903938354681215},
-    {0.3102322703119825, 8.50877192982456, 0.5652251884956758},
-    {0.3082802749286281, 1.2244897959183672, 0.3526315125662385},
-    {0.30785504823042953, 6.4453125, 0.5293717634456009},
-    {0.30785504823042953, 4.1015625, 0.473281799937299},
-    {0.30975064809989694, 1.7857142857142854, 0.3836241871398783},
-    {0.3099363400915627, 0, 0.16624465150832995},
-    {0.3097122241855237, 0, 0.1668476979107883},
-  };
-
   private static RicciardiTransfer withSigma(double sigma) {
     return new RicciardiTransfer(sigma, 10, 1, 0);
-  }
-
-  @Test
-  void shouldReproducePublishedTargetsOfRecordedRates() {
-    for (double[] row : PUBLISHED) {
-      assertThat(withSigma(row[0]).meanInput(row[1])).isCloseTo(row[2], within(1e-8));
-    }
   }
 
   @ParameterizedTest

@@ -26,9 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordedTableReaderTest {
-  /** Mean rate of the first 100 rows of the excerpt in Hz, computed with NumPy. */
-  private static final double MEAN_RATE_LEFT = 6.1387943868542045;
-
   @TempDir
   Path directory;
 
@@ -69,8 +66,14 @@ class RecordedTableReaderTest {
     }
   }
 
-  private static Path recorded() {
-    return resource("/alm/alm-excerpt.h5");
+  /** Rates and currents of 24 cells in two conditions, with one row more than the network learns. */
+  private Path recorded() {
+    Path file = directory.resolve("recorded.h5");
+    double[][] right = table(101, 24);
+    Arrays.fill(right[1], 7);
+    new Hdf5Writer(FileHeader.current("")).array("rates", new double[][][] {table(101, 24), right})
+        .array("currents", new double[2][101][24]).doubles("sigma", new double[24]).write(file);
+    return file;
   }
 
   private static Path resource(String name) {
@@ -124,9 +127,9 @@ class RecordedTableReaderTest {
     assertThat(left.tasks()).isEqualTo(2);
     assertThat(left.columns()).isEqualTo(24);
     assertThat(left.notes()).isEmpty();
-    assertThat(Arrays.stream(left.tables()[0]).average().orElseThrow()).isCloseTo(MEAN_RATE_LEFT, within(1e-9));
+    assertThat(Arrays.stream(left.tables()[0]).average().orElseThrow()).isCloseTo(100 * 49.5 + 11.5, within(1e-9));
     RecordedTables shifted = Reading.of(recorded()).dataset("/rates").rows(1, 100).read(100, 24);
-    assertThat(shifted.value(1, 0, 5)).isEqualTo(left.value(1, 1, 5));
+    assertThat(shifted.value(1, 0, 5)).isEqualTo(left.value(1, 1, 5)).isEqualTo(7);
   }
 
   @Test
@@ -304,9 +307,10 @@ class RecordedTableReaderTest {
 
   @Test
   void shouldListTheDatasetsIfThereIsNotExactlyOneTable() {
+    Path recorded = recorded();
     assertRefused(
-        () -> Reading.of(recorded()).rows(0, 99).read(100, 24),
-        recorded() + ": several datasets could be the targets: choose one with --dataset: /currents (2 x 101 x 24), /rates (2 x 101 x 24)");
+        () -> Reading.of(recorded).rows(0, 99).read(100, 24),
+        recorded + ": several datasets could be the targets: choose one with --dataset: /currents (2 x 101 x 24), /rates (2 x 101 x 24)");
     Path file = directory.resolve("vectors.h5");
     new Hdf5Writer(FileHeader.current("")).doubles("time", new double[5]).write(file);
     assertRefused(() -> Reading.of(file).read(5, 3), file + ": no dataset of numbers with 2 or 3 dimensions: the file has /time (5)");
