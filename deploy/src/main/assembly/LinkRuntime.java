@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 final class LinkRuntime {
   /**
    * The last ones: plugins are compiled when they are loaded, {@code entrain shell}, files in Asian character sets, the owner of a token,
-   * and events of Akka. The commands of the manual are tested with this runtime, so a missing module is noticed.
+   * events of Akka, and {@code entrain page}. {@code ArchiveWithJavaIT} compares the list with what {@code jdeps} finds.
    */
   private static final String MODULES =
       "java.se,jdk.incubator.vector,jdk.management,jdk.unsupported,jdk.zipfs,jdk.compiler,jdk.jshell,jdk.charsets,"
-          + "jdk.security.auth,jdk.jfr";
+          + "jdk.security.auth,jdk.jfr,jdk.httpserver";
 
   private LinkRuntime() {}
 

@@ -7,6 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -61,6 +65,24 @@ class ArchiveWithJavaIT {
   @Test
   void shouldHaveLessThan115Megabytes() throws IOException {
     assertThat(Files.size(Archives.WITH_JAVA)).isLessThan(115_000_000);
+  }
+
+  /** Akka loads classes by their names, so its libraries are starting points, too. */
+  @Test
+  void shouldHaveEveryModuleOfJavaThatTheLibrariesUse() throws IOException, InterruptedException {
+    List<String> jars;
+    try (Stream<Path> files = Files.list(Path.of("target/lib").toAbsolutePath())) {
+      jars = files.map(Path::toString).filter(file -> file.endsWith(".jar")).toList();
+    }
+    List<String> jdeps = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "jdeps").toString()));
+    jdeps.addAll(List.of("-summary", "--recursive", "--ignore-missing-deps", "--multi-release", "25", "-cp", String.join(":", jars)));
+    jars.stream().filter(jar -> jar.matches(".*/(entrain|akka)[^/]*")).forEach(jdeps::add);
+    List<String> used =
+        Pattern.compile("(?m)-> ((?:java|jdk)\\.\\S+)$").matcher(run(jdeps.toArray(String[]::new)).output()).results()
+            .map(match -> match.group(1)).distinct().toList();
+    String packed = run(Path.of("target/runtime/bin/java").toAbsolutePath().toString(), "--list-modules").output();
+    assertThat(used).contains("jdk.httpserver", "jdk.jshell", "jdk.jfr")
+        .isSubsetOf(packed.lines().map(module -> module.split("@")[0]).toList());
   }
 
   @Test
