@@ -25,6 +25,7 @@ class RecipesTest {
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z-]*");
 
   @ParameterizedTest
+  @DisabledOnOs(OS.WINDOWS)
   @ValueSource(strings = {"keep-node.sh", "local-cluster.sh", "ssh/cluster.sh", "slurm/entrain.sbatch", "lsf/entrain.bsub", "../entrain"})
   void shouldHaveValidShellSyntax(String script) throws IOException, InterruptedException {
     Process bash = new ProcessBuilder("bash", "-n", HERE.resolve(script).toString()).inheritIO().start();

@@ -9,9 +9,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script of the pods for Kubernetes, with shell commands in place of a node. */
+@DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class RunNodeScriptTest {
   private static final String DRAINED = "this node is drained; delete its pod to use it again";
