@@ -24,6 +24,7 @@ jobs:
       options: --init # collects the processes of nodes that have ended
     env:
       LANG: C.UTF-8
+      MAVEN_OPTS: -Dmaven.repo.local=/github/home/.m2/repository # which setup-java caches; Maven would take /root/.m2
     steps:
       - name: Install Git and Maven
         run: |
@@ -39,7 +40,7 @@ jobs:
       - name: Check the change
         if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: .ci/run
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
