@@ -156,7 +156,7 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.11.1</version>
+        <version>1.11.4</version>
       </dependency>
       <dependency>
         <groupId>us.hebi.matlab.mat</groupId>
