@@ -7,9 +7,7 @@
 # Clients: entrain nodes --address https://localhost:25580 --ca deploy/client/ca.pem --token deploy/client/token
 x-node: &node
   image: entrain
-  build:
-    context: ..
-    dockerfile: deploy/Containerfile
+  pull_policy: never
   # A node that leaves on request ends with 0 and is not restarted.
   restart: on-failure
   # Must be longer than --grace, which must be longer than a loop and a checkpoint.
@@ -29,6 +27,10 @@ x-node: &node
 services:
   node1:
     <<: *node
+    # Only one service builds the image, because builds of the same tag at the same time can fail.
+    build:
+      context: ..
+      dockerfile: deploy/Containerfile
     hostname: node1
     command:
       - node
