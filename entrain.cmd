@@ -7,7 +7,7 @@ setlocal EnableExtensions DisableDelayedExpansion
 set "LEAST_JAVA=25"
 set "ROOT=%~dp0"
 set "JAR=%ROOT%cli\target\quick\entrain.jar"
-set "BUILT=%ROOT%cli\target\quick\entrain.built"
+set "BUILT=%ROOT%cli\target\quick\entrain.digest"
 set "LOG=%ROOT%target\quick\build.log"
 set "INSTALLATION=%ROOT%..\"
 if exist "%ROOT%lib\compute.options" set "INSTALLATION=%ROOT%"

@@ -11,16 +11,16 @@ trap 'rm -rf "$work"' EXIT
 bundle=$work/entrain-gpu
 
 if [ -f lib/compute.options ]; then
-  entrain=bin/entrain lib=lib options=lib/compute.options
+  entrain=bin/entrain lib=lib options=lib/compute.options digest=lib/entrain.digest
 else
-  entrain=./entrain lib=cli/target/quick/lib options=cli/compute.options
+  entrain=./entrain lib=cli/target/quick/lib options=cli/compute.options digest=cli/target/quick/entrain.digest
 fi
 # Says which JVM it uses, after it has built the program if necessary.
 jdk=$(ENTRAIN_JAVA_OPTS='-XX:AOTMode=off -XshowSettings:properties' $entrain --version 2>&1 | sed -n 's/^ *java.home = //p')
 
 mkdir -p "$bundle/bin" "$bundle/lib" "$bundle/benchmarks" "$bundle/engine/src/test/resources/golden"
 cp entrain "$bundle/bin" 2>/dev/null || cp bin/entrain "$bundle/bin"
-cp "$options" "$bundle/lib"
+cp "$options" "${options%/*}/toolchain.sh" "$digest" "$bundle/lib"
 cp benchmarks/gpu.sh "$bundle/benchmarks"
 cp engine/src/test/resources/golden/*.h5 "$bundle/engine/src/test/resources/golden"
 

@@ -71,7 +71,7 @@
   </dependencies>
 
   <build>
-    <!-- The script "entrain" starts entrain.jar with the libraries in lib. The file entrain.built has the time of the build. -->
+    <!-- The script "entrain" starts entrain.jar with the libraries in lib. The file entrain.digest identifies their contents. -->
     <finalName>entrain</finalName>
     <plugins>
       <plugin>
@@ -162,14 +162,17 @@
             </configuration>
           </execution>
           <execution>
-            <id>note-time-of-build</id>
+            <id>write-digest-of-libraries</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <touch file="${project.build.directory}/entrain.built"/>
+                <checksum algorithm="SHA-256" totalproperty="digest" todir="${project.build.directory}/checksums" forceoverwrite="true">
+                  <fileset dir="${project.build.directory}" includes="entrain.jar lib/*.jar"/>
+                </checksum>
+                <echo file="${project.build.directory}/entrain.digest" message="${digest}&#10;"/>
               </target>
             </configuration>
           </execution>

@@ -1,5 +1,6 @@
 """Adds the engine to the package: from the unpacked archive around this folder, or from the source tree, which is built if necessary."""
 
+import contextlib
 import os
 import shutil
 import subprocess
@@ -19,17 +20,30 @@ ROOT = Path(__file__).resolve().parent.parent
 SCRIPT = "entrain.cmd" if os.name == "nt" else "entrain"
 
 
-def engine() -> "tuple[Path, Path, list[Path]]":
-    """The script that starts the engine, its JVM options, and its libraries."""
+def engine() -> "tuple[Path, list[Path]]":
+    """The script that starts the engine, and the files of its folder ``lib``."""
     if (ROOT / "lib" / "compute.options").is_file():
-        return ROOT / "bin" / SCRIPT, ROOT / "lib" / "compute.options", sorted((ROOT / "lib").glob("*.jar"))
+        return ROOT / "bin" / SCRIPT, sorted(file for file in (ROOT / "lib").iterdir() if file.is_file())
     if not (ROOT / "pom.xml").is_file():
         sys.exit("entrain: the sources of the engine are missing; install from the repository or from an unpacked archive of Entrain")
+    build_engine()
+    cli = ROOT / "cli"
+    built = cli / "target" / "quick"
+    for_the_script = [cli / "compute.options", cli / "toolchain.sh", built / "entrain.digest"]
+    return ROOT / SCRIPT, [*for_the_script, built / "entrain.jar", *sorted((built / "lib").glob("*.jar"))]
+
+
+def build_engine() -> None:
+    """Lets the script build the engine. Its messages, which say what it downloads, also go to the terminal, because pip hides them."""
     environment = {**os.environ, "ENTRAIN_JAVA_OPTS": "-XX:AOTMode=off"}  # no cache for a folder that pip deletes
-    if subprocess.run([str(ROOT / SCRIPT), "--version"], env=environment, stdout=subprocess.DEVNULL, check=False).returncode != 0:
+    with subprocess.Popen([str(ROOT / SCRIPT), "--version"], env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as script:
+        for line in script.stderr or ():
+            sys.stderr.buffer.write(line)
+            if os.name != "nt" and not sys.stderr.isatty():
+                with contextlib.suppress(OSError), open("/dev/tty", "wb") as terminal:
+                    terminal.write(line)
+    if script.returncode != 0:
         sys.exit(1)  # the script has printed the reason
-    built = ROOT / "cli" / "target" / "quick"
-    return ROOT / SCRIPT, ROOT / "cli" / "compute.options", [built / "entrain.jar", *sorted((built / "lib").glob("*.jar"))]
 
 
 class BuildWithEngine(build_py):
@@ -39,7 +53,7 @@ class BuildWithEngine(build_py):
         if getattr(self, "editable_mode", False):
             super().run()
             return  # the package then finds the source tree
-        script, options, libraries = engine()  # first, because it may end the installation
+        script, libraries = engine()  # first, because it may end the installation
         super().run()
         folder = Path(self.build_lib) / "entrain_client" / "engine"
         shutil.rmtree(folder, ignore_errors=True)
@@ -48,7 +62,7 @@ class BuildWithEngine(build_py):
         shutil.copy2(script, folder / "bin")
         for name in ("LICENSE", "NOTICE"):
             shutil.copy2(ROOT / name, folder.parent)
-        for file in [options, *libraries]:
+        for file in libraries:
             shutil.copy2(file, folder / "lib")
         if (ROOT / "runtime").is_dir():  # in an archive with Java inside
             shutil.copytree(ROOT / "runtime", folder / "runtime")

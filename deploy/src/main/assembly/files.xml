@@ -120,5 +120,9 @@
       <source>${project.basedir}/../cli/compute.options</source>
       <outputDirectory>lib</outputDirectory>
     </file>
+    <file>
+      <source>${project.basedir}/../cli/toolchain.sh</source>
+      <outputDirectory>lib</outputDirectory>
+    </file>
   </files>
 </component>

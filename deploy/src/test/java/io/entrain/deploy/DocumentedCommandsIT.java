@@ -3,8 +3,11 @@ package io.entrain.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cli.CommandServer;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * Runs the commands of the documents, in their order, in the unpacked archive with Java, and compares the output with the documented one.
  * The nodes use other ports, because a cluster may be running on this machine. The networks are small and learn few loops, except with
- * {@code -Dentrain.docs.fullSize}. The commands for the motor cortex run if {@code -Dentrain.docs.alm} names the folder with its files.
+ * {@code -Dentrain.docs.fullSize}. The commands for the motor cortex run if {@code -Dentrain.alm} names the folder with its files.
  *
  * <p>The commands of a test share one JVM. At full size, and in a slow test of the README, each starts its own, as it does for users.
  */
@@ -49,13 +52,13 @@ class DocumentedCommandsIT {
   private static final String BRIAN2 = "python3 my-data/brian2/run.py";
 
   /** Recordings from another site; empty if they are not at hand. */
-  private static final String ALM = System.getProperty("entrain.docs.alm", "");
+  private static final String ALM = System.getProperty("entrain.alm", "");
 
   /** Beginnings of commands that the test does not run, with the reason. */
   static final Map<String, String> NOT_RUN =
       Map.ofEntries(
-          Map.entry("mvn test", "is run by .ci/run"),
-          Map.entry("mvn package", "would run this test again"),
+          Map.entry("./mvnw test", "is run by .ci/run"),
+          Map.entry("./mvnw package", "would run this test again"),
           Map.entry("./entrain fit fitted ", "is run by SubmittedJobsIT"),
           Map.entry("./entrain perturb fitted ", "is run by SubmittedJobsIT"),
           Map.entry("./entrain fetch fitted", "is run by SubmittedJobsIT"),
@@ -210,6 +213,23 @@ class DocumentedCommandsIT {
   @Test
   void shouldRunTheCommandsOfTheTutorial() throws IOException {
     check("", "docs/tutorials/two-areas.md");
+    assertThat(servedPage("areas")).contains("<title>");
+  }
+
+  /** The tutorial names this command only in its text, because it does not end by itself. */
+  private String servedPage(String directory) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("bin/entrain", "page", directory).directory(folder.toFile()).redirectErrorStream(true);
+    builder.environment().putAll(environment(""));
+    Process server = builder.start();
+    try (BufferedReader output = server.inputReader(StandardCharsets.UTF_8)) {
+      String line = output.readLine();
+      assertThat(line).contains("http://");
+      try (InputStream page = URI.create(line.replaceFirst(".*(http://\\S+).*", "$1")).toURL().openStream()) {
+        return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+      }
+    } finally {
+      server.destroy();
+    }
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class DocumentedCommandsTest {
   private static final Path SOURCES = Path.of("..");
   private static final Pattern COMMAND =
-      Pattern.compile("(?m)^(\\$ |\\./entrain |entrain |curl |deploy/\\S+\\.sh |mvn |tar |docker |podman )");
+      Pattern.compile("(?m)^(\\$ |\\./entrain |entrain |curl |deploy/\\S+\\.sh |mvn |\\./mvnw |tar |docker |podman )");
 
   @Test
   void shouldMarkAllBlocksWithCommands() throws IOException {
@@ -56,8 +56,8 @@ class DocumentedCommandsTest {
   @Test
   void shouldBeginTheReadmeWithTheQuickstartAndTheTests() throws IOException {
     assertThat(MarkdownCode.in(SOURCES.resolve("README.md")).getFirst().commands().lines())
-        .containsExactly("./entrain quickstart --recording", "mvn test");
-    assertThat(SOURCES.resolve(".ci/run")).content().containsPattern("(?m)^mvn test\\b");
+        .containsExactly("./entrain quickstart --recording", "./mvnw test");
+    assertThat(SOURCES.resolve(".ci/run")).content().containsPattern("(?m)^\\./mvnw test\\b");
   }
 
   @Test

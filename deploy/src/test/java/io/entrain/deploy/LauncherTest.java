@@ -3,18 +3,20 @@ package io.entrain.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 class LauncherTest {
   private static final String EXIT_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
+  private static final Path TOOLCHAIN = Path.of("../cli/toolchain.sh");
 
   @TempDir
   Path folder;
@@ -40,7 +43,11 @@ class LauncherTest {
   @BeforeEach
   void install() throws IOException {
     script("bin/entrain", Files.readString(Path.of("../entrain")));
-    Files.createDirectory(folder.resolve("lib"));
+    script("lib/toolchain.sh", Files.readString(TOOLCHAIN));
+    script("sources/tree/entrain", Files.readString(Path.of("../entrain")));
+    script("sources/tree/cli/toolchain.sh", Files.readString(TOOLCHAIN));
+    Files.writeString(folder.resolve("lib/entrain.jar"), "");
+    Files.writeString(folder.resolve("lib/entrain.digest"), "0123abcd\n");
     Files.writeString(folder.resolve("lib/compute.options"), "");
     script("jdk/bin/javac", "");
     script(
@@ -48,7 +55,7 @@ class LauncherTest {
         """
         #!/bin/sh
         for argument in "$@"; do
-          case $argument in -XX:AOTCacheOutput=*) echo classes >"${argument#*=}" ;; esac
+          case $argument in -XX:AOTCacheOutput=*) printf %s "${CACHED-classes}" >"${argument#*=}" ;; esac
         done
         case " $* " in *" io.entrain.cli.VectorArchive "*)
           shift $(($# - 2))
@@ -66,6 +73,10 @@ class LauncherTest {
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
     assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+
+  private void needJava99(String folderOfToolchain) throws IOException {
+    script(folderOfToolchain + "/toolchain.sh", Files.readString(TOOLCHAIN).replace("least_java=25", "least_java=99"));
   }
 
   /** Sets the installed locales. */
@@ -87,6 +98,7 @@ class LauncherTest {
     builder.command().addAll(List.of(arguments));
     Map<String, String> environment = builder.environment();
     environment.keySet().removeAll(List.of("LC_ALL", "LC_CTYPE", "LANG", "ENTRAIN_JAVA_OPTS"));
+    environment.keySet().removeAll(List.of("SLURM_JOB_ID", "LSB_JOBID", "PBS_JOBID", "SGE_TASK_ID"));
     environment.put("JAVA_HOME", folder.resolve("jdk").toString());
     environment.put("XDG_CACHE_HOME", "/dev/null");
     environment.merge("PATH", folder.resolve("tools").toString(), (path, tools) -> tools + ":" + path);
@@ -132,12 +144,12 @@ class LauncherTest {
 
   /** Runs the script in a source tree, with a replacement of Maven that ends its output as Maven does: without a new line. */
   private String build(int exitCode) throws IOException, InterruptedException {
-    script("sources/tree/entrain", Files.readString(Path.of("../entrain")));
     script(
         "tools/mvn",
         """
         #!/bin/sh
-        mkdir -p cli/target/quick && echo new | tee cli/target/quick/entrain.jar >cli/target/quick/entrain.built
+        [ "$2" != --version ] || exit
+        mkdir -p cli/target/quick && echo new | tee cli/target/quick/entrain.jar >cli/target/quick/entrain.digest
         echo '[INFO] Building Entrain config 0.2.0            [2/9]'
         printf '\\033[0m'
         exit %d
@@ -187,17 +199,30 @@ class LauncherTest {
     return start(variables, commands[1], "x");
   }
 
-  private Set<String> caches() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("cache/entrain" + folder.toRealPath() + "/bin"))) {
-      return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".aot")).collect(Collectors.toSet());
-    } catch (NoSuchFileException _) {
-      return Set.of();
+  private List<Path> caches() throws IOException {
+    try (Stream<Path> folders = Files.list(folder.resolve("cache/entrain/startup"))) {
+      return folders.flatMap(each -> Stream.of(each.toFile().listFiles())).map(File::toPath)
+          .filter(file -> file.toString().endsWith(".aot")).toList();
     }
+  }
+
+  /** Starts a command that makes its cache first. Returns the cache with which Java is started. {@code more}: names and values. */
+  private Optional<Path> cacheMadeNow(String... more) throws IOException, InterruptedException {
+    Map<String, String> variables = new HashMap<>(withCaches());
+    variables.put("ENTRAIN_CACHE", "now");
+    for (int i = 0; i < more.length; i += 2) {
+      variables.put(more[i], more[i + 1]);
+    }
+    return start(variables, "param", "x").stream().filter(argument -> argument.startsWith("-XX:AOTCache=")).findFirst()
+        .map(argument -> Path.of(argument.substring(argument.indexOf('=') + 1)));
+  }
+
+  private static void age(Path file, int days) throws IOException {
+    Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(Duration.ofDays(days))));
   }
 
   @Test
   void shouldLeaveNoLockIfNobodyReadsItsMessages() throws IOException, InterruptedException {
-    script("sources/tree/entrain", Files.readString(Path.of("../entrain")));
     script("tools/mvn", "#!/bin/sh\nyes '[INFO] Building Entrain config 0.2.0 [2/9]' | head -n 5000\nexit 1\n");
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", "sources/tree/entrain param 2>&1 | true").directory(folder.toFile());
     builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
@@ -220,13 +245,51 @@ class LauncherTest {
     assertThat(start(variables, "param", "x")).anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"entrain.digest", "entrain.jar", "added.jar"})
+  void shouldMakeTheCacheAgainForNewLibraries(String changed) throws IOException, InterruptedException {
+    Path old = cacheMadeNow().orElseThrow();
+    Files.writeString(folder.resolve("lib").resolve(changed), "4567cdef\n");
+    assertThat(cacheMadeNow().orElseThrow()).isNotEqualTo(old);
+  }
+
   @Test
-  void shouldMakeTheCacheAgainForNewLibraries() throws IOException, InterruptedException {
-    startAfterCaches(1, withCaches(), "param", "param");
-    Set<String> old = caches();
-    Files.writeString(folder.resolve("lib/new.jar"), "");
-    assertThat(start(withCaches(), "param", "x")).noneMatch(argument -> argument.startsWith("-XX:AOTCache="));
-    await().until(() -> caches().size() == 1 && !caches().equals(old));
+  void shouldKeepTheCacheOfAnotherJdkUntilItIsUnusedFor30Days() throws IOException, InterruptedException {
+    Path first = cacheMadeNow().orElseThrow();
+    Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.2\"\n");
+    Path second = cacheMadeNow().orElseThrow();
+    age(first.getParent(), 29);
+    cacheMadeNow();
+    assertThat(caches()).containsExactlyInAnyOrder(first, second);
+    age(first.getParent(), 32);
+    age(second.getParent(), 32);
+    assertThat(cacheMadeNow("CACHED", "made again").orElseThrow()).hasContent("classes");
+    assertThat(first.getParent()).doesNotExist();
+  }
+
+  @Test
+  void shouldTryAgainADayAfterACacheCouldNotBeMade() throws IOException, InterruptedException {
+    assertThat(cacheMadeNow("CACHED", "")).isEmpty();
+    assertThat(cacheMadeNow()).isEmpty();
+    age(caches().getFirst(), 2);
+    assertThat(cacheMadeNow()).isPresent();
+  }
+
+  @Test
+  void shouldKeepCachesPrivateAndUseNoneThatOthersCanChange() throws IOException, InterruptedException {
+    Path caches = Files.createDirectories(folder.resolve("cache/entrain"));
+    Files.setPosixFilePermissions(caches, PosixFilePermissions.fromString("rwxrwxr-x"));
+    Path cache = cacheMadeNow().orElseThrow();
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(caches))).isEqualTo("rwx------");
+    Files.setPosixFilePermissions(cache.getParent(), PosixFilePermissions.fromString("rwxrwx---"));
+    assertThat(cacheMadeNow()).isEmpty();
+  }
+
+  /** Had the first command begun a cache, the second one would get none, or that one. */
+  @Test
+  void shouldMakeACacheInABatchJobOnlyIfAsked() throws IOException, InterruptedException {
+    assertThat(cacheMadeNow("SLURM_JOB_ID", "7", "ENTRAIN_CACHE", "", "CACHED", "unasked")).isEmpty();
+    assertThat(cacheMadeNow("SLURM_JOB_ID", "7").orElseThrow()).hasContent("classes");
   }
 
   @Test
@@ -305,20 +368,15 @@ class LauncherTest {
 
   @Test
   void shouldSayThatAJdkIsMissingBeforeItCreatesAnything() throws IOException, InterruptedException {
-    script("bin/entrain", Files.readString(Path.of("../entrain")).replace("least_java=25", "least_java=99"));
-    Path directory = Files.createDirectory(folder.resolve("work"));
-    Process process =
-        new ProcessBuilder(folder.resolve("bin/entrain").toString(), "quickstart").directory(directory.toFile()).redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).isEqualTo(1);
-    assertThat(output.lines()).singleElement().asString().startsWith("entrain: needs a JDK of release 99 or newer. To get one: ");
-    assertThat(directory).isEmptyDirectory();
+    needJava99("lib");
+    assertThat(startAndFail("bin/entrain").lines()).singleElement().asString()
+        .startsWith("entrain: needs a JDK of release 99 or newer. To get one: ");
+    assertThat(folder.resolve("work")).isEmptyDirectory();
   }
 
   @Test
   void shouldNameTheCommandThatInstallsAJdkHere() throws IOException, InterruptedException {
-    script("bin/entrain", Files.readString(Path.of("../entrain")).replace("least_java=25", "least_java=99"));
+    needJava99("lib");
     script("tools/uname", "#!/bin/sh\necho Linux\n");
     script("tools/apt-cache", "#!/bin/sh\n[ \"$*\" = 'show openjdk-99-jdk-headless' ]\n");
     assertThat(startAndFail("bin/entrain")).endsWith("To get one: sudo apt install openjdk-99-jdk-headless\n");
@@ -335,7 +393,7 @@ class LauncherTest {
       })
   void shouldNameOneCommandForTheJdkAndMavenInASourceTree(String system, String packageManager, String command)
       throws IOException, InterruptedException {
-    script("sources/tree/entrain", Files.readString(Path.of("../entrain")).replace("least_java=25", "least_java=99"));
+    needJava99("sources/tree/cli");
     script("tools/uname", "#!/bin/sh\necho " + system + "\n");
     script("tools/" + packageManager, "#!/bin/sh\n");
     assertThat(startAndFail("sources/tree/entrain")).endsWith("To get both a JDK and Maven: " + command + "\n");
@@ -343,7 +401,6 @@ class LauncherTest {
 
   @Test
   void shouldSayHowToGetMaven() throws IOException, InterruptedException {
-    script("sources/tree/entrain", Files.readString(Path.of("../entrain")));
     script("tools/apt-cache", "#!/bin/sh\n");
     assertThat(startAndFail("sources/tree/entrain"))
         .startsWith("entrain: needs Apache Maven").endsWith("sudo apt install openjdk-25-jdk-headless maven\n");
@@ -367,10 +424,14 @@ class LauncherTest {
     assertThat(start(Map.of("JAVA_HOME", folder.resolve("usr").toString()), "param", "x")).containsExactly("the real one");
   }
 
-  /** Runs a script on a machine that has no package manager and no Maven, except in the folder tools. */
+  /** Runs a script on a machine that has no package manager and no Maven, except in the folder tools, and allows no downloads. */
   private String startAndFail(String script) throws IOException, InterruptedException {
     Path path = Programs.linkInto(folder.resolve("tools"), "find", "grep", "head", "mkdir", "readlink", "rmdir", "sed", "uname");
     ProcessBuilder builder = new ProcessBuilder(folder.resolve(script).toString(), "param").redirectErrorStream(true);
+    builder.directory(Files.createDirectory(folder.resolve("work")).toFile());
+    builder.environment().keySet().removeAll(List.of("CONDA_EXE", "MAMBA_EXE"));
+    builder.environment().put("ENTRAIN_NO_DOWNLOAD", "1");
+    builder.environment().put("XDG_CACHE_HOME", "/dev/null");
     builder.environment().put("PATH", path.toString());
     builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
     Process process = builder.start();
@@ -400,7 +461,7 @@ class LauncherTest {
     Files.move(folder.resolve("bin/entrain"), folder.resolve("bin/launcher"));
     script("bin/entrain", "#!/bin/sh\nulimit -v \"$LIMIT\"\n\"${0%/*}/launcher\" \"$@\" || echo \"exit code $?\"\n");
 
-    assertThat(start(Map.of("LIMIT", "2000000"), "inspect")).contains("-XX:MaxRAM=852m", "-XX:CompressedClassSpaceSize=96m");
+    assertThat(start(Map.of("LIMIT", "2000000"), "inspect")).contains("-Xmx639m", "-XX:CompressedClassSpaceSize=96m");
     assertThat(String.join("\n", start(Map.of("LIMIT", "1000000"), "inspect"))).contains("limited to 976 MiB (ulimit -v)", "exit code 1");
   }
 }

@@ -72,15 +72,16 @@ class PythonInstallationIT {
     assertThat(directory.resolve("effect.png")).isNotEmptyFile();
   }
 
-  /** In a copy of the sources whose script needs a JDK that does not exist. */
+  /** In a copy of the sources whose script needs a JDK that does not exist, and may not download it. */
   @Test
   void shouldSayThatAJdkIsMissingBeforeItBuildsAnything() throws IOException, InterruptedException {
     Path sources = directory.resolve("sources");
     run(directory, "cp", "-R", Path.of("..", "python").toAbsolutePath().toString(), Files.createDirectory(sources).toString());
     Files.writeString(sources.resolve("pom.xml"), "");
-    Path script = sources.resolve("entrain");
-    Files.writeString(script, Files.readString(Path.of("..", "entrain")).replace("least_java=25", "least_java=99"));
-    assertThat(script.toFile().setExecutable(true)).isTrue();
+    run(directory, "cp", Path.of("..", "entrain").toAbsolutePath().toString(), sources.toString());
+    Files.writeString(
+        Files.createDirectory(sources.resolve("cli")).resolve("toolchain.sh"),
+        Files.readString(Path.of("../cli/toolchain.sh")).replace("least_java=25", "least_java=99 ENTRAIN_NO_DOWNLOAD=1"));
     Process installation =
         start(
             directory, python, "-m", "pip", "install", "--no-build-isolation", "--no-deps", "--no-index", "--target",
