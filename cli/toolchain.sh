@@ -175,6 +175,7 @@ download() {
   umask 022
   say "no suitable ${tool%% *} was found; downloading $tool ($size) to $toolchain (ENTRAIN_NO_DOWNLOAD=1 prevents this)"
   { download_with_conda && find_home "$2"; } || { download_archive && find_home "$2"; } || return 1
+  [ "$2" != javac ] || trust_system_certificates
   rm "$new/incomplete"
   ln -sn "${home#"$toolchain"/}" "$1" 2>/dev/null && trap - EXIT # fails if another process was faster
   [ -x "$1/bin/$2" ]
@@ -223,6 +224,31 @@ find_home() {
   done
   say "  the downloaded $1 does not run on this machine"
   return 1
+}
+
+# Lets the JDK in "home" trust the certificate authorities that this machine trusts, as a JDK of the system does. Otherwise Maven could not
+# download anything in an institute whose proxy has its own authority.
+trust_system_certificates() {
+  for bundle in "${SSL_CERT_FILE:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt /etc/ssl/ca-bundle.pem ''; do
+    [ ! -s "$bundle" ] || break
+  done
+  [ -n "$bundle" ] || return
+  cat >"$new/Trust.java" <<'END'
+void main(String[] paths) throws Exception {
+  char[] password = "changeit".toCharArray();
+  KeyStore store = KeyStore.getInstance(new File(paths[0]), password);
+  for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(new FileInputStream(paths[1]))) {
+    store.setCertificateEntry("system-" + store.size(), certificate);
+  }
+  try (OutputStream output = new FileOutputStream(paths[2])) {
+    store.store(output, password);
+  }
+}
+END
+  # The new store replaces the file, which can be a hard link into the packages of conda. It must be readable without a password.
+  store=$home/lib/security/cacerts
+  { "$home/bin/java" -Dkeystore.pkcs12.certProtectionAlgorithm=NONE -Dkeystore.pkcs12.macAlgorithm=NONE "$new/Trust.java" "$store" \
+    "$bundle" "$new/cacerts" && mv -f "$new/cacerts" "$store"; } >/dev/null 2>&1 || say "  the JDK could not take over $bundle"
 }
 
 # --- Building ---
@@ -292,6 +318,7 @@ run_maven() {
   rm -f "$jar" "${jar%/*}"/lib/entrain-*.jar
   (cd "$sources" && JAVA_HOME=$jdk "$mvn" -B -Dquick package && printf '\nbuilt\n') 2>&1 </dev/null | log_build 3>"$log"
   if [ "$(tail -n 1 "$log")" != built ]; then
+    grep '^\[ERROR\]' "$log" | head -n 2 | cut -c 1-500 >&2
     say "the build failed; its log is $log"
     exit 1
   fi

@@ -313,7 +313,10 @@ class ToolchainIT {
     assertThat(toolchain.resolve("conda.log")).hasContent("no such package");
   }
 
-  /** With the real micromamba. The copy of the script overlooks the JDKs of this machine, and the Maven on the PATH is too old. */
+  /**
+   * With the real micromamba. The copy of the script overlooks the JDKs of this machine, and the Maven on the PATH is too old. The new
+   * Maven then downloads a plugin, with the certificates of the new JDK.
+   */
   @Test
   @Tag("slow")
   void shouldGetAJdkAndMavenFromCondaForge() throws IOException, InterruptedException {
@@ -322,8 +325,9 @@ class ToolchainIT {
     variables.putAll(System.getenv());
     variables.put("PATH", folder.resolve("tools") + ":" + System.getenv("PATH"));
     variables.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-    assertThat(finish(start("mvnw", "--version")).output())
-        .contains("Apache Maven 3.9.", "Java version: 25.", "runtime: " + folder.resolve("cache/entrain/toolchain"))
-        .doesNotContain("failed");
+    variables.put("MAVEN_ARGS", "--show-version -Dmaven.repo.local=" + folder.resolve("repository"));
+    assertThat(finish(start("mvnw", "clean:help")).output())
+        .contains("Apache Maven 3.9.", "Java version: 25.", "runtime: " + folder.resolve("cache/entrain/toolchain"), "BUILD SUCCESS")
+        .doesNotContain("failed", "could not");
   }
 }
