@@ -268,6 +268,12 @@ class LauncherTest {
   }
 
   @Test
+  void shouldNotNeedTheWorkingDirectoryOfTheUserToMakeACache() throws IOException, InterruptedException {
+    script("jdk/bin/java", Files.readString(folder.resolve("jdk/bin/java")).replace("${CACHED-classes}", "$PWD"));
+    assertThat(cacheMadeNow().orElseThrow()).content().startsWith(folder.resolve("cache").toString());
+  }
+
+  @Test
   void shouldTryAgainADayAfterACacheCouldNotBeMade() throws IOException, InterruptedException {
     assertThat(cacheMadeNow("CACHED", "")).isEmpty();
     assertThat(cacheMadeNow()).isEmpty();
