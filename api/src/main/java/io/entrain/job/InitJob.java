@@ -148,7 +148,7 @@ public final class InitJob {
 
   /** The last step of every initialisation, also in fits and sweeps. */
   static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
-    Consumer<ExperimentFiles> writer = files -> ProvenanceFile.writer(provenance, directory).accept(files);
+    Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
     InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, reporter, writer));
     report.notes().stream().filter(InitReport::isWarning).forEach(note -> reporter.warn(Warning.Kind.SILENT_NETWORK, note));
     return new Result(report, reporter.warnings());

@@ -96,9 +96,7 @@ final class RecordedCouplings {
   String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
     estimate(OptionalDouble.empty());
     if (determined().isEmpty() && excitatory == null) {
-      reporter.warn(
-          Warning.Kind.COUPLINGS,
-          "it is not known which neurons excite, so each may both excite and inhibit. If you know them: `excitatory`");
+      warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them: `excitatory`");
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
@@ -106,8 +104,7 @@ final class RecordedCouplings {
     if (determined().isEmpty() || allowsCouplings(parameters, settings, directory)) {
       return parameters;
     }
-    reporter.warn(
-        Warning.Kind.COUPLINGS, "a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
+    warn("a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
     return RecordedNetwork.parameters(rates, inputs, Optional.empty(), count);
   }
 
@@ -186,9 +183,7 @@ final class RecordedCouplings {
       return CouplingEstimator.estimate(trials, signs, stimulations, tauMs);
     });
     if (result instanceof CouplingEstimate.NotDetermined(String reason)) {
-      reporter.warn(
-          Warning.Kind.COUPLINGS,
-          "the recording does not determine couplings between neurons: " + reason + "; only mean responses are learned");
+      warn("the recording does not determine couplings between neurons: " + reason + "; only mean responses are learned");
     }
     estimate = result;
     unconstrained = tauMs.isEmpty() && excitatory == null && stimulations.isEmpty();
