@@ -45,6 +45,10 @@ final class LinkRuntime {
         List.of("--output", folder.toString(), "--add-modules", MODULES, "--strip-debug", "--no-header-files", "--no-man-pages");
     int exitCode = ToolProvider.findFirst("jlink").orElseThrow().run(System.out, System.err, options.toArray(String[]::new));
     if (exitCode != 0) {
+      System.err.printf(
+          "cannot pack the Java in %s into the archive: jlink has failed. It cannot copy some JDKs, such as that of conda-forge."
+              + " Set JAVA_HOME to Eclipse Temurin %s.%n",
+          System.getProperty("java.home"), args[1]);
       System.exit(exitCode);
     }
     Files.writeString(made, content);
