@@ -2,7 +2,7 @@ package io.entrain;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.entrain.provenance;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.checkpoint.Checkpoint;
-import io.entrain.conversion.PilotRunRefinement;
-import io.entrain.conversion.RecordedNetwork.Inputs;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
+import io.entrain.fit.PilotRunRefinement;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;

@@ -2,10 +2,10 @@ package io.entrain.job;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.PilotRunRefinement;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.PilotRunRefinement;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.initialisation.WiringOptions;

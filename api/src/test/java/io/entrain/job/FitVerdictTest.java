@@ -8,7 +8,7 @@ import io.entrain.comparison.NeuronVariances;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
-import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitVerdict.Limit;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SmoothingKernel;

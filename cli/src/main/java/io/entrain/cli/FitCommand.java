@@ -1,7 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.cluster.run.Job;
-import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
 import io.entrain.job.InitJob;
 import io.entrain.plot.Format;

@@ -1,6 +1,6 @@
 package io.entrain.cli;
 
-import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.InitJob;
 import io.entrain.provenance.InitSources;
 import java.nio.file.Path;

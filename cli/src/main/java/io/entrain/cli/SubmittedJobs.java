@@ -5,7 +5,7 @@ import io.entrain.cluster.job.JobRunner;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.RecordedNetwork.Inputs;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;

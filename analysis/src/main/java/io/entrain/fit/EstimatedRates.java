@@ -1,0 +1,310 @@
+package io.entrain.fit;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.config.ConfigException;
+import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.Stimulation;
+import io.entrain.recording.TrialEvents;
+import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recording.TrialRates;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rates that a network shall learn from a converted recording: computed again from its spikes, with {@link ResponseEstimate} instead of
+ * a fixed smoothing. If the noise is unknown, because a task has a single trial, they are the rates in the file.
+ */
+public final class EstimatedRates implements RatesToLearn {
+  /** Rates that change within fewer rows than this need shorter ones. */
+  private static final double LEAST_ROWS = 2;
+
+  /** Shorter rows would contain hardly more than noise. */
+  private static final double SHORTEST_ROW_MS = 5;
+
+  /** Neurons follow a change of their current about this much later: half of their membrane time constant. */
+  private static final double RESPONSE_DELAY_MS = 5;
+
+  /** The time step of generated networks, of which a row must be a multiple. */
+  private static final double STEP_MS = 0.1;
+
+  private final Path recording;
+  private final Session session;
+  /** The trials to be learned, if there are enough for an estimate. */
+  private final Optional<SpikeTrains> trials;
+  private final Optional<FittedResponses> estimate;
+  private final Optional<List<float[]>> estimatesHz;
+
+  private final SessionEvents events;
+
+  /** Whether the tasks differ before a time, ms, as far as it was asked: this takes long in large recordings. */
+  private final Map<Double, Boolean> differences = new ConcurrentHashMap<>();
+
+  private EstimatedRates(Path recording, Session session, SessionEvents events, Optional<SpikeTrains> trials) {
+    this.recording = recording;
+    this.session = session;
+    this.events = events;
+    this.trials = trials;
+    estimate = trials.map(spikes -> new FittedResponses(spikes, session));
+    estimatesHz = estimate.map(responses -> responses.ratesHz(0));
+  }
+
+  /** The same without the trials in which neurons were stimulated. */
+  @Override
+  public EstimatedRates undisturbed() {
+    int tasks = session.undisturbedTasks();
+    return tasks == session.tasks().size()
+        ? this
+        : new EstimatedRates(
+            recording,
+            new Session(session.neurons(), session.trials(), session.tasks().subList(0, tasks), session.timing(), session.provenance()),
+            events.ofTasks(tasks), trials.map(spikes -> spikes.select(trial -> trial.task() < tasks)));
+  }
+
+  /**
+   * The same for a network that does not learn some of the stimulations, but predicts them.
+   *
+   * @param names names of these stimulations
+   * @throws ConfigException if there is none of this name
+   */
+  public EstimatedRates predicting(List<String> names) {
+    List<String> known = session.stimulations().stream().map(Stimulation::name).distinct().toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw new ConfigException(
+            "--predict " + name + ": must be a stimulation of the recording; "
+                + (known.isEmpty() ? "it has none" : "these are " + String.join(", ", known)));
+      }
+    }
+    List<Stimulation> stimulations = session.stimulations().stream().map(each -> each.with(!names.contains(each.name()))).toList();
+    if (stimulations.equals(session.stimulations())) {
+      return this;
+    }
+    return new EstimatedRates(
+        recording,
+        new Session(session.neurons(), session.trials(), session.tasks(), session.timing(), stimulations, session.provenance()), events,
+        trials);
+  }
+
+  /**
+   * The same with shorter rows, if the rates change so fast that the rows of the recording do not show how. Rows are halved until they do,
+   * or are as short as the simulation can use.
+   */
+  public EstimatedRates resolved() {
+    EstimatedRates rates = this;
+    while (rates.undisturbed().timescaleMs() < LEAST_ROWS * rates.rowMs()) {
+      Optional<EstimatedRates> finer = rates.withRowsOf(rates.rowMs() / 2);
+      if (finer.isEmpty()) {
+        break;
+      }
+      rates = finer.get();
+    }
+    return rates;
+  }
+
+  /**
+   * The same with rows of another length.
+   *
+   * @return empty if this is not possible: single spikes are not known, the rows of the recording are not a whole multiple of these, or
+   *     these are shorter than {@value #SHORTEST_ROW_MS} ms or no multiple of {@value #STEP_MS} ms
+   */
+  public Optional<EstimatedRates> withRowsOf(double lengthMs) {
+    Timing timing = session.timing();
+    double parts = rowMs() / lengthMs;
+    if (Math.abs(parts - 1) < 1e-6) {
+      return Optional.of(this);
+    }
+    boolean possible = trials.isPresent() && !trials.get().binned() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
+        && isWhole(lengthMs / STEP_MS) && timing.rows() * parts <= ResponseEstimate.MOST_FREQUENCIES;
+    if (!possible) {
+      return Optional.empty();
+    }
+    Timing finer = new Timing(timing.startS(), lengthMs / 1000, (int) Math.rint(timing.rows() * parts));
+    String provenance = smoothedLess(parts);
+    return Optional.of(
+        new EstimatedRates(
+            recording, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
+            trials));
+  }
+
+  /** The provenance with a kernel that is shorter by this factor, so that figures show what the shorter rows do. */
+  private String smoothedLess(double factor) {
+    SmoothingKernel kernel = TrialEvents.describe(recording, session).smoothing();
+    return provenance(Map.of(TrialEvents.SMOOTHING, new SmoothingKernel(kernel.shape(), kernel.widthS() / factor).toString()));
+  }
+
+  /** The provenance with what was found out about the events. */
+  private String provenance() {
+    Map<String, String> found = new HashMap<>();
+    found.put(TrialEvents.CHOSEN, events().stream().map(Event::column).collect(Collectors.joining("\n")));
+    events.alignment().ifPresent(note -> found.put(TrialEvents.ALIGNMENT_NOTE, note));
+    return provenance(found);
+  }
+
+  private String provenance(Map<String, String> settings) {
+    try {
+      ObjectNode json = (ObjectNode) new ObjectMapper().readTree(session.provenance());
+      settings.forEach(json.withObject("/settings")::put);
+      return json.toPrettyString();
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the provenance was read before", e);
+    }
+  }
+
+  private static boolean isWhole(double value) {
+    return Math.abs(value - Math.rint(value)) < 1e-6;
+  }
+
+  @Override
+  public int neurons() {
+    return session.neurons().rows();
+  }
+
+  @Override
+  public int tasks() {
+    return session.tasks().size();
+  }
+
+  @Override
+  public int rows() {
+    return session.timing().rows();
+  }
+
+  @Override
+  public double rowMs() {
+    return 1000 * session.timing().binWidthS();
+  }
+
+  /**
+   * Estimates the rates in the trials outside of a fold.
+   *
+   * @param recording a file that {@code entrain convert} wrote
+   * @param heldOutFold fold whose trials are left out, from 1; 0: none
+   */
+  public static EstimatedRates of(Path recording, int heldOutFold) {
+    Session session = ConvertedRecording.session(recording).orElseThrow();
+    Optional<SpikeTrains> all = ConvertedRecording.hasTrials(recording) ? Optional.of(SpikeTrains.read(recording)) : Optional.empty();
+    SessionEvents events = SessionEvents.find(recording, session, all);
+    return new EstimatedRates(recording, session, events, all.flatMap(trials -> fitted(trials, session, heldOutFold)));
+  }
+
+  /** The same with the events of these columns of the table of trials. */
+  public EstimatedRates withEvents(List<String> columns) {
+    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), trials);
+  }
+
+  private static Optional<SpikeTrains> fitted(SpikeTrains all, Session session, int heldOutFold) {
+    SpikeTrains fitted = all.select(trial -> trial.fold() != heldOutFold - 1);
+    Map<Integer, Long> counts = fitted.trials().stream().collect(Collectors.groupingBy(Trial::task, Collectors.counting()));
+    if (counts.size() < session.tasks().size() || counts.values().stream().anyMatch(count -> count < 2)) {
+      return Optional.empty();
+    }
+    return Optional.of(fitted);
+  }
+
+  /** The trials to be learned; empty if the rates are those of the file. */
+  public Optional<SpikeTrains> trials() {
+    return trials;
+  }
+
+  Path recording() {
+    return recording;
+  }
+
+  Session session() {
+    return session;
+  }
+
+  @Override
+  public List<float[]> tablesHz() {
+    return estimatesHz.orElseGet(() -> ConvertedRecording.rates(recording));
+  }
+
+  @Override
+  public List<Event> events() {
+    return events.events();
+  }
+
+  /** What a user should know of the events that a network is told; a line for each. */
+  public List<String> describeEvents() {
+    Stream<String> unexplained = new ResponseSharpness(undisturbed()).withoutEvent(events.events(), session).stream();
+    return Stream.of(events.describe(session).stream(), knownBefore().stream(), unexplained).flatMap(lines -> lines).toList();
+  }
+
+  /** Says that neurons know the condition before the first event, as in the delay before a movement, or if the event is a wrong one. */
+  private Optional<String> knownBefore() {
+    return events().stream().findFirst().filter(first -> differBetweenTasks(first.earliestMs())).map(
+        first -> ("note: before %1$s, the neurons already fire differently in the conditions. Do nothing if the animal knows the "
+            + "condition by then, as before a movement. If it cannot, the times of %1$s in your table may be too late.")
+            .formatted(first.column()));
+  }
+
+  @Override
+  public boolean differBetweenTasks(double untilMs) {
+    return trials.isPresent() && differences.computeIfAbsent(untilMs, time -> EarlyDifference.exists(trials.get(), time));
+  }
+
+  /** The rates that figures show. */
+  private List<float[]> shownHz() {
+    return TrialRates.of(recording, session).map(tables -> tables.stream().map(EstimatedRates::single).toList())
+        .orElseGet(() -> ConvertedRecording.rates(recording).stream().map(this::inRows).toList());
+  }
+
+  /** A table of the recording, in which each row is repeated as often as it has rows here. */
+  private float[] inRows(float[] table) {
+    int neurons = session.neurons().rows();
+    int rows = session.timing().rows();
+    int recorded = table.length / neurons;
+    float[] result = new float[rows * neurons];
+    for (int row = 0; row < rows; row++) {
+      System.arraycopy(table, row * recorded / rows * neurons, result, row * neurons, neurons);
+    }
+    return result;
+  }
+
+  static float[] single(double[] values) {
+    float[] result = new float[values.length];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = (float) values[i];
+    }
+    return result;
+  }
+
+  /**
+   * Writes a file with the same neurons and tasks as the recording, in which these rates are those to be learned. It has neither folds nor
+   * spikes. Learning compares currents with a row at its end, so each row has the rate that the current at this time will cause.
+   *
+   * @return whether the file was written; false if the rates are those of the recording
+   */
+  public boolean write(Path target) {
+    estimate.ifPresent(
+        responses -> new ConvertedRecording(
+            session.neurons(), session.trials(), session.tasks(), session.timing(), shownHz(), List.of(),
+            Optional.empty(), session.stimulations(), provenance())
+            .write(target, responses.ratesHz(afterMs())));
+    return estimate.isPresent();
+  }
+
+  /** Whether a file that {@link #write} wrote has these rates, bit for bit. */
+  public boolean isStoredIn(Path file) {
+    return estimate.isPresent() && Arrays.deepEquals(estimate.get().ratesHz(afterMs()).toArray(), ConvertedRecording.rates(file).toArray());
+  }
+
+  /** Time of the rates to be learned after the centres of their rows, ms. */
+  public double afterMs() {
+    return estimate.isPresent() ? rowMs() / 2 + RESPONSE_DELAY_MS : 0;
+  }
+}

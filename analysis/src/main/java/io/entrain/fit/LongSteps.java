@@ -1,0 +1,40 @@
+package io.entrain.fit;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.config.loading.GivenSettings;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+
+/**
+ * Gives a network that learns a recording longer time steps than the default, where this is safe. Its neurons are driven by noise and by
+ * slow synapses, and their targets allow for the length of the step.
+ */
+public final class LongSteps {
+  /** At this rate, a long step and the refractory period take a fifth of the time between two spikes. */
+  private static final double HIGHEST_HZ = 200;
+
+  private LongSteps() {}
+
+  /**
+   * Adds long steps to a parameter file, unless the neurons fire too fast for them, or a duration would not be a whole number of them.
+   *
+   * @param given settings that will be used with the file
+   * @param directory where the file will be
+   */
+  public static String addTo(String parameters, RatesToLearn rates, GivenSettings given, Path directory) {
+    boolean fast = rates.tablesHz().stream().anyMatch(table -> IntStream.range(0, table.length).anyMatch(i -> table[i] > HIGHEST_HZ));
+    String longer = parameters + ConfigTemplate.STEPS.text();
+    return !fast && isValid(longer, given, directory) ? longer : parameters;
+  }
+
+  private static boolean isValid(String parameters, GivenSettings given, Path directory) {
+    try {
+      ConfigLoader.parse("seed = 1\n" + parameters + String.join("\n", given.lines()), directory);
+      return true;
+    } catch (ConfigException _) {
+      return false; // if the step is not the cause, the problem is reported when the file is read
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package io.entrain.fit;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.PluginConfig;
+import io.entrain.config.expression.ValueText;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.coupling.Couplings;
+import io.entrain.experiment.ConstantsFactory;
+import io.entrain.experiment.TargetPlan;
+import io.entrain.input.EventResponses;
+import io.entrain.input.RicciardiTransfer;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Chooses the parameters of a network that learns a recording.
+ *
+ * <p>The penalties on weights are proportional to the mean of r'r over a trial, where r are the spike traces of the inputs: then an update
+ * corrects a similar part of the error, whatever the rates and the number of inputs. The factors were chosen on synthetic and recorded
+ * sessions; mean responses hardly depend on them.
+ */
+public final class RecordedNetwork {
+  /** What tells the network the time and the condition. */
+  public enum Inputs {
+    /** Neurons that fire one after the other, from each event until the next one. */
+    TILED,
+    /** Neurons that fire right after each event. The recurrent network has to keep the time. */
+    CUES,
+    /** Nothing. */
+    NONE;
+
+    /** The kind of inputs with this name. */
+    public static Inputs parse(String name) {
+      return ValueText.choice("inputs", name, values());
+    }
+  }
+
+  /** What tells a network the time. Neurons of a plugin count as {@link Inputs#TILED}. */
+  public static Inputs inputs(ExperimentConfig config) {
+    if (config.population().feedForward() == 0) {
+      return Inputs.NONE;
+    }
+    return respondsWith(config, "cues") ? Inputs.CUES : Inputs.TILED;
+  }
+
+  /** Whether the inputs are known to tell the task throughout the trial. Of those from files or plugins, this is not known. */
+  public static boolean isToldTheTask(ExperimentConfig config) {
+    return config.population().feedForward() > 0 && respondsWith(config, "tiled");
+  }
+
+  private static boolean respondsWith(ExperimentConfig config, String responses) {
+    PluginConfig rates = config.generators().feedForwardRates();
+    return rates.plugin().equals(EventResponses.class.getName()) && rates.text("responses").equals(responses);
+  }
+
+  /** Up to this number, every neuron has all neurons as plastic inputs, also without couplings. */
+  private static final int MAX_FULLY_CONNECTED = 2500;
+
+  /** The largest number of plastic inputs from each population in larger networks. */
+  private static final int MAX_INPUTS = 100;
+
+  private static final double RECURRENT_FACTOR = 2;
+
+  /**
+   * The factor of the penalty if weights begin with couplings, and tiled inputs can carry the mean responses. With the usual one, learning
+   * would weaken the couplings along these responses, where they amplify perturbations most.
+   */
+  private static final double COUPLED_FACTOR = 1000;
+
+  /**
+   * Limits of the time constant of the responses. The plastic current decays at most as slowly, or half as fast if it has to bridge cues.
+   */
+  private static final double SHORTEST_MS = 10;
+
+  private static final double LONGEST_MS = 150;
+
+  /** Default of {@code wid}. */
+  private static final double DEFAULT_WINDOW_MS = 50;
+
+  private final RatesToLearn rates;
+  private final double timescaleMs;
+  private final double decayMs;
+  private final int excitatory;
+  private final int maxInputs;
+  private final double penaltyFactor;
+
+  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known) {
+    if (rates.neurons() < 2) {
+      throw new ConfigException("the recording has a single neuron: a network needs at least two");
+    }
+    this.rates = rates;
+    timescaleMs = Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
+    decayMs = couplings.map(Couplings::tauMs).orElse(inputs == Inputs.CUES ? 2 * LONGEST_MS : Math.min(2 * timescaleMs, LONGEST_MS));
+    excitatory =
+        couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
+            .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
+    maxInputs = couplings.isPresent() || rates.neurons() <= MAX_FULLY_CONNECTED ? rates.neurons() : MAX_INPUTS;
+    penaltyFactor = couplings.isPresent() && inputs == Inputs.TILED ? COUPLED_FACTOR : RECURRENT_FACTOR;
+  }
+
+  /** The parameter file of a network that learns these rates, with nothing known of its couplings. */
+  public static String parameters(RatesToLearn rates, Inputs inputs) {
+    return parameters(rates, inputs, Optional.empty(), OptionalInt.empty());
+  }
+
+  /**
+   * The parameter file of a network that learns these rates.
+   *
+   * @param couplings those with which it begins; empty: the recording does not determine them
+   * @param excitatory number of excitatory neurons; empty: not known
+   */
+  public static String parameters(RatesToLearn all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory) {
+    RatesToLearn rates = all.undisturbed();
+    List<float[]> ratesHz = rates.tablesHz();
+    RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory);
+    String recurrent = network.recurrent(ratesHz) + network.window();
+    return inputs == Inputs.NONE
+        ? recurrent
+        : recurrent + new EventInputs(rates, inputs, network.decayMs, couplings.isPresent()).parameters(recurrent);
+  }
+
+  private String recurrent(List<float[]> ratesHz) {
+    int neurons = rates.neurons();
+    int fromExcitatory = Math.min(excitatory, maxInputs);
+    int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("neurons", String.valueOf(neurons));
+    values.put("duration", ms(rates.rows() * rates.rowMs()));
+    values.put("bin", ms(rates.rowMs()));
+    values.put("excitatory", String.valueOf(excitatory));
+    values.put("fromexcitatory", String.valueOf(fromExcitatory));
+    values.put("frominhibitory", String.valueOf(fromInhibitory));
+    values.put("group", String.valueOf(neurons));
+    values.put("decay", ms(decayMs));
+    values.put("penalty", rounded(penaltyFactor * (fromExcitatory + fromInhibitory) * mean(ratesHz, rate -> power(rate, decayMs)), 1));
+    values.put("external", "0");
+    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
+    values.put("external", rounded(externalInput(ratesHz, config), 2));
+    return ConfigTemplate.RECORDING.text(values);
+  }
+
+  /** Sets the window over which currents are averaged before they are compared with the targets, if the default would hide responses. */
+  private String window() {
+    return timescaleMs < DEFAULT_WINDOW_MS / 2
+        ? "wid = " + ms(timescaleMs) + "                      # half width of the window for averages of currents, as short as responses\n"
+        : "";
+  }
+
+  private static double mean(List<float[]> ratesHz, DoubleUnaryOperator function) {
+    return ratesHz.stream().flatMapToDouble(table -> IntStream.range(0, table.length).mapToDouble(i -> table[i])).map(function).average()
+        .orElseThrow();
+  }
+
+  /** The input at which a neuron fires at its recorded mean rate, averaged over neurons: plastic synapses need not provide it. */
+  private double externalInput(List<float[]> ratesHz, ExperimentConfig config) {
+    int neurons = rates.neurons();
+    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    double highest = 1000 / (config.dynamics().cell().lif().refracMs() + config.time().dtMs()) / 2;
+    double sum = 0;
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      double rate = 0;
+      for (float[] table : ratesHz) {
+        for (int i = neuron; i < table.length; i += neurons) {
+          rate += table[i] / ratesHz.size() / rates.rows();
+        }
+      }
+      sum += transfers[neuron].meanInput(Math.clamp(rate, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, highest));
+    }
+    return sum / neurons;
+  }
+
+  /** Mean square of the spike trace of a neuron that fires at random at this rate, 1/ms^2. */
+  static double power(double rateHz, double decayMs) {
+    double rate = rateHz / 1000;
+    return rate * rate + rate / (2 * decayMs);
+  }
+
+  static String ms(double value) {
+    return BigDecimal.valueOf(value).setScale(6, RoundingMode.HALF_EVEN).stripTrailingZeros().toPlainString() + " ms";
+  }
+
+  static String rounded(double value, int digits) {
+    return new BigDecimal(value).round(new MathContext(digits)).toPlainString();
+  }
+}

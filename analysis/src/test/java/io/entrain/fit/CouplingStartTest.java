@@ -1,0 +1,80 @@
+package io.entrain.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.coupling.CouplingWeights;
+import io.entrain.coupling.Couplings;
+import io.entrain.experiment.ConstantsFactory;
+import io.entrain.experiment.TargetPlan;
+import io.entrain.initialisation.InitialCouplings;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Four neurons: 1 and 3 excite, 2 inhibits, and the sign of 0 is not known. */
+class CouplingStartTest {
+  private static final String ALL_INPUTS = """
+      seed = 1, Ncells = 4, Ne = 3, K = 0, Lexc = 3, Linh = 1, sig = 0.65, tau_plas = 40 ms, penmu = 0
+      train_duration = 200 ms, learn_every = 20 ms
+      plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args { group = 4, wpee = 0, wpie = 0, wpei = 0, wpii = 0 } }
+      """;
+
+  private static final double[][] INCOMING = {{0, 0.2, -0.1, 0}, {0, 0, -0.2, 0.1}, {0, 0.1, 0, 0}, {0, 0, 0, 0}};
+  private static final double[][] COINCIDENCE = {{1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}};
+  private static final double[][] COVARIANCE = {{2e-5, 0, 0, 0}, {0, 3e-5, 1e-5, 0}, {0, 1e-5, 4e-5, 0}, {0, 0, 0, 5e-5}};
+  private static final Couplings COUPLINGS =
+      new Couplings(40, INCOMING, new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, COINCIDENCE, COVARIANCE, 0.01, 0.001);
+
+  private static ExperimentConfig config(String parameters) {
+    return ConfigLoader.parse(parameters, Path.of("")).experiment();
+  }
+
+  /**
+   * Minimises what the penalty and the fluctuations of all updates cost together: both pull at the weights in proportion to the covariance.
+   */
+  @Test
+  void shouldEndAtTheCouplingsWhenAllUpdatesHavePulledAtTheWeights() {
+    ExperimentConfig config = config(ALL_INPUTS);
+    InitialCouplings start = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
+    double updates = 30 * 10;
+    double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
+    double end = start.weights()[0][1] * penalty / (penalty + updates);
+    double[][] weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {});
+    assertThat(end).isCloseTo(weights[0][1], within(1e-12)).isPositive();
+  }
+
+  @Test
+  void shouldCallThoseExcitatoryThatExciteMost() {
+    BitSet excitatory = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, List.of(), _ -> {}).excitatory();
+    assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
+    BitSet two =
+        CouplingStart.of(COUPLINGS, config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of(), _ -> {})
+            .excitatory();
+    assertThat(two.stream().toArray()).containsExactly(1, 3);
+  }
+
+  @Test
+  void shouldNeedANetworkWhoseNeuronsHaveAllOthersAsInputs() {
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS))).hasValue(40);
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("Lexc = 3", "Lexc = 2")))).isEmpty();
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("wpie = 0", "wpie = 1")))).isEmpty();
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS + "PCompute = small"))).isEmpty();
+    assertThat(CouplingStart.tauMs(config("seed = 1"))).isEmpty();
+  }
+
+  /** All neurons fire at 10 Hz, so the mean current from a group is proportional to the sum of its weights. */
+  @Test
+  void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
+    ExperimentConfig config = config(ALL_INPUTS);
+    InitialCouplings free = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
+    InitialCouplings held = CouplingStart.of(COUPLINGS, config, 30, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+    double[] estimated = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {})[0];
+    assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
+    assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
+    assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
+  }
+}

@@ -1,0 +1,35 @@
+package io.entrain.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class InputGroupsTest {
+  /** Each neuron is coupled to so many of those that follow it at distances of 16. */
+  private static List<BitSet> inputs(int neurons, int couplings) {
+    double[][] weights = new double[neurons][neurons];
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      for (int i = 1; i <= couplings; i++) {
+        weights[neuron][(neuron + 16 * i) % neurons] = -1;
+      }
+    }
+    return InputGroups.of(weights, 40);
+  }
+
+  @Test
+  void shouldGiveAGroupTheInputsOfAllItsNeurons() {
+    List<BitSet> inputs = inputs(300, 2);
+    assertThat(inputs).hasSize(300);
+    assertThat(inputs.subList(0, 16)).allSatisfy(own -> assertThat(own.stream().toArray()).isEqualTo(IntStream.range(16, 48).toArray()));
+    assertThat(inputs.getLast().cardinality()).isEqualTo(24);
+  }
+
+  @Test
+  void shouldConnectAllNeuronsIfCouplingsAreDenseOrNeuronsFew() {
+    assertThat(inputs(300, 12)).allMatch(own -> own.cardinality() == 300);
+    assertThat(inputs(200, 1)).allMatch(own -> own.cardinality() == 200);
+  }
+}
