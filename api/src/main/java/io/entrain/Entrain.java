@@ -264,7 +264,9 @@ public final class Entrain {
    * @throws ConfigException if a value is invalid
    */
   public List<SweepEntry> sweep(SweepOptions options) {
-    return SweepJob.run(options.request(directory()), context()).networks().stream().map(SweepEntry::of).toList();
+    ProgressAdapter listener = new ProgressAdapter(progress);
+    SweepJob.Request request = options.request(directory());
+    return listener.train(() -> SweepJob.run(request, listener.context(threads))).networks().stream().map(SweepEntry::of).toList();
   }
 
   /**

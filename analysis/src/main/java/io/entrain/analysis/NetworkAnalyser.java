@@ -15,6 +15,7 @@ import io.entrain.learning.Sharing;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.ResponseSums;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.TrialKind;
@@ -116,7 +117,8 @@ public final class NetworkAnalyser {
     int step = (int) Math.max(1, Math.ceil(10 * cubes / MAX_OPERATIONS));
     double[] ofList = new double[lists.count()];
     Arrays.fill(ofList, Double.NaN);
-    IntStream.range(0, ofList.length).filter(list -> list % step == 0).parallel().forEach(list -> {
+    Parallel.forEach(Math.ceilDiv(ofList.length, step), sample -> {
+      int list = sample * step;
       int[] inputs = LearnedReader.inputs(plastic, lists.firstNeuron(list));
       ofList[list] = InputDimensions.of(traces(halves, 0, inputs), traces(halves, 1, inputs));
     });

@@ -2,6 +2,7 @@ package io.entrain.analysis;
 
 import io.entrain.linalg.Quantiles;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
@@ -60,7 +61,7 @@ public record WeightSimilarity(
             .sorted(Comparator.comparingDouble(neuron -> rates[neuron])).mapToInt(Integer::intValue).toArray();
     double[][] means = new double[BINS][PERMUTATIONS];
     double[] correlations = new double[PERMUTATIONS];
-    IntStream.range(0, PERMUTATIONS).parallel().forEach(permutation -> {
+    Parallel.forEach(PERMUTATIONS, permutation -> {
       DrawSequence draws = RandomStream.of(seed, "exchanged-targets").sequence(0, permutation);
       double[] permuted = synapses.similarities(targets, exchanged(unchanged, exchanging, draws));
       correlations[permutation] = Correlations.pearson(Correlations.ranks(permuted), weightRanks);

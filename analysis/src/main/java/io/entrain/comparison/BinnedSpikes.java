@@ -2,8 +2,8 @@ package io.entrain.comparison;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * Numbers of spikes in bins, summed over trials, and how much they change from one trial to the next. A series is a neuron in a task,
@@ -41,7 +41,7 @@ final class BinnedSpikes {
     Arrays.stream(last).forEach(ofBins -> Arrays.fill(ofBins, Double.NaN));
     squaresOfChanges = new double[tasks * neurons];
     variancesOfChanges = new double[tasks * neurons];
-    IntStream.range(0, tasks).parallel().forEach(task -> {
+    Parallel.forEach(tasks, task -> {
       double[][] counts = new double[neurons][bins];
       spikes.trials().stream().filter(trial -> trial.task() == task).forEach(trial -> {
         count(trial, counts, binMs, spikes.binMs());

@@ -6,11 +6,11 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.Parallel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The PSTHs of a network and of the recorded trials that it was scored on, smoothed in the same way, for figures. Rates are in Hz, {@code
@@ -38,8 +38,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
   }
 
   private static float[][][] psths(SpikeTrains trains, int tasks, Bins bins) {
-    return IntStream.range(0, tasks).parallel().mapToObj(task -> psth(trains.select(trial -> trial.task() == task), bins))
-        .toArray(float[][][]::new);
+    return Parallel.map(tasks, task -> psth(trains.select(trial -> trial.task() == task), bins)).toArray(float[][][]::new);
   }
 
   private static float[][] psth(SpikeTrains trains, Bins bins) {

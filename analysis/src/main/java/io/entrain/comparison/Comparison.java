@@ -2,12 +2,12 @@ package io.entrain.comparison;
 
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.Quantiles;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A network compared with a recording of the same neurons and tasks. The arrays have one value per neuron, averaged over tasks; NaN if it
@@ -40,7 +40,7 @@ public record Comparison(
     Responses responses = Responses.of(model, recorded, binMs);
     BinnedSpikes ofModel = responses.model();
     BinnedSpikes ofRecording = responses.recorded();
-    List<SpikeStatistics> statistics = Stream.of(model, recorded).parallel().map(SpikeStatistics::of).toList();
+    List<SpikeStatistics> statistics = Parallel.map(List.of(model, recorded), SpikeStatistics::of);
     return new Comparison(
         statistics.getFirst(),
         statistics.getLast(),

@@ -2,6 +2,7 @@ package io.entrain.comparison;
 
 import io.entrain.comparison.BinnedSpikes.Sums;
 import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public final class MeanOfOtherTrials implements Baseline {
       SpikeTrains own = some.select(trial -> trial.fold() == fold);
       Sums fine = BinnedSpikes.sums(own, some.neurons(), tasks, bins * parts, fineMs);
       BinnedSpikes judged = new BinnedSpikes(own, some.neurons(), tasks, bins, binMs);
-      IntStream.range(0, errors.length).parallel().forEach(width -> errors[width] += error(smoothings.get(width), all, fine, judged));
+      Parallel.forEach(errors.length, width -> errors[width] += error(smoothings.get(width), all, fine, judged));
     }
     int best = IntStream.range(0, errors.length).reduce(0, (one, other) -> errors[other] < errors[one] ? other : one);
     return WIDTHS_MS[best];

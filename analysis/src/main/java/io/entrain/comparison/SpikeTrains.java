@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.SpikeDatasets;
+import io.entrain.parallel.Parallel;
 import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.TrialActivity;
 import java.nio.file.Path;
@@ -142,7 +143,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     return step == 1
         ? this
         : new SpikeTrains(
-            Math.ceilDiv(neurons, step), periodMs, binMs, trials.parallelStream().map(trial -> trial.everyNth(step)).toList());
+            Math.ceilDiv(neurons, step), periodMs, binMs, Parallel.map(trials, trial -> trial.everyNth(step)));
   }
 
   /** Whether all neurons were observed throughout all trials. */

@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,10 +17,9 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
     int neurons = spikes.neurons();
     JointObservation observation = new JointObservation(spikes);
     int bins = observation.endBin();
-    List<SpikeCounts> counts = IntStream.range(0, spikes.trials().size()).parallel()
-        .mapToObj(
-            i -> SpikeCounts.of(spikes.trials().get(i), neurons, observation.firstBin(), bins, neuron -> observation.observes(i, neuron)))
-        .toList();
+    List<SpikeCounts> counts = Parallel.map(
+        spikes.trials().size(),
+        i -> SpikeCounts.of(spikes.trials().get(i), neurons, observation.firstBin(), bins, neuron -> observation.observes(i, neuron)));
     return new BinnedTrials(neurons, bins, counts, spikes.trials().stream().mapToInt(Trial::task).toArray(), observation);
   }
 

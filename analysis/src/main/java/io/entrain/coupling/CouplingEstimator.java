@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.coupling.Lasso.Range;
+import io.entrain.parallel.Parallel;
 import io.entrain.recording.Stimulation;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -179,10 +180,10 @@ public final class CouplingEstimator {
 
   /** Couplings onto all neurons. Trials with stimulations tell nothing of those onto the stimulated neurons. */
   private double[][] couplings(Regression undisturbed, Optional<Regression> withStimulated, int[] signs, boolean screened) {
-    return IntStream.range(0, trials.neurons()).parallel()
-        .mapToObj(
-            target -> withStimulated.filter(_ -> !stimulated.orElseThrow().isStimulated(target)).orElse(undisturbed)
-                .couplings(target, signs, screened))
+    return Parallel.map(
+        trials.neurons(),
+        target -> withStimulated.filter(_ -> !stimulated.orElseThrow().isStimulated(target)).orElse(undisturbed)
+            .couplings(target, signs, screened))
         .toArray(double[][]::new);
   }
 
@@ -275,7 +276,7 @@ public final class CouplingEstimator {
           .mapToDouble(i -> ofTraces[i][i] > NO_VARIANCE ? Math.sqrt(ofTraces[i][i]) : 0)
           .toArray();
       double[][] correlations = new double[neurons][neurons];
-      IntStream.range(0, neurons).parallel().forEach(i -> {
+      Parallel.forEach(neurons, i -> {
         for (int j = 0; j < neurons; j++) {
           double product = deviations[i] * deviations[j];
           correlations[i][j] = product > 0 ? ofTraces[i][j] / product : 0;
@@ -286,7 +287,7 @@ public final class CouplingEstimator {
 
     /** Couplings onto some of the neurons. */
     double[][] couplings(int[] targets, int[] signs, boolean screened) {
-      return Arrays.stream(targets).parallel().mapToObj(target -> couplings(target, signs, screened)).toArray(double[][]::new);
+      return Parallel.map(targets.length, i -> couplings(targets[i], signs, screened)).toArray(double[][]::new);
     }
 
     private double[] couplings(int target, int[] signs, boolean screened) {

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -46,7 +47,7 @@ public final class CouplingWeights {
     int[][] sources = new int[neurons][];
     double[][] weights = new double[neurons][neurons];
     double[][] gains = new double[neurons][];
-    IntStream.range(0, neurons).parallel().forEach(to -> {
+    Parallel.forEach(neurons, to -> {
       double[] incoming = couplings.incoming()[to];
       double rateHz = couplings.ratesHz()[to];
       sources[to] = IntStream.range(0, neurons).filter(from -> incoming[from] != 0).toArray();

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ExpectedCounts {
     for (int stratum : Arrays.stream(strata).distinct().sorted().toArray()) {
       functions.addAll(strengths(IntStream.range(0, strata.length).filter(trial -> strata[trial] == stratum).toArray()));
     }
-    components = functions.parallelStream().map(ofTrial -> new Component(ofTrial, sum(ofTrial))).toList();
+    components = Parallel.map(functions, ofTrial -> new Component(ofTrial, sum(ofTrial)));
   }
 
   /** Orthogonal functions of the trials of a task: a constant, and slow cosines. */

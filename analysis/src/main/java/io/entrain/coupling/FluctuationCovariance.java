@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.linalg.SparseProductKernel;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -110,7 +111,7 @@ final class FluctuationCovariance {
         }
       }
     });
-    IntStream.range(0, neurons).parallel().forEach(i -> {
+    Parallel.forEach(neurons, i -> {
       for (int j = 0; j < neurons; j++) {
         double products =
             trace.decay * trace.ofSpike * (withCounts[i][j] + withCounts[j][i]) + trace.ofSpike * trace.ofSpike * sameBin[i][j];
@@ -136,7 +137,7 @@ final class FluctuationCovariance {
       squareColumns(tile, ofTraces, first);
     });
     double[] ofIndependent = new double[neurons];
-    IntStream.range(0, neurons).parallel().forEach(i -> {
+    Parallel.forEach(neurons, i -> {
       double meanSquare = squares.stream().mapToDouble(trial -> trial.sum(i)).sum() / ((double) trials * bins);
       Arrays.setAll(coincidence[i], j -> {
         double byChance = meanSquare * ofTraces[j] / samples;
@@ -191,7 +192,8 @@ final class FluctuationCovariance {
     int neurons = terms.getFirst().neurons();
     double[][] means = new double[factors.getFirst().neurons()][neurons];
     SparseProductKernel kernel = SparseProductKernel.create();
-    IntStream.range(0, Math.ceilDiv(neurons, COLUMNS)).map(i -> i * COLUMNS).parallel().forEach(first -> {
+    Parallel.forEach(Math.ceilDiv(neurons, COLUMNS), block -> {
+      int first = block * COLUMNS;
       double[] tile = new double[length * COLUMNS];
       int end = Math.min(neurons, first + COLUMNS);
       int rows = symmetric ? end : means.length;

@@ -1,5 +1,6 @@
 package io.entrain.coupling;
 
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -18,12 +19,12 @@ final class NeuronSample {
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
     double[][] withTraces = covariance.ofCountsWithTraces(targets, TAU_MS);
     double[] ratesHz = trials.ratesHz(expected.fittedTrials());
-    IntStream candidates = IntStream.range(0, targets.length).parallel().flatMap(i -> {
+    IntStream candidates = Parallel.map(targets.length, i -> {
       double[] scores = new double[ratesHz.length];
       Arrays.setAll(scores, source -> score(withTraces[i][source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
       scores[targets[i]] = 0;
-      return Arrays.stream(Screening.candidates(scores, scores.length));
-    });
+      return Screening.candidates(scores, scores.length);
+    }).stream().flatMapToInt(Arrays::stream);
     return IntStream.concat(Arrays.stream(targets), candidates).distinct().sorted().toArray();
   }
 

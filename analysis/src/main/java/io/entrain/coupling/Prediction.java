@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     List<List<Inputs>> inputs = alternatives.stream().map(weights -> weights.stream().map(Inputs::of).toList()).toList();
     IntStream sources = inputs.stream().flatMap(List::stream).flatMap(each -> Arrays.stream(each.sources)).flatMapToInt(Arrays::stream);
     int[] needed = IntStream.concat(Arrays.stream(targets), sources).collect(BitSet::new, BitSet::set, BitSet::or).stream().toArray();
-    IntStream.range(0, trials.length).parallel().forEach(trial -> {
+    Parallel.forEach(trials.length, trial -> {
       double[][] actual = new double[expected.neurons()][];
       Arrays.stream(needed).forEach(neuron -> actual[neuron] = expected.fluctuation(trials[trial], neuron));
       Map<Double, double[][]> traces = new HashMap<>();

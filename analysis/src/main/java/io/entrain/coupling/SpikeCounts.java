@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
@@ -35,18 +36,12 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
     for (int i = 0; i < length; i++) {
       next[keys[spikes[i]] + 1]++;
     }
-    accumulate(next);
+    Vectors.accumulate(next);
     int[] sorted = new int[length];
     for (int i = 0; i < length; i++) {
       sorted[next[keys[spikes[i]]]++] = spikes[i];
     }
     return sorted;
-  }
-
-  private static void accumulate(int[] numbers) {
-    for (int i = 1; i < numbers.length; i++) {
-      numbers[i] += numbers[i - 1];
-    }
   }
 
   /** Counts spikes that are sorted by neuron, and then by bin. */
@@ -63,7 +58,7 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
       }
       counts[size - 1] += trial.count(spike);
     }
-    accumulate(offsets);
+    Vectors.accumulate(offsets);
     return new SpikeCounts(offsets, Arrays.copyOf(bins, size), Arrays.copyOf(counts, size));
   }
 

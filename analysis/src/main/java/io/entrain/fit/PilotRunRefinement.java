@@ -12,6 +12,7 @@ import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.training.PilotRun;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -135,7 +136,7 @@ public final class PilotRunRefinement implements TargetRefinement {
 
   private static NeuronTable refined(NeuronTable targets, float[] targetHz, float[] excess, RicciardiTransfer[] transfers) {
     int neurons = transfers.length;
-    RealArray[] rows = IntStream.range(0, targets.rows().length).parallel().mapToObj(row -> {
+    RealArray[] rows = Parallel.map(targets.rows().length, row -> {
       double[] values = new double[neurons];
       for (int neuron = 0; neuron < neurons; neuron++) {
         int i = row * neurons + neuron;

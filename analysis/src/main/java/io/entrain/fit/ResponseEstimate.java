@@ -3,9 +3,9 @@ package io.entrain.fit;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Estimates the firing rates behind recorded spikes by a Wiener filter: each frequency of the mean response is multiplied by the share of
@@ -54,10 +54,10 @@ final class ResponseEstimate {
     this.binMs = binMs;
     frequencies = Math.min(rows, MOST_FREQUENCIES);
     double[][] cosines = cosines(0);
-    List<Spectrum> tasks = IntStream.range(0, spikes.tasks()).parallel().mapToObj(task -> {
+    List<Spectrum> tasks = Parallel.map(spikes.tasks(), task -> {
       Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == task).toList(), cosines);
       return expectedHz.isEmpty() ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.get(task), cosines));
-    }).toList();
+    });
     responses = reduced ? filtered(tasks) : tasks.stream().map(task -> smoothed(task.mean())).toList();
   }
 
@@ -225,7 +225,7 @@ final class ResponseEstimate {
 
   private double[][] map(Coefficient coefficient) {
     double[][] result = new double[frequencies][neurons];
-    IntStream.range(0, frequencies).parallel().forEach(f -> {
+    Parallel.forEach(frequencies, f -> {
       for (int i = 0; i < neurons; i++) {
         result[f][i] = coefficient.of(f, i);
       }

@@ -52,13 +52,16 @@ public final class AnalyseJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     List<Network> networks = new ArrayList<>();
     for (Path path : request.directories()) {
       ExperimentDirectory directory = ExperimentDirectory.open(path);
       NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
           Checkpoints.chosenOrLatest(directory, request.checkpoint()), request.trials(), request.groups(),
-          context.threadsFor(directory.loaded().experiment()));
+          reporter.context().threadsFor(directory.loaded().experiment()));
       networks.add(new Network(path, analysis, Identifiability.warning(path, analysis.loop())));
       networks.getLast().doubt().ifPresent(reporter::warn);
       reporter.report(networks.getLast());

@@ -112,9 +112,11 @@ public final class CompareJob {
 
   /** {@code couplings}: those of the folds that are not held out, if they are estimated already. */
   static Result run(Request request, JobContext context, Optional<CouplingEstimate> couplings) {
-    CompareJob job = new CompareJob(request, new Reporter(context));
-    job.reporter.advanced("comparing with the recording", 0, 1);
-    return request.perturbation() == null ? job.compareTest(couplings) : job.comparePerturbation(request.perturbation());
+    return context.run(reporter -> {
+      CompareJob job = new CompareJob(request, reporter);
+      reporter.advanced("comparing with the recording", 0, 1);
+      return request.perturbation() == null ? job.compareTest(couplings) : job.comparePerturbation(request.perturbation());
+    });
   }
 
   private Result compareTest(Optional<CouplingEstimate> couplings) {

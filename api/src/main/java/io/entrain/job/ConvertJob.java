@@ -77,7 +77,10 @@ public final class ConvertJob {
   private ConvertJob() {}
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     ConversionSettings settings = new ConversionSettings(
         request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),

@@ -33,7 +33,10 @@ public final class ExportJob {
   private ExportJob() {}
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
     directory.loaded().parameters().stream().filter(parameter -> parameter.key().equals("cell_model"))
         .forEach(model -> request.format().requireCells(model.value()));

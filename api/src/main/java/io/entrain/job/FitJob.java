@@ -149,7 +149,7 @@ public final class FitJob {
           "%s: is a file; the data directory comes first, and the recording second: %s %1$s"
               .formatted(request.directory(), request.recording()));
     }
-    return new FitJob(request, new Reporter(context)).run();
+    return context.run(reporter -> new FitJob(request, reporter).run());
   }
 
   private Result run() {

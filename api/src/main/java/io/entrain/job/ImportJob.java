@@ -37,10 +37,13 @@ public final class ImportJob {
   private ImportJob() {}
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     Path directory = request.directory();
     OriginalImport.Imported imported =
-        new OriginalImport(request.source(), directory, context.parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
+        new OriginalImport(request.source(), directory, reporter.context().parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
             .run(new OriginalImport.Options(request.checkpoint(), request.settings().lines(), request.lowerTargets()));
     if (imported.initialised()) {
       ProvenanceFile.replace(Provenance.of(null, null, null).created(ConfigLoader.load(directory).experiment().seed()), directory);

@@ -86,7 +86,7 @@ public final class InitJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    return new InitJob(request, new Reporter(context)).run();
+    return context.run(reporter -> new InitJob(request, reporter).run());
   }
 
   private Result run() {

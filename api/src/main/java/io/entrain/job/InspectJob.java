@@ -62,7 +62,10 @@ public final class InspectJob {
   private InspectJob() {}
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     Content content = content(request.path(), request.reading(), reporter);
     return new Result(content, reporter.warnings());
   }

@@ -1,12 +1,14 @@
 package io.entrain.job;
 
 import io.entrain.config.ExperimentConfig;
+import io.entrain.parallel.Parallel;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.NetworkTrainer;
 import io.entrain.training.TrainingListener;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,11 @@ public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trai
   /** For the default hardware, without actors. */
   public static JobContext local(@Nullable Integer threads, JobListener listener) {
     return new JobContext(threads, null, Trainer.LOCAL, listener);
+  }
+
+  /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */
+  <T> T run(Function<Reporter, T> job) {
+    return Parallel.withThreads(parallelism(), () -> job.apply(new Reporter(this)));
   }
 
   /** Number of threads for independent pieces of work. */

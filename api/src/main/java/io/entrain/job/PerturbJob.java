@@ -79,16 +79,20 @@ public final class PerturbJob {
   private PerturbJob() {}
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     Path path = request.directory();
     ExperimentDirectory directory = ExperimentDirectory.open(path);
     ExperimentConfig config = directory.loaded().experiment();
-    Backend backend = HardwareChoice.backend(context.gpus(), path, false, reporter);
+    Backend backend = HardwareChoice.backend(reporter.context().gpus(), path, false, reporter);
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     List<PerturbationChoice> choices = choices(request, recorded);
     SpikeFormat spikes = request.spikes();
     PerturbationOptions options = new PerturbationOptions(
-        request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null), context.parallelism(),
+        request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null),
+        reporter.context().parallelism(),
         spikes);
     AttributeTable neurons = NeuronAttributes.read(path, config.population().neurons());
     EffectReview review = new EffectReview(path, config, neurons, request.recording(), reporter);

@@ -22,7 +22,11 @@ public final class ReportJob {
   private ReportJob() {}
 
   public static Result run(Request request, JobContext context) {
-    new Reporter(context).advanced("writing the report", 0, 1);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
+    reporter.advanced("writing the report", 0, 1);
     Path file = Objects.requireNonNullElse(request.file(), request.directory().resolve(ReportPage.NAME));
     ReportPage.write(request.directory(), request.compareWith(), file, Release.title());
     return new Result(file);

@@ -60,14 +60,15 @@ public final class SweepJob implements SweepListener {
   private final long totalLoops;
   private final AtomicLong trainedLoops = new AtomicLong();
 
-  private SweepJob(JobContext context, long totalLoops) {
-    reporter = new Reporter(context);
+  private SweepJob(Reporter reporter, long totalLoops) {
+    this.reporter = reporter;
     this.totalLoops = totalLoops;
   }
 
   public static Result run(Request request, JobContext context) {
     List<Combination> combinations = Combination.of(request.parameters());
-    return new SweepJob(context, (long) combinations.size() * request.loops()).run(request, combinations, context.parallelism());
+    long loops = (long) combinations.size() * request.loops();
+    return context.run(reporter -> new SweepJob(reporter, loops).run(request, combinations, context.parallelism()));
   }
 
   private Result run(Request request, List<Combination> combinations, int threads) {
@@ -79,8 +80,8 @@ public final class SweepJob implements SweepListener {
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     BiConsumer<Path, GivenSettings> initialiser =
-        (network, settings) -> InitJob
-            .initialise(network, options.with(settings), provenance, new Reporter(JobContext.local(1, JobListener.NONE)));
+        (network, settings) -> JobContext.local(1, JobListener.NONE)
+            .run(silent -> InitJob.initialise(network, options.with(settings), provenance, silent));
     Sweep sweep =
         new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
     reporter.report(new Started(folder.path(), combinations.size(), sweep.complete()));

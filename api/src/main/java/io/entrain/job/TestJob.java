@@ -33,12 +33,15 @@ public final class TestJob {
   private TestJob() {}
 
   public static Result run(Request request, JobContext context) {
-    Reporter reporter = new Reporter(context);
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
-    Backend backend = HardwareChoice.backend(context.gpus(), directory.path(), false, reporter);
+    Backend backend = HardwareChoice.backend(reporter.context().gpus(), directory.path(), false, reporter);
     RestorePoint checkpoint = Checkpoints.chosen(directory, request.checkpoint()).orElse(null);
     TestOptions.SpikeOutput spikes = request.spikes();
-    TestOptions options = new TestOptions(request.trials(), request.neurons(), checkpoint, context.parallelism(), spikes);
+    TestOptions options = new TestOptions(request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes);
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
         HardwareChoice.run(backend, hardware -> new LocalExperiment(directory, hardware).test(options, reporter, reporter), reporter);

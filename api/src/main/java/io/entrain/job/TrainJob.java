@@ -35,19 +35,22 @@ public final class TrainJob implements TrainingListener {
   private int trainedLoops;
   private boolean stoppedEarly;
 
-  private TrainJob(Request request, JobContext context) {
+  private TrainJob(Request request, Reporter reporter) {
     this.request = request;
-    reporter = new Reporter(context);
+    this.reporter = reporter;
   }
 
   public static Result run(Request request, JobContext context) {
-    TrainJob job = new TrainJob(request, context);
+    return context.run(reporter -> new TrainJob(request, reporter).run(context));
+  }
+
+  private Result run(JobContext context) {
     ExperimentConfig config = ExperimentDirectory.open(request.directory()).loaded().experiment();
-    Backend backend = HardwareChoice.backend(context.gpus(), request.directory(), true, job.reporter);
-    job.reporter.report(new Started(request));
-    job.reporter.advanced(Reporter.TRAINING, 0, request.options().loops());
-    List<LoopSummary> loops = context.trainer().train(request, backend, context.threadsFor(config), job);
-    return new Result(loops, job.isComplete(loops), backend, job.reporter.warnings());
+    Backend backend = HardwareChoice.backend(context.gpus(), request.directory(), true, reporter);
+    reporter.report(new Started(request));
+    reporter.advanced(Reporter.TRAINING, 0, request.options().loops());
+    List<LoopSummary> loops = context.trainer().train(request, backend, context.threadsFor(config), this);
+    return new Result(loops, isComplete(loops), backend, reporter.warnings());
   }
 
   private boolean isComplete(List<LoopSummary> loops) {

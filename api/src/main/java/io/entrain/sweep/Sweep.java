@@ -2,18 +2,13 @@ package io.entrain.sweep;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.parallel.Parallel;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainingForecast;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 
@@ -105,19 +100,7 @@ public final class Sweep {
 
   private List<NetworkResult> run(Work work) {
     folder.create();
-    List<Callable<NetworkResult>> tasks = networks.stream().<Callable<NetworkResult>>map(network -> () -> result(network, work)).toList();
-    try (ExecutorService threads = Executors.newFixedThreadPool(options.threads())) {
-      List<NetworkResult> results = new ArrayList<>();
-      for (Future<NetworkResult> result : threads.invokeAll(tasks)) {
-        results.add(result.get());
-      }
-      return results;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while networks were trained", e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a network was lost: " + e.getCause(), e);
-    }
+    return Parallel.withThreads(options.threads(), () -> Parallel.map(networks, network -> result(network, work)));
   }
 
   /** Does the work when there is enough memory. A network that runs out of memory is tried once more, without any other. */

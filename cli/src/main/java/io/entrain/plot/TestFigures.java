@@ -6,6 +6,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.Parallel;
 import io.entrain.table.CsvTable;
 import io.entrain.table.ScoreTables;
 import io.entrain.table.TrialTables;
@@ -15,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,8 +76,9 @@ public final class TestFigures {
     results.overview().weights().filter(weights -> weights.groups().size() > 1).ifPresent(
         weights -> drawings
             .add(new Drawing("weights", "", () -> WeightsFigure.of(weights, results.recordedRates()), () -> TrialTables.weights(weights))));
-    List<Path> files = drawings.parallelStream().filter(drawing -> chosen.test(drawing.name))
-        .flatMap(drawing -> drawing.write(directory, format)).collect(Collectors.toCollection(ArrayList::new));
+    List<Drawing> wanted = drawings.stream().filter(drawing -> chosen.test(drawing.name)).toList();
+    List<Path> files = new ArrayList<>();
+    Parallel.map(wanted, drawing -> drawing.write(directory, format).toList()).forEach(files::addAll);
     if (!results.correlations().isEmpty() && chosen.test("fit")) {
       files.addAll(FitFigure.of(results).write(directory.resolve("test-fit"), format));
       files.addAll(ScoreTables.write(results, directory));

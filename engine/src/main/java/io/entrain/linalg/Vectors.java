@@ -19,4 +19,11 @@ public final class Vectors {
       sum[i] += factor * values[i];
     }
   }
+
+  /** Replaces each number by the sum of those up to it (prefix sum). */
+  public static void accumulate(int[] numbers) {
+    for (int i = 1; i < numbers.length; i++) {
+      numbers[i] += numbers[i - 1];
+    }
+  }
 }

@@ -3,8 +3,8 @@ package io.entrain.network;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.Precision;
+import io.entrain.parallel.Parallel;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Lets wiring plugins draw the synapses of a network, several rows in parallel, checks them and collects them in tables. */
 public final class NetworkGenerator {
@@ -47,15 +47,10 @@ public final class NetworkGenerator {
 
   private SynapseTable draw(String plugin, RowSource source, NeuronRange rows, NeuronRange partners) {
     refuseTooMany(plugin, source, rows, partners);
-    List<SynapseTable> blocks =
-        IntStream.range(0, Math.ceilDiv(rows.size(), BLOCK))
-            .parallel()
-            .mapToObj(
-                block -> {
-                  int from = rows.from() + block * BLOCK;
-                  return drawBlock(plugin, source, new NeuronRange(from, Math.min(rows.to(), from + BLOCK)), partners);
-                })
-            .toList();
+    List<SynapseTable> blocks = Parallel.map(Math.ceilDiv(rows.size(), BLOCK), block -> {
+      int from = rows.from() + block * BLOCK;
+      return drawBlock(plugin, source, new NeuronRange(from, Math.min(rows.to(), from + BLOCK)), partners);
+    });
     return SynapseTableBuilder.joined(rows, blocks, precision);
   }
 

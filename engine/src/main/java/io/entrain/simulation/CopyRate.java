@@ -1,5 +1,6 @@
 package io.entrain.simulation;
 
+import io.entrain.parallel.Parallel;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,7 +17,7 @@ final class CopyRate {
     double best = 0;
     for (int repetition = 0; repetition < REPETITIONS; repetition++) {
       long start = System.nanoTime();
-      arrays.parallelStream().forEach(pair -> System.arraycopy(pair[0], 0, pair[1], 0, pair[0].length));
+      Parallel.forEach(threads, i -> System.arraycopy(arrays.get(i)[0], 0, arrays.get(i)[1], 0, BYTES / threads));
       best = Math.max(best, 2.0 * threads * (BYTES / threads) / (System.nanoTime() - start) * 1e9);
     }
     return best;

@@ -4,8 +4,8 @@ import io.entrain.config.Precision;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
+import io.entrain.parallel.Parallel;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The rows of several ranges of neurons, found by the number of a neuron in the network.
@@ -79,6 +79,6 @@ record JoinedRows(List<NeuronRange> ranges, List<LearnedRows> parts) implements 
   @Override
   public void copyTo(LearnedRows blank) {
     List<LearnedRows> copies = ((JoinedRows) blank).parts;
-    IntStream.range(0, parts.size()).parallel().forEach(part -> parts.get(part).copyTo(copies.get(part)));
+    Parallel.forEach(parts.size(), part -> parts.get(part).copyTo(copies.get(part)));
   }
 }

@@ -2,12 +2,12 @@ package io.entrain.simulation;
 
 import io.entrain.learning.GainState;
 import io.entrain.network.NeuronRange;
+import io.entrain.parallel.Parallel;
 import io.entrain.synapse.TraceUpdater;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +63,7 @@ public final class LocalNetworkPart implements NetworkPart {
   }
 
   private static <P extends Partition> List<P> create(List<NeuronRange> ranges, BiFunction<NeuronRange, Integer, P> partition) {
-    return IntStream.range(0, ranges.size()).parallel().mapToObj(index -> partition.apply(ranges.get(index), index)).toList();
+    return Parallel.map(ranges.size(), index -> partition.apply(ranges.get(index), index));
   }
 
   /** As {@link #forTraining}, for trials without learning. */

@@ -22,6 +22,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.job.JobContext;
 import io.entrain.provenance.InitSources;
 import io.entrain.report.PageServer;
 import io.entrain.training.LocalExperiment;
@@ -32,6 +33,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 
 /** The allowed dependencies of all packages. Their order is that of the table in docs/explanation/architecture.md. */
@@ -141,6 +145,25 @@ final class ArchitectureTest {
       noClasses().that().resideInAnyPackage(BELOW_JOBS).or().resideInAnyPackage("io.entrain.job")
           .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
           .orShould().dependOnClassesThat().belongToAnyOf(PrintWriter.class, PrintStream.class, Console.class, IO.class);
+
+  @ArchTest
+  static final ArchRule shouldNotUseTheCommonPool =
+      noClasses().should().accessTargetWhere(
+          JavaAccess.Predicates.target(nameMatching("parallel(Stream|Sort|SetAll|Prefix)?|commonPool"))
+              .and(JavaAccess.Predicates.targetOwner(resideInAPackage("java.."))));
+
+  /** Only the lockstep of a network needs threads of its own, which all run at the same time. */
+  @ArchTest
+  static final ArchRule shouldRunParallelWorkOnTheExecutorOfTheJob =
+      noClasses().that(resideInAnyPackage(BELOW_JOBS).or(resideInAnyPackage("io.entrain.job", "io.entrain.plot", "io.entrain.gpu..")))
+          .and().doNotBelongToAnyOf(PageServer.class)
+          .should().dependOnClassesThat().belongToAnyOf(Executors.class, ForkJoinPool.class, ThreadPoolExecutor.class);
+
+  /** The context creates the reporter that every job needs, and with it the executor. */
+  @ArchTest
+  static final ArchRule shouldStartEveryJobInItsContext =
+      noClasses().that().doNotBelongToAnyOf(JobContext.class)
+          .should().callConstructorWhere(JavaAccess.Predicates.targetOwner(nameMatching("io.entrain.job.Reporter")));
 
   @ArchTest
   static final ArchRule shouldKeepDrawingLibrariesInOnePackage =

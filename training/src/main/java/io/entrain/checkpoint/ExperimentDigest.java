@@ -4,10 +4,10 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.random.NormalField;
 import io.entrain.random.RandomStream;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +67,7 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
 
   /** The digest of a table; {@code firstRow} is the number of rows of earlier tasks. */
   public static long of(long firstRow, NeuronTable table) {
-    return IntStream.range(0, table.rows().length).parallel()
-        .mapToLong(row -> ofRow(firstRow + row, table.neurons().from(), table.rows()[row])).sum();
+    return Parallel.sum(table.rows().length, row -> ofRow(firstRow + row, table.neurons().from(), table.rows()[row]));
   }
 
   /**
@@ -100,7 +99,7 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
   }
 
   private static long ofStatic(SynapseTable table) {
-    return IntStream.range(table.rows().from(), table.rows().to()).parallel().mapToLong(neuron -> ofStatic(table, neuron)).sum();
+    return Parallel.sum(table.rows().size(), row -> ofStatic(table, table.rows().from() + row));
   }
 
   private static long ofStatic(SynapseTable table, int presynaptic) {

@@ -4,7 +4,7 @@ import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
-import java.util.stream.IntStream;
+import io.entrain.parallel.Parallel;
 
 /** Fills tables, whose rows are times and whose columns are neurons, with values from generators that work neuron by neuron. */
 final class TableWriter {
@@ -29,14 +29,11 @@ final class TableWriter {
     for (int row = 0; row < rows; row++) {
       table.rows()[row] = RealArray.allocate(precision, range.size());
     }
-    IntStream.range(0, blocks(range.size()))
-        .parallel()
-        .forEach(
-            block -> {
-              int from = range.from() + block * BLOCK;
-              drawBlock(generator, task, table, from, Math.min(range.to(), from + BLOCK));
-              blockDone.run();
-            });
+    Parallel.forEach(blocks(range.size()), block -> {
+      int from = range.from() + block * BLOCK;
+      drawBlock(generator, task, table, from, Math.min(range.to(), from + BLOCK));
+      blockDone.run();
+    });
     return table;
   }
 

@@ -6,8 +6,10 @@ import io.entrain.input.GradualStimulus;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.simulation.StimulusRows;
 import java.util.Arrays;
+import java.util.List;
 
 /** The external stimulus of a task for the neurons that a process simulates. Both forms have the same values. */
 public sealed interface TaskStimulus {
@@ -50,14 +52,16 @@ public sealed interface TaskStimulus {
 
     @Override
     public long digest(long firstRow) {
-      return neurons.split(Math.ceilDiv(neurons.size(), DIGEST_NEURONS)).parallelStream().mapToLong(range -> {
+      List<NeuronRange> ranges = neurons.split(Math.ceilDiv(neurons.size(), DIGEST_NEURONS));
+      return Parallel.sum(ranges.size(), part -> {
+        NeuronRange range = ranges.get(part);
         StimulusRows rows = rows(range);
         long sum = 0;
         for (int row = 0; row < count; row++) {
           sum += ExperimentDigest.ofRow(firstRow + row, range.from(), rows.row(row));
         }
         return sum;
-      }).sum();
+      });
     }
   }
 

@@ -3,6 +3,7 @@ package io.entrain.metrics;
 import io.entrain.config.RollingWindow;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
@@ -67,7 +68,7 @@ public final class SourceCurrents {
         begin[table.partners()[synapse] + 1]++;
       }
     }
-    Arrays.parallelPrefix(begin, Integer::sum);
+    Vectors.accumulate(begin);
     column = new int[begin[areaOf.length]];
     charge = new double[column.length];
     int[] next = begin.clone();

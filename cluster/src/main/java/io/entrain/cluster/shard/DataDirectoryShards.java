@@ -11,6 +11,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.initialisation.InitialPassRunner;
+import io.entrain.parallel.Parallel;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.simulation.Backend;
 import io.entrain.training.NetworkTrainer;
@@ -32,6 +33,10 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
    */
   @Override
   public EpochShards open(EpochOrder order) {
+    return Parallel.withThreads(hardware.threads(), () -> read(order));
+  }
+
+  private EpochShards read(EpochOrder order) {
     Path path = Path.of(order.directory());
     LoadedConfig loaded = ConfigLoader.load(path);
     ExperimentConfig config = loaded.experiment();

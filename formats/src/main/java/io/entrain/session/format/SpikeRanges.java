@@ -1,5 +1,6 @@
 package io.entrain.session.format;
 
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -29,7 +30,7 @@ final class SpikeRanges {
     if (Arrays.stream(numbers).sum() != spikes) {
       return Optional.empty();
     }
-    Arrays.parallelPrefix(offsets, Integer::sum);
+    Vectors.accumulate(offsets);
     return Optional.of(offsets);
   }
 }

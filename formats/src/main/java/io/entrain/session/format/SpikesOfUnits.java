@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.linalg.Vectors;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ final class SpikesOfUnits {
         offsets[unit + 1]++;
       }
     }
-    Arrays.parallelPrefix(offsets, Integer::sum);
+    Vectors.accumulate(offsets);
     int[] next = offsets.clone();
     double[] grouped = new double[offsets[units.rows()]];
     for (int spike = 0; spike < times.length; spike++) {

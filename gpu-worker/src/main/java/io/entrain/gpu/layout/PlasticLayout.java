@@ -4,6 +4,7 @@ import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.IntUnaryOperator;
@@ -218,7 +219,8 @@ public final class PlasticLayout {
   public int[] sources(SynapseTable plastic, IntUnaryOperator number, int silent) {
     int[] sources = new int[inputsOfLanes()];
     Arrays.fill(sources, silent);
-    IntStream.of(neuronOfLane).parallel().forEach(local -> {
+    Parallel.forEach(neuronOfLane.length, lane -> {
+      int local = neuronOfLane[lane];
       int row = plastic.begin(range.from() + local);
       for (int input = 0; input < inDegree[local]; input++) {
         sources[vector(local, input)] = number.applyAsInt(plastic.partners()[row + input]);

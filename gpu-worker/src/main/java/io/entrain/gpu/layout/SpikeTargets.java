@@ -3,6 +3,7 @@ package io.entrain.gpu.layout;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.synapse.StaticRow;
 import java.util.function.Consumer;
@@ -65,7 +66,7 @@ public final class SpikeTargets {
   /** Passes some presynaptic neurons at a time. Their lists belong to no others. */
   private static void forRows(SynapseTable table, Consumer<NeuronRange> rows) {
     NeuronRange all = table.rows();
-    IntStream.range(0, Math.ceilDiv(all.size(), ROWS)).parallel().forEach(part -> {
+    Parallel.forEach(Math.ceilDiv(all.size(), ROWS), part -> {
       int from = all.from() + part * ROWS;
       rows.accept(new NeuronRange(from, Math.min(from + ROWS, all.to())));
     });
@@ -74,8 +75,7 @@ public final class SpikeTargets {
   /** Passes the neurons of the range, ascending in each block. The lists of a block belong to no other. */
   private void forBlocks(IntConsumer local) {
     int size = blocks.neuronsPerBlock();
-    IntStream.range(0, blocks.count()).parallel()
-        .forEach(block -> IntStream.range(block * size, Math.min((block + 1) * size, range.size())).forEach(local));
+    Parallel.forEach(blocks.count(), block -> IntStream.range(block * size, Math.min((block + 1) * size, range.size())).forEach(local));
   }
 
   /** Index in {@link #begin} of the list of a presynaptic neuron for the block of a neuron of the range. */
@@ -152,6 +152,6 @@ public final class SpikeTargets {
 
   /** Number of synapses in the longest list. */
   public int longestList() {
-    return IntStream.range(0, begin.length - 2).parallel().map(list -> begin[list + 1] - begin[list]).max().orElse(0);
+    return IntStream.range(0, begin.length - 2).map(list -> begin[list + 1] - begin[list]).max().orElse(0);
   }
 }

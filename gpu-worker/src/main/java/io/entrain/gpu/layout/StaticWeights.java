@@ -3,10 +3,10 @@ package io.entrain.gpu.layout;
 import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The weights of static synapses on a device. Synapses share them if there are few different ones; otherwise, each has its own. */
@@ -37,7 +37,8 @@ final class StaticWeights {
   /** Finds all different weights, or more than can be shared. */
   private static Set<Double> different(SynapseTable table) {
     Set<Double> found = ConcurrentHashMap.newKeySet();
-    IntStream.range(table.rows().from(), table.rows().to()).parallel().forEach(neuron -> {
+    Parallel.forEach(table.rows().size(), row -> {
+      int neuron = table.rows().from() + row;
       double last = 0;
       for (int synapse = table.begin(neuron); synapse < table.end(neuron); synapse++) {
         double weight = table.weights().get(synapse);

@@ -10,8 +10,8 @@ import io.entrain.learning.DivergenceException;
 import io.entrain.learning.WeightStep;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import java.lang.foreign.MemorySegment;
-import java.util.stream.IntStream;
 
 /** The plastic weights of a range of neurons, and their errors in the last update. */
 final class DeviceWeights {
@@ -40,7 +40,7 @@ final class DeviceWeights {
     this.device = device;
     this.layout = layout;
     RealArray initial = RealArray.allocate(device.precision(), layout.weights());
-    IntStream.range(0, layout.range().size()).parallel().forEach(local -> {
+    Parallel.forEach(layout.range().size(), local -> {
       int row = plastic.begin(layout.range().from() + local);
       for (int input = 0; input < layout.inDegree(local); input++) {
         initial.set(layout.weight(local, input), plastic.weights().get(row + input));
