@@ -90,6 +90,11 @@ public record Provenance(
     return new Provenance(null, null, sources, recording, heldOutFold, null, null, null, null);
   }
 
+  /** Whether the targets were corrected for the weights after the last loop. Earlier ones may follow them better, but fire wrongly. */
+  public boolean needsLastLoop() {
+    return pilotRun != null && pilotRun.complete();
+  }
+
   /** The same with the version of this program, and the seed that the initialisation has used. */
   public Provenance created(long usedSeed) {
     return new Provenance(Release.signature(), usedSeed, sources, recording, heldOutFold, fit, pilotRun, sweptFrom, selection);

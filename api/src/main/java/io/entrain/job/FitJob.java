@@ -1,37 +1,23 @@
 package io.entrain.job;
 
-import io.entrain.checkpoint.Checkpoint;
-import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
-import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.files.AtomicFile;
-import io.entrain.files.Json;
-import io.entrain.files.SafeText;
-import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.metrics.RecordedTrials;
-import io.entrain.metrics.SpikeFormat;
-import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
-import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
-import io.entrain.training.TestOptions;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * continues from its last checkpoint. The results of these steps are reported to the listener.
  */
 public final class FitJob {
-  private static final int TEST_TRIALS = 50;
-
   /** Numbers of loops for each task. */
   static final int MAX_LOOPS_PER_TASK = 50;
   private static final int VALIDATION_INTERVAL = 10;
@@ -126,11 +110,6 @@ public final class FitJob {
   /** The fit begins, with this recording. */
   public record Started(Session session, RecordedTrials trials) implements JobEvent {}
 
-  /** What the other files of a fit do not say, for programs that open the directory later. */
-  private record Summary(
-      int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
-      List<Warning> warnings) {}
-
   private final Request request;
   private final Reporter reporter;
   private final Session session;
@@ -159,22 +138,13 @@ public final class FitJob {
         ExperimentDirectory.local(request.directory(), ConfigLoader.inspect(request.directory(), request.allSettings()));
     Experiment.requireInitialised(directory);
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    TrainOptions options = trainOptions(tasks, needsLastLoop(ProvenanceFile.read(directory.path())));
+    TrainOptions options = trainOptions(tasks, ProvenanceFile.read(directory.path()).needsLastLoop());
     TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), options, true), reporter.context());
     reporter.report(training);
-    Optional<Evaluation> evaluation = training.complete() ? Optional.of(evaluate(directory, prepared)) : Optional.empty();
-    evaluation.ifPresent(scored -> {
-      Summary summary = new Summary(
-          1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-          reporter.warnings());
-      AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.of(summary).toPrettyString() + "\n");
-    });
+    Optional<Evaluation> evaluation = training.complete()
+        ? Optional.of(new FitEvaluation(directory, request.recording(), trials, reporter).run(prepared, request.loops()))
+        : Optional.empty();
     return new Result(evaluation, reporter.warnings());
-  }
-
-  /** Whether the targets were corrected for the weights after the last loop. Earlier ones may follow them better, but fire wrongly. */
-  private static boolean needsLastLoop(Provenance provenance) {
-    return provenance.pilotRun() != null && provenance.pilotRun().complete();
   }
 
   private TrainOptions trainOptions(int tasks, boolean toLastLoop) {
@@ -185,58 +155,5 @@ public final class FitJob {
         lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
         new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),
         new TrainOptions.Patience(PATIENCE * interval, toLastLoop ? lastLoop : MIN_VALIDATIONS * interval, MIN_IMPROVEMENT));
-  }
-
-  private Evaluation evaluate(ExperimentDirectory directory, FitPreparation.Prepared prepared) {
-    OptionalInt heldOutFold = prepared.heldOutFold();
-    Provenance provenance = selectCheckpoint(directory, heldOutFold);
-    TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), TEST_TRIALS, null, null, spikes), reporter.context());
-    reporter.report(test);
-    Optional<CompareJob.Result> comparison = compare(heldOutFold.orElse(FitPreparation.fold(request, session)), prepared.couplings());
-    Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
-        .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
-        .map(SafeText::printableWords);
-    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
-        compared -> FitVerdict.of(
-            compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0, Optional.of(trials),
-            RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
-    List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
-    return new Evaluation(
-        test.results().checkpointLoop(), comparison, verdict, trials, Identifiability.read(directory.path()).areDetermined(),
-        alignment.isPresent(), files);
-  }
-
-  /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
-  private Provenance selectCheckpoint(ExperimentDirectory directory, OptionalInt heldOutFold) {
-    CheckpointStore store = Checkpoints.store(directory);
-    Checkpoint newest = store.list().getFirst();
-    Provenance before = ProvenanceFile.read(directory.path());
-    Checkpoint selected = needsLastLoop(before) ? newest : store.best(reporter::warn).orElse(newest);
-    Provenance.Selection selection =
-        new Provenance.Selection(selected.loop(), newest.loop(), HexFormat.of().toHexDigits(newest.weightsDigest()), request.loops());
-    Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
-    ProvenanceFile.replace(provenance, directory.path());
-    return provenance;
-  }
-
-  private Optional<CompareJob.Result> compare(int fold, Optional<CouplingEstimate> couplings) {
-    if (!ConvertedRecording.hasTrials(request.recording())) {
-      reporter.warn(
-          Warning.Kind.NOT_COMPARED,
-          "The network is not compared with " + request.recording() + ", which has mean rates only, not the activity in each trial.");
-      return Optional.empty();
-    }
-    CompareJob.Result comparison =
-        CompareJob.run(
-            new CompareJob.Request(request.directory(), request.recording(), CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
-            couplings);
-    reporter.report(comparison);
-    if (comparison.results().score().isPoor()) {
-      reporter.warn(
-          Warning.Kind.FAILED_FIT,
-          "This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
-    }
-    return Optional.of(comparison);
   }
 }

@@ -41,9 +41,10 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
    * What later steps need.
    *
    * @param heldOutFold from 1; 0: none; empty if the directory is of an earlier release and it cannot be known
+   * @param scoredFold the held-out fold; if it is not known, the one of the request
    * @param couplings an estimate that the comparison need not repeat
    */
-  record Prepared(OptionalInt heldOutFold, Optional<CouplingEstimate> couplings) {}
+  record Prepared(OptionalInt heldOutFold, int scoredFold, Optional<CouplingEstimate> couplings) {}
 
   Prepared prepare() {
     Path directory = request.directory();
@@ -72,7 +73,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
     OptionalInt heldOutFold = LearnedRecording.heldOutFold(directory, provenance, request.recording(), reporter);
     LearnedRecording.requireFold(directory, heldOutFold, request.fold());
     requireSameChoices(provenance.fit());
-    return new Prepared(heldOutFold, Optional.empty());
+    return new Prepared(heldOutFold, heldOutFold.orElse(fold(request, session)), Optional.empty());
   }
 
   private boolean hasParameters() {
@@ -159,7 +160,7 @@ record FitPreparation(FitJob.Request request, Session session, Reporter reporter
         null, null, sources, Provenance.Recording.of(recording), heldOutFold, choices,
         new Provenance.Refinement(rates.afterMs(), loopsPerTask, false), null, null);
     reporter.report(InitJob.initialise(directory, options.with(pilotRun), provenance, reporter));
-    return new Prepared(OptionalInt.of(heldOutFold), couplings.baseline());
+    return new Prepared(OptionalInt.of(heldOutFold), heldOutFold, couplings.baseline());
   }
 
   /** Whether a file belongs into a new data directory: the recording, a hidden file, or the events of a cluster. */

@@ -1,0 +1,98 @@
+package io.entrain.job;
+
+import io.entrain.checkpoint.Checkpoint;
+import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.coupling.CouplingEstimate;
+import io.entrain.coupling.SingleTrialScore;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
+import io.entrain.files.SafeText;
+import io.entrain.fit.RecordedNetwork;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.TrialEvents;
+import io.entrain.training.TestOptions;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
+record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTrials trials, Reporter reporter) {
+  private static final int TEST_TRIALS = 50;
+
+  /** What the other files of a fit do not say, for programs that open the directory later. */
+  private record Summary(
+      int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
+      List<Warning> warnings) {}
+
+  /** {@code maxLoops}: the limit of loops that the training had; null: the default. */
+  FitJob.Evaluation run(FitPreparation.Prepared prepared, @Nullable Integer maxLoops) {
+    FitJob.Evaluation scored = evaluate(prepared, maxLoops);
+    Summary summary = new Summary(
+        1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
+        reporter.warnings());
+    AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.of(summary).toPrettyString() + "\n");
+    return scored;
+  }
+
+  private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared, @Nullable Integer maxLoops) {
+    OptionalInt heldOutFold = prepared.heldOutFold();
+    Provenance provenance = selectCheckpoint(heldOutFold, maxLoops);
+    TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
+    TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), TEST_TRIALS, null, null, spikes), reporter.context());
+    reporter.report(test);
+    Optional<CompareJob.Result> comparison = compare(prepared.scoredFold(), prepared.couplings());
+    Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
+        .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
+        .map(SafeText::printableWords);
+    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
+        compared -> FitVerdict.of(
+            compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0, Optional.of(trials),
+            RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
+    List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
+    return new FitJob.Evaluation(
+        test.results().checkpointLoop(), comparison, verdict, trials, Identifiability.read(directory.path()).areDetermined(),
+        alignment.isPresent(), files);
+  }
+
+  /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
+  private Provenance selectCheckpoint(OptionalInt heldOutFold, @Nullable Integer maxLoops) {
+    CheckpointStore store = Checkpoints.store(directory);
+    Checkpoint newest = store.list().getFirst();
+    Provenance before = ProvenanceFile.read(directory.path());
+    Checkpoint selected = before.needsLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
+    Provenance.Selection selection =
+        new Provenance.Selection(selected.loop(), newest.loop(), HexFormat.of().toHexDigits(newest.weightsDigest()), maxLoops);
+    Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
+    ProvenanceFile.replace(provenance, directory.path());
+    return provenance;
+  }
+
+  private Optional<CompareJob.Result> compare(int fold, Optional<CouplingEstimate> couplings) {
+    if (!ConvertedRecording.hasTrials(recording)) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
+      return Optional.empty();
+    }
+    CompareJob.Result comparison =
+        CompareJob.run(
+            new CompareJob.Request(directory.path(), recording, CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
+            couplings);
+    reporter.report(comparison);
+    if (comparison.results().score().isPoor()) {
+      reporter.warn(
+          Warning.Kind.FAILED_FIT,
+          "This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
+    }
+    return Optional.of(comparison);
+  }
+}
