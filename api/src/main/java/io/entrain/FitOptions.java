@@ -1,7 +1,7 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.GivenSettings;
+import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
 import java.nio.file.Path;
@@ -100,9 +100,12 @@ public final class FitOptions {
     return this;
   }
 
+  private FitSpec spec() {
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, settings);
+  }
+
   FitJob.Result run(Path directory, Path recording) {
-    FitJob.Request request = new FitJob.Request(
-        directory, recording, fold, inputs, events, predict, excitatory, noCouplings, loops, seed, new GivenSettings("set", settings));
+    FitJob.Request request = new FitJob.Request(directory, recording, spec());
     ProgressAdapter listener = new ProgressAdapter(progress);
     return listener.train(() -> FitJob.run(request, listener.context(threads)));
   }

@@ -37,6 +37,8 @@ public record CouplingFallback(Consumer<String> warnings) {
 
   /** The couplings that are removed: among or onto these neurons, or none or all. */
   record Removal(Extent extent, BitSet neurons) {
+    static final Removal NONE = new Removal(Extent.NONE, new BitSet());
+
     private boolean removes(int from, int to) {
       return switch (extent) {
         case NONE -> false;
@@ -94,7 +96,7 @@ public record CouplingFallback(Consumer<String> warnings) {
 
   /** Returns the choice that keeps the most couplings among those that are good enough. */
   Choice choose(Pilot pilot) {
-    List<Choice> choices = new ArrayList<>(List.of(Choice.of(new Removal(Extent.NONE, new BitSet()), pilot)));
+    List<Choice> choices = new ArrayList<>(List.of(Choice.of(Removal.NONE, pilot)));
     for (Extent extent : List.of(Extent.AMONG, Extent.ONTO, Extent.ALL)) {
       if (choices.getLast().unexplained > MAX_UNEXPLAINED) {
         choices.add(Choice.of(choices.getLast().next(extent), pilot));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -195,10 +196,20 @@ public final class EstimatedRates implements RatesToLearn {
    * @param heldOutFold fold whose trials are left out, from 1; 0: none
    */
   public static EstimatedRates of(Path recording, int heldOutFold) {
+    return ofFolds(recording).apply(heldOutFold);
+  }
+
+  /** As {@link #of}, for any fold. The file is read, and its events are found, once and only when they are needed. Thread-safe. */
+  public static IntFunction<EstimatedRates> ofFolds(Path recording) {
+    Map<Path, IntFunction<EstimatedRates>> read = new ConcurrentHashMap<>();
+    return fold -> read.computeIfAbsent(recording, EstimatedRates::read).apply(fold);
+  }
+
+  private static IntFunction<EstimatedRates> read(Path recording) {
     Session session = ConvertedRecording.session(recording).orElseThrow();
     Optional<SpikeTrains> all = ConvertedRecording.hasTrials(recording) ? Optional.of(SpikeTrains.read(recording)) : Optional.empty();
     SessionEvents events = SessionEvents.find(recording, session, all);
-    return new EstimatedRates(recording, session, events, all.flatMap(trials -> fitted(trials, session, heldOutFold)));
+    return fold -> new EstimatedRates(recording, session, events, all.flatMap(trials -> fitted(trials, session, fold)));
   }
 
   /** The same with the events of these columns of the table of trials. */

@@ -2,7 +2,12 @@ package io.entrain.fit;
 
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.linalg.Vectors;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -18,7 +23,7 @@ import java.util.stream.IntStream;
  * @param wantedHz its mean rate to be learned; 0 if it has no target
  * @param seconds the duration of the trials from which the mean rates come
  */
-record PilotErrors(List<float[]> excessHz, double[] missed, double[] modelHz, double[] wantedHz, double seconds) {
+public record PilotErrors(List<float[]> excessHz, double[] missed, double[] modelHz, double[] wantedHz, double seconds) {
   /** Responses below this fraction of the mean rate are too small to judge a network by. */
   private static final double MIN_MODULATION = 0.2;
 
@@ -49,8 +54,23 @@ record PilotErrors(List<float[]> excessHz, double[] missed, double[] modelHz, do
         excessHz, missed(trials, responsesHz, rowMs), modelHz, wantedHz, trials.trials().size() * spikes.periodMs() / 1000);
   }
 
+  /** Stores the errors of a network with these parameters. */
+  public void write(Path file, String parametersDigest) {
+    new Hdf5Writer(FileHeader.current(parametersDigest)).array("excess_hz", excessHz.toArray(float[][]::new)).doubles("missed", missed)
+        .doubles("model_hz", modelHz).doubles("wanted_hz", wantedHz).attribute("/", "seconds", seconds).write(file);
+  }
+
+  /** Inverse of {@link #write}. */
+  public static PilotErrors read(Path path, String parametersDigest) {
+    try (Hdf5File file = ExperimentFiles.open(path, parametersDigest)) {
+      return new PilotErrors(
+          List.of(file.array(float[][].class, "excess_hz", file.shape("excess_hz"))), file.doubles("missed"), file.doubles("model_hz"),
+          file.doubles("wanted_hz"), file.number("/", "seconds"));
+    }
+  }
+
   /** The fraction of the variance of the responses that the network misses. */
-  double unexplained() {
+  public double unexplained() {
     return Arrays.stream(missed).sum();
   }
 

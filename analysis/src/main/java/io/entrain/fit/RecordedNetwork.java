@@ -1,5 +1,7 @@
 package io.entrain.fit;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -42,8 +45,15 @@ public final class RecordedNetwork {
     NONE;
 
     /** The kind of inputs with this name. */
+    @JsonCreator
     public static Inputs parse(String name) {
       return ValueText.choice("inputs", name, values());
+    }
+
+    /** Inverse of {@link #parse}. */
+    @JsonValue
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
-import io.entrain.fit.PilotRunRefinement;
-import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.Calibration;
+import io.entrain.fit.FitSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources null if the directory was imported, or has learned recorded rates from files that are not known
  * @param recording the converted recording that the network learns; null if it learns something else
  * @param heldOutFold fold of the recording that the network does not learn, from 1; 0: it learns all trials
- * @param fit the choices of the fit that made the directory, or the one that it is a variant of
+ * @param fit the options of the fit that made the directory, or the one that it is a variant of; without fold, seed and settings
  * @param pilotRun the short training with which the targets were refined; null if they were not
  * @param sweptFrom the directory of which this one is a variant in a sweep
  * @param selection the checkpoint that the last complete fit has scored
@@ -33,7 +33,7 @@ public record Provenance(
     @Nullable InitSources sources,
     @Nullable Recording recording,
     @Nullable Integer heldOutFold,
-    @Nullable Fit fit,
+    @Nullable FitSpec fit,
     @Nullable Refinement pilotRun,
     @Nullable Path sweptFrom,
     @Nullable Selection selection) {
@@ -50,25 +50,15 @@ public record Provenance(
   }
 
   /**
-   * What a fit was asked for, besides the fold and the parameters.
+   * How the targets were calibrated.
    *
-   * @param events columns of the table of trials that the inputs follow; empty: those that the neurons respond to
-   * @param predict stimulations that are predicted, not learned
-   * @param excitatory condition on the excitatory neurons; null: the recording decides
-   * @param couplings whether couplings were estimated from single trials
-   * @param maxLoops the limit of loops for which the network was initialised; null: the default
-   */
-  public record Fit(
-      Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory, boolean couplings,
-      @Nullable Integer maxLoops) {}
-
-  /**
-   * The arguments of {@link PilotRunRefinement}.
-   *
+   * @param afterMs as in {@link Calibration}
+   * @param loopsPerTask the number of loops of each task that were planned for the training
    * @param complete whether the targets suit only the weights after the last loop. This occurs only in fits of release 0.4.0, whose pilot
    *     runs could be as long as the training
+   * @param rounds the number of pilot runs; null if release 0.4.0 has made them, by another method
    */
-  public record Refinement(double afterMs, int loopsPerTask, boolean complete) {}
+  public record Refinement(double afterMs, int loopsPerTask, boolean complete, @Nullable Integer rounds) {}
 
   /**
    * The checkpoint that later jobs use by default. This holds until the network is trained again.
@@ -103,6 +93,11 @@ public record Provenance(
   /** The same after a fit, which may have found out the held-out fold. */
   public Provenance fitted(@Nullable Integer fold, Selection selected) {
     return new Provenance(program, seed, sources, recording, fold, fit, pilotRun, sweptFrom, selected);
+  }
+
+  /** The same after a calibration. */
+  public Provenance calibrated(Refinement refinement) {
+    return new Provenance(program, seed, sources, recording, heldOutFold, fit, refinement, sweptFrom, selection);
   }
 
   /** The provenance of a variant of the directory that has this one. */

@@ -1,5 +1,6 @@
 package io.entrain.provenance;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
@@ -7,6 +8,7 @@ import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.fit.FitSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,11 @@ public final class ProvenanceFile {
 
   /** File in a data directory with the verdict and the warnings of a fit. */
   public static final String FIT_SUMMARY = "fit.json";
+
+  /** The file has other names for two options of a fit. */
+  private static final String FIT = "fit";
+  private static final String COUPLINGS = "couplings";
+  private static final String MAX_LOOPS = "max_loops";
 
   private static final Path WORKING_DIRECTORY = Path.of("");
 
@@ -54,7 +61,20 @@ public final class ProvenanceFile {
   }
 
   private static void write(Provenance provenance, Path directory, Path file) {
-    AtomicFile.writeText(file, ChecksummedJson.render(Json.of(relativeTo(directory, provenance))));
+    ObjectNode json = Json.of(relativeTo(directory, provenance));
+    if (provenance.fit() instanceof FitSpec fit) {
+      json.withObjectProperty(FIT).retain("inputs", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
+          .put(MAX_LOOPS, fit.loops());
+    }
+    AtomicFile.writeText(file, ChecksummedJson.render(json));
+  }
+
+  private static Provenance parse(ObjectNode json) {
+    if (json.get(FIT) instanceof ObjectNode fit) {
+      fit.put("no_couplings", !fit.path(COUPLINGS).asBoolean()).replace("loops", fit.get(MAX_LOOPS));
+      fit.remove(List.of(COUPLINGS, MAX_LOOPS));
+    }
+    return Json.read(json, Provenance.class);
   }
 
   /** The same provenance with paths that are relative to a directory. */
@@ -88,7 +108,7 @@ public final class ProvenanceFile {
   public static Optional<Provenance> stored(Path directory) {
     Path file = directory.resolve(ExperimentFiles.PROVENANCE);
     try {
-      return ChecksummedJson.read(file).map(json -> Json.read(json.node(), Provenance.class));
+      return ChecksummedJson.read(file).map(json -> parse(json.node()));
     } catch (DamagedFileException | IllegalArgumentException e) {
       throw new DataFileException(
           file, "is damaged", "restore it, or delete it to go on without the checkpoint and the options that it has recorded", e);

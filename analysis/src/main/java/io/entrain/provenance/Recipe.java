@@ -10,6 +10,7 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
+import io.entrain.fit.FitSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class Recipe {
   public static List<String> of(Path directory, LoadedConfig loaded, int lastLoop) {
     Provenance provenance = ProvenanceFile.relativeTo(directory, ProvenanceFile.read(directory));
     InitSources sources = provenance.sources();
-    Provenance.Fit fit = provenance.fit();
+    FitSpec fit = provenance.fit();
     boolean unknownFit = fit == null && sources != null && sources.rates().contains(ProvenanceFile.ESTIMATED_RATES);
     if (sources == null || !Files.exists(directory.resolve(ExperimentFiles.OPTIONS)) || unknownFit || provenance.sweptFrom() != null) {
       return List.of();
@@ -46,7 +47,7 @@ public final class Recipe {
     } else {
       Provenance.Selection selection = provenance.selection();
       // The initialisation depends on the limit of loops, so a fit that was continued with another one is repeated in the same steps.
-      Stream.of(fit.maxLoops(), selection == null ? fit.maxLoops() : selection.maxLoops()).distinct()
+      Stream.of(fit.loops(), selection == null ? fit.loops() : selection.maxLoops()).distinct()
           .forEach(loops -> commands.add(fit(provenance, fit, loops)));
       reachedLoop = selection == null ? 0 : selection.lastLoop();
     }
@@ -64,8 +65,8 @@ public final class Recipe {
   }
 
   /** The parameter file, which is copied, has the inputs. */
-  private static String fit(Provenance provenance, Provenance.Fit fit, @Nullable Integer loops) {
-    ObjectNode options = Json.of(fit).retain("events", "predict", "excitatory").put("no_couplings", !fit.couplings())
+  private static String fit(Provenance provenance, FitSpec fit, @Nullable Integer loops) {
+    ObjectNode options = Json.of(fit).retain("events", "predict", "excitatory", "no_couplings")
         .put("fold", provenance.heldOutFold()).put("nloops", loops);
     String recording = SafeText.shellWord(Objects.requireNonNull(provenance.recording()).file());
     return "entrain fit " + COPY + " " + recording + " " + words(options(options));

@@ -1,12 +1,9 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
-import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording.Session;
@@ -16,14 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trains a network on a recording and scores it in held-out trials: initialises, trains, tests and compares. A fit that was interrupted
- * continues from its last checkpoint. The results of these steps are reported to the listener.
+ * Trains a network on a recording and scores it in held-out trials. Its stages are estimation, calibration, training and evaluation; a fit
+ * that was interrupted continues with the stage that its {@link FitPlan} lacks. Their results are reported to the listener.
  */
 public final class FitJob {
   /** Numbers of loops for each task. */
@@ -39,46 +37,11 @@ public final class FitJob {
   private static final int VALIDATION_TRIALS = 10;
 
   /**
-   * What to fit. What is null, empty or false has the value that the directory has recorded, or else its default. In a directory with a
-   * trained network, a value that contradicts the recorded one is refused.
+   * What to fit. In a directory with a trained network, an option that contradicts the recorded one is refused.
    *
    * @param recording a converted recording
-   * @param fold fold that is held out, from 1; 0: none. By default the first one, if the recording has folds
-   * @param inputs what tells the network the time and the condition; {@value InitJob#DEFAULT_INPUTS} by default
-   * @param events columns of the table of trials with the events that the inputs follow; by default all that the neurons respond to
-   * @param predict stimulations that the network does not learn, but predicts
-   * @param excitatory condition on the neurons that excite others; by default the recording decides
-   * @param noCouplings whether only mean responses are learned, not how neurons influence each other in single trials
-   * @param loops the last loop that is trained at most; by default about 50 for each task. It is not recorded for later fits
-   * @param seed by default that of the parameters, or a random one
-   * @param settings parameters besides those in {@code entrain.conf}
    */
-  public record Request(
-      Path directory,
-      Path recording,
-      @Nullable Integer fold,
-      @Nullable Inputs inputs,
-      List<String> events,
-      List<String> predict,
-      @Nullable String excitatory,
-      boolean noCouplings,
-      @Nullable Integer loops,
-      @Nullable Long seed,
-      GivenSettings settings) {
-    public Request {
-      events = List.copyOf(events);
-      predict = List.copyOf(predict);
-      ConfigException.requireAtLeast(0, "fold", Objects.requireNonNullElse(fold, 0));
-      ConfigException.requireAtLeast(1, "loops", Objects.requireNonNullElse(loops, 1));
-    }
-
-    /** The settings, and the seed as the last one. */
-    GivenSettings allSettings() {
-      return seed == null
-          ? settings
-          : new GivenSettings(settings.source(), Stream.concat(settings.lines().stream(), Stream.of("seed = " + seed)).toList());
-    }
-  }
+  public record Request(Path directory, Path recording, FitSpec spec) {}
 
   /**
    * The outcome of a fit.
@@ -110,6 +73,9 @@ public final class FitJob {
   /** The fit begins, with this recording. */
   public record Started(Session session, RecordedTrials trials) implements JobEvent {}
 
+  /** The targets are calibrated, and the directory is initialised. */
+  public record Calibrated() implements JobEvent {}
+
   private final Request request;
   private final Reporter reporter;
   private final Session session;
@@ -123,34 +89,50 @@ public final class FitJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    if (Files.isRegularFile(request.directory()) && !Files.isRegularFile(request.recording())) {
+    return run(request, context, fold -> new Estimates(request.recording(), fold));
+  }
+
+  /** {@code estimates}: those for a held-out fold, which other fits may share. */
+  static Result run(Request request, JobContext context, IntFunction<Estimates> estimates) {
+    requireOrder(request.directory(), request.recording());
+    return context.run(reporter -> new FitJob(request, reporter).run(estimates));
+  }
+
+  static void requireOrder(Path directory, Path recording) {
+    if (Files.isRegularFile(directory) && !Files.isRegularFile(recording)) {
       throw new ConfigException(
-          "%s: is a file; the data directory comes first, and the recording second: %s %1$s"
-              .formatted(request.directory(), request.recording()));
+          "%s: is a file; the data directory comes first, and the recording second: %s %1$s".formatted(directory, recording));
     }
-    return context.run(reporter -> new FitJob(request, reporter).run());
   }
 
-  private Result run() {
+  private Result run(IntFunction<Estimates> estimates) {
     reporter.report(new Started(session, trials));
-    FitPreparation.Prepared prepared = new FitPreparation(request, session, reporter).prepare();
-    ExperimentDirectory directory =
-        ExperimentDirectory.local(request.directory(), ConfigLoader.inspect(request.directory(), request.allSettings()));
-    Experiment.requireInitialised(directory);
-    int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    TrainOptions options = trainOptions(tasks, ProvenanceFile.read(directory.path()).needsLastLoop());
-    TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), options, true), reporter.context());
-    reporter.report(training);
-    Optional<Evaluation> evaluation = training.complete()
-        ? Optional.of(new FitEvaluation(directory, request.recording(), trials, reporter).run(prepared, request.loops()))
-        : Optional.empty();
-    return new Result(evaluation, reporter.warnings());
+    FitPreparation.Prepared prepared = new FitPreparation(request, session, estimates, reporter).prepare();
+    FitPlan plan = prepared.plan();
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
+    if (!train(directory, plan)) {
+      return new Result(Optional.empty(), reporter.warnings());
+    }
+    Evaluation evaluation = new FitEvaluation(directory, request.recording(), trials, reporter).run(prepared, plan.spec().loops());
+    plan.record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", evaluation.loop()), List.of());
+    return new Result(Optional.of(evaluation), reporter.warnings());
   }
 
-  private TrainOptions trainOptions(int tasks, boolean toLastLoop) {
+  /** Returns whether the training is complete. */
+  private boolean train(ExperimentDirectory directory, FitPlan plan) {
+    int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
+    TrainOptions options = trainOptions(tasks, plan.spec().loops(), ProvenanceFile.read(directory.path()).needsLastLoop());
+    plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
+    TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), options, true), reporter.context());
+    plan.record(FitPlan.Stage.TRAINING, training.complete(), Map.of(), training.warnings());
+    reporter.report(training);
+    return training.complete();
+  }
+
+  private static TrainOptions trainOptions(int tasks, @Nullable Integer maxLoops, boolean toLastLoop) {
     // No multiple of the tasks, so that the validated loops have each condition in its turn. The last loop is one of them.
     int interval = tasks == 1 ? VALIDATION_INTERVAL : VALIDATION_INTERVAL * tasks - 1;
-    int lastLoop = Objects.requireNonNullElse(request.loops(), MAX_LOOPS_PER_TASK / VALIDATION_INTERVAL * interval);
+    int lastLoop = Objects.requireNonNullElse(maxLoops, MAX_LOOPS_PER_TASK / VALIDATION_INTERVAL * interval);
     return new TrainOptions(
         lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
         new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),

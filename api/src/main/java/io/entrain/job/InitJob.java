@@ -68,7 +68,7 @@ public final class InitJob {
   private final InitOptions options;
   private final Optional<Path> recording;
   private final Optional<TargetSource> rates;
-  private final int heldOutFold;
+  private final Optional<Estimates> estimates;
   private final Optional<RecordedCouplings> couplings;
 
   private InitJob(Request request, Reporter reporter) {
@@ -78,11 +78,11 @@ public final class InitJob {
     options = SourceResolver.resolve(sources);
     recording = sources.targetFiles().stream().findFirst().filter(file -> ConvertedRecording.session(file).isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
-    heldOutFold = sources.heldOutFold().orElse(0);
+    estimates = recording.map(file -> new Estimates(file, sources.heldOutFold().orElse(0)));
     boolean wholeRecording =
         sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
-    couplings = recording.filter(_ -> wholeRecording)
-        .map(file -> new RecordedCouplings(file, heldOutFold, true, sources.excitatory(), List.of(), reporter));
+    couplings = estimates.filter(_ -> wholeRecording)
+        .map(known -> new RecordedCouplings(known, true, sources.excitatory(), List.of(), reporter));
   }
 
   public static Result run(Request request, JobContext context) {
@@ -102,7 +102,7 @@ public final class InitJob {
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
     }
-    if (NewParameterFile.writeIfMissing(directory, this::parameters, _ -> false)) {
+    if (NewParameterFile.writeIfMissing(directory, this::parameters)) {
       String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
       String description = bin != null || recording.isPresent() ? "for the recording" : "with default parameters" + hint;
       reporter.report(new ParametersCreated(parameters, description, List.of()));
@@ -135,8 +135,8 @@ public final class InitJob {
 
   private String parameters() {
     Inputs inputs = request.inputs();
-    if (recording.isPresent()) {
-      EstimatedRates estimated = reporter.during("estimating the recorded rates", () -> EstimatedRates.of(recording.get(), heldOutFold));
+    if (estimates.isPresent()) {
+      EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
       return couplings.map(recorded -> recorded.parameters(estimated, inputs, request.settings(), request.directory()))
           .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
     }

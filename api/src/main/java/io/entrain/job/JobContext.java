@@ -33,6 +33,11 @@ public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trai
     return new JobContext(threads, null, Trainer.LOCAL, listener);
   }
 
+  /** The same with another listener. */
+  public JobContext with(JobListener other) {
+    return new JobContext(threads, gpus, trainer, other);
+  }
+
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */
   <T> T run(Function<Reporter, T> job) {
     return Parallel.withThreads(parallelism(), () -> job.apply(new Reporter(this)));

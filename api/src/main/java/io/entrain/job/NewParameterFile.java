@@ -18,33 +18,36 @@ import java.util.stream.Stream;
 public final class NewParameterFile {
   private NewParameterFile() {}
 
-  /** As {@link #writeIfMissing(Path, Supplier, Predicate)}, with the text of a template. */
+  /** As {@link #writeIfMissing(Path, Supplier)}, with the text of a template. */
   public static boolean writeIfMissing(Path directory, ConfigTemplate template) {
-    return writeIfMissing(directory, template::text, _ -> false);
+    return writeIfMissing(directory, template::text);
   }
 
   /**
-   * Writes the file unless it exists, and returns whether it was written. Creates the directory and its parents. To catch mistyped paths,
-   * an existing directory must be empty.
+   * Writes the file unless it exists, and returns whether it was written. Creates the directory and its parents.
    *
    * @param text asked for only if the file is missing
-   * @param expected the files that the directory may have all the same
    * @throws ConfigException if the directory has other content
    */
-  static boolean writeIfMissing(Path directory, Supplier<String> text, Predicate<Path> expected) {
+  static boolean writeIfMissing(Path directory, Supplier<String> text) {
     Path file = directory.resolve(ConfigLoader.FILE_NAME);
     if (Files.exists(file)) {
       return false;
     }
+    requireEmpty(directory, _ -> false);
+    String content = text.get();
+    Directories.create(directory);
+    AtomicFile.writeText(file, content);
+    return true;
+  }
+
+  /** To catch mistyped paths, a directory without a parameter file may have only the expected files. */
+  static void requireEmpty(Path directory, Predicate<Path> expected) {
     if (Files.isDirectory(directory) && !hasOnly(directory, expected)) {
       throw new ConfigException(
           "%s: contains other files, but no %s; give a new directory, or create this file (it can be empty)"
               .formatted(directory, ConfigLoader.FILE_NAME));
     }
-    String content = text.get();
-    Directories.create(directory);
-    AtomicFile.writeText(file, content);
-    return true;
   }
 
   /** Whether a directory has no files. */

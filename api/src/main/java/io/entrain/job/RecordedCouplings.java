@@ -1,17 +1,13 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.CouplingEstimator;
 import io.entrain.coupling.Couplings;
-import io.entrain.fit.CouplingFallback;
 import io.entrain.fit.CouplingStart;
-import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.RatesToLearn;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.initialisation.InitOptions;
@@ -35,9 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The couplings between the neurons of a recording with which a network begins, if the recording determines them. */
 final class RecordedCouplings {
-
-  private final Path recording;
-  private final int heldOutFold;
+  private final Estimates estimates;
   private final boolean estimated;
   private final @Nullable String excitatory;
   private final AttributeTable neurons;
@@ -48,9 +42,6 @@ final class RecordedCouplings {
   private final int tasks;
   private final Reporter reporter;
 
-  /** The trials outside of the held-out fold, if they have been read already. */
-  private Optional<SpikeTrains> read = Optional.empty();
-
   /** The last estimate; null: there is none. */
   private @Nullable CouplingEstimate estimate;
 
@@ -58,20 +49,16 @@ final class RecordedCouplings {
   private boolean unconstrained;
 
   /**
-   * @param recording a converted recording
-   * @param heldOutFold fold that is not used, from 1; 0: none
    * @param estimated whether couplings are estimated at all
    * @param excitatory condition on the excitatory neurons; null: the recording decides
    * @param predicted names of stimulations that are not used
    */
-  RecordedCouplings(
-      Path recording, int heldOutFold, boolean estimated, @Nullable String excitatory, List<String> predicted, Reporter reporter) {
-    this.recording = recording;
-    this.heldOutFold = heldOutFold;
+  RecordedCouplings(Estimates estimates, boolean estimated, @Nullable String excitatory, List<String> predicted, Reporter reporter) {
+    this.estimates = estimates;
     this.estimated = estimated;
     this.excitatory = excitatory;
     this.reporter = reporter;
-    ConvertedRecording.Session session = ConvertedRecording.session(recording).orElseThrow();
+    ConvertedRecording.Session session = ConvertedRecording.session(estimates.recording()).orElseThrow();
     stimulations = session.stimulations().stream().filter(each -> !predicted.contains(each.name())).toList();
     this.predicted =
         session.stimulations().stream().filter(each -> predicted.contains(each.name())).map(Stimulation::task).collect(Collectors.toSet());
@@ -82,11 +69,6 @@ final class RecordedCouplings {
       boolean[] matches = neurons.matching("`excitatory`", excitatory);
       Arrays.setAll(signs, neuron -> matches[neuron] ? 1 : -1);
     }
-  }
-
-  /** Takes the trials of these rates, which must be those of the same recording and fold, in place of reading them again. */
-  void useTrialsOf(EstimatedRates rates) {
-    read = rates.trials();
   }
 
   /**
@@ -155,11 +137,6 @@ final class RecordedCouplings {
     return neurons.textOr(TestResults.AREA, neuron, "");
   }
 
-  /** What gives up the couplings that {@link #addTo} has added if the network cannot keep them. */
-  CouplingFallback fallback() {
-    return new CouplingFallback(this::warn);
-  }
-
   private void warn(String message) {
     reporter.warn(Warning.Kind.COUPLINGS, message);
   }
@@ -174,14 +151,11 @@ final class RecordedCouplings {
   }
 
   private void estimate(OptionalDouble tauMs) {
-    if (!estimated || !ConvertedRecording.hasTrials(recording)) {
+    if (!estimated || !ConvertedRecording.hasTrials(estimates.recording())) {
       return;
     }
-    CouplingEstimate result = reporter.during("estimating couplings between neurons", () -> {
-      SpikeTrains trials = read.orElseGet(() -> SpikeTrains.read(recording))
-          .select(trial -> trial.fold() != heldOutFold - 1 && !predicted.contains(trial.task()));
-      return CouplingEstimator.estimate(trials, signs, stimulations, tauMs);
-    });
+    CouplingEstimate result =
+        reporter.during("estimating couplings between neurons", () -> estimates.couplings(signs, predicted, stimulations, tauMs));
     if (result instanceof CouplingEstimate.NotDetermined(String reason)) {
       warn("the recording does not determine couplings between neurons: " + reason + "; only mean responses are learned");
     }

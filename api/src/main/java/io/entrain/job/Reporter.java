@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 
 /** The listener of one running job. It passes everything on, collects the warnings for the result, and cancels the job. Thread-safe. */
 final class Reporter implements JobListener {
-  /** The phase that is not cancelled by an exception, because it must end with a checkpoint. */
+  /** The phases that are not cancelled by an exception, because they must end with a checkpoint. */
   static final String TRAINING = "training";
+  static final String PILOT_RUN = "pilot run";
 
   private final JobContext context;
   private final JobListener listener;
@@ -23,7 +24,7 @@ final class Reporter implements JobListener {
 
   /** The context for another job that is a step of this one, and whose warnings are those of this one too. */
   JobContext context() {
-    return new JobContext(context.threads(), context.gpus(), context.trainer(), this);
+    return context.with(this);
   }
 
   /** The warnings so far, each once. */
@@ -49,7 +50,7 @@ final class Reporter implements JobListener {
 
   @Override
   public void advanced(String phase, long done, long total) {
-    if (cancelRequested() && !phase.equals(TRAINING)) {
+    if (cancelRequested() && !phase.equals(TRAINING) && !phase.equals(PILOT_RUN)) {
       throw new CancellationException("cancelled during this step: " + phase);
     }
     listener.advanced(phase, done, total);

@@ -5,7 +5,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.fit.PilotRunRefinement;
+import io.entrain.files.RunLock;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.initialisation.WiringOptions;
@@ -79,9 +79,7 @@ public final class SweepJob implements SweepListener {
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
-    BiConsumer<Path, GivenSettings> initialiser =
-        (network, settings) -> JobContext.local(1, JobListener.NONE)
-            .run(silent -> InitJob.initialise(network, options.with(settings), provenance, silent));
+    BiConsumer<Path, GivenSettings> initialiser = (network, settings) -> initialise(network, options.with(settings), provenance);
     Sweep sweep =
         new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
     reporter.report(new Started(folder.path(), combinations.size(), sweep.complete()));
@@ -94,12 +92,30 @@ public final class SweepJob implements SweepListener {
     return new Result(folder.path(), networks, SweepTable.write(folder, networks), reporter.warnings());
   }
 
+  /** Each network has one thread, and reports nothing until it is trained. */
+  private static void initialise(Path network, InitOptions options, Provenance provenance) {
+    JobContext.local(1, JobListener.NONE).run(silent -> {
+      if (provenance.pilotRun() == null) {
+        return InitJob.initialise(network, options, provenance, silent);
+      }
+      try (RunLock _ = RunLock.forCommand(network, silent::warn)) {
+        CalibrationStage calibration = new CalibrationStage(network, options.settings(), silent);
+        if (!calibration.hasDraft()) {
+          calibration.writeDraft(options, provenance);
+        }
+        calibration.run(null, _ -> {});
+        calibration.discard();
+        return network;
+      }
+    });
+  }
+
   private static boolean isSame(InitSources sources, Provenance original, Path directory) {
     InitSources given = ProvenanceFile.relativeTo(directory, Provenance.of(sources, null, null)).sources();
     return Objects.equals(given, ProvenanceFile.relativeTo(directory, original).sources());
   }
 
-  /** Variants begin with the couplings of the original, and refine their targets as it did. */
+  /** Variants begin with the couplings of the original, as its calibration has left them. */
   private InitOptions options(Path directory, Provenance provenance, boolean ownSources) {
     InitSources sources = provenance.sources();
     if (sources == null) {
@@ -113,10 +129,12 @@ public final class SweepJob implements SweepListener {
       options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
     }
     Provenance.Refinement pilotRun = provenance.pilotRun();
-    if (pilotRun != null) {
-      return options.with(new PilotRunRefinement(pilotRun.afterMs(), pilotRun.loopsPerTask(), 1, null));
-    }
-    if (LearnedRecording.estimatedRates(provenance).isPresent()) {
+    if (pilotRun != null && pilotRun.rounds() == null) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          ("an earlier release fitted %s, and calibrated its targets by another method. New networks of the sweep learn slightly different "
+              + "targets: compare them with each other only, or fit again in a new directory").formatted(directory));
+    } else if (pilotRun == null && LearnedRecording.estimatedRates(provenance).isPresent()) {
       reporter.warn(
           Warning.Kind.UNKNOWN_PROVENANCE,
           ("an earlier release fitted %s, and did not record how it refined the targets. The networks of the sweep learn unrefined "

@@ -1,13 +1,9 @@
 package io.entrain.sweep;
 
-import com.typesafe.config.ConfigUtil;
 import io.entrain.config.ConfigException;
-import io.entrain.config.DatasetReference;
 import io.entrain.config.Parameter;
 import io.entrain.config.loading.BaseParameters;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.config.loading.NamedFile;
 import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
@@ -19,7 +15,6 @@ import io.entrain.provenance.ProvenanceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +40,11 @@ public final class SweepFolder {
   private static final String EARLIER_SOURCES = "options of init";
   private static final String NO_SOURCES = "none";
 
-  private final Path directory;
   private final Path folder;
   private final BaseParameters base;
   private final ParameterSnapshot common;
 
   private SweepFolder(Path directory, BaseParameters base, ParameterSnapshot common) {
-    this.directory = directory;
     this.folder = directory.resolve(NAME);
     this.base = base;
     this.common = common;
@@ -135,33 +128,8 @@ public final class SweepFolder {
    * @throws ConfigException if a setting is invalid
    */
   SweptNetwork network(Combination combination) {
-    List<NamedFile> files = NamedFile.in(base.with(combination.given(OPTION)).parameters());
-    List<String> lines = new ArrayList<>(combination.given(OPTION).lines());
-    for (NamedFile file : files) {
-      if (file.path().isAbsolute() && DatasetReference.isMeantBy(file.parameter().value())) { // it may have been relative to the directory
-        lines.add(file.parameter().key() + " = " + ConfigUtil.quoteString(file.parameter().value()));
-      }
-    }
+    GivenSettings given = combination.given(OPTION);
     Path target = folder.resolve(combination.name());
-    return new SweptNetwork(combination, target, new GivenSettings(OPTION, lines), () -> write(target, files));
-  }
-
-  private void write(Path target, List<NamedFile> files) {
-    Directories.create(target);
-    files.stream().map(NamedFile::path).filter(path -> !path.isAbsolute()).forEach(path -> copy(path, target));
-    if (Files.exists(directory.resolve(NeuronAttributes.FILE))) {
-      copy(Path.of(NeuronAttributes.FILE), target);
-    }
-    AtomicFile.writeText(target.resolve(ConfigLoader.FILE_NAME), HEADER + base.lines());
-  }
-
-  private void copy(Path path, Path target) {
-    Path copy = target.resolve(path);
-    try {
-      Files.createDirectories(Directories.of(copy));
-      Files.copy(directory.resolve(path), copy, StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw IoFailures.writing(copy, e);
-    }
+    return new SweptNetwork(combination, target, base.inCopy(given), () -> base.copyTo(target, given, HEADER, NeuronAttributes.FILE));
   }
 }

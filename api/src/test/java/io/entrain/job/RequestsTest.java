@@ -8,6 +8,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.export.ExportFormat;
 import io.entrain.files.Json;
+import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.InputChange;
@@ -49,7 +50,8 @@ class RequestsTest {
             new RestorePoint.Latest(), null, FILE),
         new PerturbJob.Request(
             DIRECTORY, new InputChange.Shift("go", -200), null, null, TimeOrigin.STIMULUS_END, null, 20, 0, null, SpikeFormat.SONATA, null),
-        new FitJob.Request(DIRECTORY, FILE, 2, Inputs.NONE, List.of("go"), List.of("B"), null, true, 12, Long.MAX_VALUE, SETTINGS),
+        new FitJob.Request(
+            DIRECTORY, FILE, new FitSpec(2, Inputs.NONE, List.of("go"), List.of("B"), null, true, 12, Long.MAX_VALUE, List.of("K = 1"))),
         new SweepJob.Request(DIRECTORY, List.of(SweptParameter.parse("K = 50, 100", "set")), 10, 4, InitSources.generated(2), false),
         new AnalyseJob.Request(List.of(DIRECTORY), 20, "area", null),
         new ReportJob.Request(DIRECTORY, null, FILE),

@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.cluster.run.Job;
+import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
 import io.entrain.job.InitJob;
@@ -106,19 +107,15 @@ final class FitCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    FitJob.Request request = new FitJob.Request(
-        directory, recording, fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops,
-        seed,
-        settings.given());
+    FitSpec spec = new FitSpec(
+        fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops, seed,
+        settings.given().lines());
     Format format = Format.parse(figures.name());
     if (submission.given(spec())) {
-      Job job = new Job.Fit(
-          recording.toString(), fold, inputs, events, predicted, excitatory, withoutCouplings, loops, seed, settings.given().lines(),
-          figures.name());
-      return submission.submit(this, directory, job, output.json());
+      return submission.submit(this, directory, new Job.Fit(recording.toString(), spec, figures.name()), output.json());
     }
     boolean complete = FitOutput.run(
-        request, output.screen(out(), err()), TrainingView.typed(spec()), format,
+        new FitJob.Request(directory, recording, spec), output.screen(out(), err()), TrainingView.typed(spec()), format,
         JobConsole.Contexts.local(threads.given(), gpu.count()));
     return complete ? ExitCode.OK : ExitCode.INTERRUPTED;
   }

@@ -12,6 +12,7 @@ import io.entrain.job.TestJob;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.Parallel;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
@@ -20,8 +21,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the stages of a fit, then its {@link FitSummary}, its files, and what to do next. */
@@ -51,10 +51,10 @@ final class FitOutput extends TrainOutput {
   private final Format format;
 
   /** Figures of the test are drawn during the comparison, and while its figures are drawn. */
-  private final ExecutorService drawing = Executors.newSingleThreadExecutor();
+  private Executor drawing = Runnable::run;
   private CompletableFuture<Void> warmUp = CompletableFuture.completedFuture(null);
-  private CompletableFuture<Void> firstFigures = new CompletableFuture<>();
-  private CompletableFuture<Path> typicalNeurons = new CompletableFuture<>();
+  private CompletableFuture<Void> firstFigures = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Path> typicalNeurons = CompletableFuture.completedFuture(Path.of(""));
   private @Nullable TestResults tested;
   private int stage;
   private long stageBeganNs = System.nanoTime();
@@ -87,14 +87,15 @@ final class FitOutput extends TrainOutput {
         events.forEach(line -> screen.text(Screen.withFlags(line)));
         endStep();
       }
-      case InitJob.Result _ -> {
+      case FitJob.Calibrated _ -> {
+        endStep();
         printStage("Initialised the network, and calibrated its target currents");
-        super.report(event);
       }
       case TrainJob.Started _ -> {
         if (stage == 0) {
           printStage("Found the network of an earlier fit");
         }
+        drawing = Parallel.executor();
         warmUp = CompletableFuture.runAsync(() -> DirectoryFigures.warmUp(format), drawing); // a small network leaves a core idle
         super.report(event);
       }
@@ -205,7 +206,7 @@ final class FitOutput extends TrainOutput {
 
   @Override
   public void close() {
-    drawing.close();
+    CompletableFuture.allOf(warmUp, firstFigures, typicalNeurons).exceptionally(_ -> null).join();
     super.close();
   }
 }

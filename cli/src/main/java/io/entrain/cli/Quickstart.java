@@ -1,10 +1,10 @@
 package io.entrain.cli;
 
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.conversion.ExampleSession;
 import io.entrain.files.SafeText;
+import io.entrain.fit.FitSpec;
 import io.entrain.job.Examples;
 import io.entrain.job.FitJob;
 import io.entrain.job.InitJob;
@@ -79,8 +79,7 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     boolean hasAreas = Examples.prepareRecording(session);
     screen.line("Example: a synthetic recording, " + session);
     Long seed = Files.exists(network.resolve(ParameterSnapshot.FILE_NAME)) ? null : SEED; // earlier releases have drawn another one
-    FitJob.Request request =
-        new FitJob.Request(network, session, null, null, List.of(), List.of(), null, false, loops, seed, GivenSettings.NONE);
+    FitJob.Request request = new FitJob.Request(network, session, FitSpec.DEFAULT.withLoops(loops).withSeed(seed));
     try (FitOutput console = new FitOutput(screen, command, network, format)) {
       FitJob.Result result = FitJob.run(request, console.context(threads));
       console.print(result);

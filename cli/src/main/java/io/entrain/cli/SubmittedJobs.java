@@ -4,10 +4,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.job.JobRunner;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.GivenSettings;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitJob;
-import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
@@ -35,13 +32,12 @@ final class SubmittedJobs implements JobRunner {
     Screen screen = Screen.inBackground(observer::printed);
     try {
       Format format = Format.parse(Objects.requireNonNullElse(job.format(), Format.PDF.extension()));
-      JobConsole.Contexts contexts = console -> {
-        JobContext own = console.context(hardware.threads(), hardware.gpus(), 1);
-        return new JobContext(own.threads(), own.gpus(), own.trainer(), new Relay(console, observer));
-      };
+      JobConsole.Contexts contexts =
+          console -> console.context(hardware.threads(), hardware.gpus(), 1).with(new Relay(console, observer));
       switch (job) {
         case Job.Fit fit -> {
-          return FitOutput.run(request(fit, directory), screen, "entrain resume", format, contexts);
+          return FitOutput
+              .run(new FitJob.Request(directory, Path.of(fit.recording()), fit.spec()), screen, "entrain resume", format, contexts);
         }
         case Job.Test test -> TestOutput.run(request(test, directory), screen, test.noPlot() ? null : format, contexts);
         case Job.Perturb perturb -> VerdictOutput.run(request(perturb, directory), screen, perturb.noPlot() ? null : format, contexts);
@@ -50,13 +46,6 @@ final class SubmittedJobs implements JobRunner {
     } catch (ConfigException | FigureException e) {
       throw new ConfigException(Screen.withFlags(String.valueOf(e.getMessage())), e);
     }
-  }
-
-  private static FitJob.Request request(Job.Fit fit, Path directory) {
-    String inputs = fit.inputs();
-    return new FitJob.Request(
-        directory, Path.of(fit.recording()), fit.fold(), inputs == null ? null : Inputs.parse(inputs), fit.events(), fit.predict(),
-        fit.excitatory(), fit.noCouplings(), fit.loops(), fit.seed(), new GivenSettings("--set", fit.set()));
   }
 
   private static TestJob.Request request(Job.Test test, Path directory) {

@@ -63,7 +63,7 @@ final class FetchDestination implements AutoCloseable {
 
   /** An empty folder for the files. */
   Path staging() throws IOException {
-    FileTree.delete(directory.resolve(STAGING));
+    Directories.deleteRecursively(directory.resolve(STAGING));
     return Files.createDirectory(directory.resolve(STAGING));
   }
 
@@ -129,7 +129,7 @@ final class FetchDestination implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (lock) {
-      FileTree.delete(directory.resolve(STAGING));
+      Directories.deleteRecursively(directory.resolve(STAGING));
     }
     if (created) {
       Files.deleteIfExists(directory.resolve(FileTree.LOCK));

@@ -9,8 +9,8 @@ import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ExampleSession;
+import io.entrain.fit.FitSpec;
 import io.entrain.job.FitJob;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.plot.Format;
@@ -197,8 +197,7 @@ class FitCommandIT {
     StringWriter out = new StringWriter();
     Screen terminal = new Screen(new PrintWriter(out), new PrintWriter(out), true);
     try (FitOutput console = new FitOutput(terminal, "entrain fit", network, Format.SVG)) {
-      FitJob.Request request =
-          new FitJob.Request(network, imaging(bin -> bin), null, null, List.of(), List.of(), null, false, 2, 1L, GivenSettings.NONE);
+      FitJob.Request request = new FitJob.Request(network, imaging(bin -> bin), FitSpec.DEFAULT.withLoops(2).withSeed(1L));
       console.print(FitJob.run(request, console.context(1)));
     }
     // What precedes the erasure of a line was the progress bar.

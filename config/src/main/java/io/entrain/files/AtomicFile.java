@@ -1,7 +1,9 @@
 package io.entrain.files;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +48,15 @@ public final class AtomicFile {
   /** Replaces {@code target} with a text in UTF-8. */
   public static void writeText(Path target, String text) {
     write(target, channel -> writeFully(channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  /** Replaces {@code target} with a copy of another file. */
+  public static void copy(Path source, Path target) {
+    try (InputStream input = Files.newInputStream(source)) {
+      write(target, channel -> input.transferTo(Channels.newOutputStream(channel)));
+    } catch (IOException e) {
+      throw IoFailures.reading(source, e);
+    }
   }
 
   /**

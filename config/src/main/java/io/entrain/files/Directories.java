@@ -1,7 +1,9 @@
 package io.entrain.files;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +33,33 @@ public final class Directories {
       AtomicFile.forceDirectory(of(directory));
     } catch (IOException e) {
       throw IoFailures.writing(directory, "cannot be created", e);
+    }
+  }
+
+  /** Deletes a file, or a directory with its content, if it exists. Links are not followed. */
+  public static void deleteRecursively(Path path) throws IOException {
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      try (DirectoryStream<Path> content = Files.newDirectoryStream(path)) {
+        for (Path each : content) {
+          deleteRecursively(each);
+        }
+      } catch (NoSuchFileException _) {
+        return; // another process has deleted it meanwhile
+      }
+    }
+    Files.deleteIfExists(path);
+  }
+
+  /**
+   * As {@link #deleteRecursively}.
+   *
+   * @throws DataFileException if it cannot be deleted
+   */
+  public static void remove(Path path) {
+    try {
+      deleteRecursively(path);
+    } catch (IOException e) {
+      throw IoFailures.writing(path, "cannot be deleted", e);
     }
   }
 

@@ -61,7 +61,7 @@ public final class ExperimentFiles {
   public static final String PROVENANCE = "provenance.json";
 
   /** All files that an initialisation can consist of. Some are optional. */
-  private static final Set<String> ALL =
+  static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
           STIMULATIONS, INITIAL, PARAMETERS,

@@ -1,21 +1,21 @@
 package io.entrain.training;
 
+import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
-import io.entrain.learning.LearnedRows;
-import io.entrain.linalg.RealArray;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.RangeView;
 import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver.RangeObserver;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A short training in memory, which writes no files, and trials of the network without learning. */
+/** Trials without learning of a network that was trained for a short time. */
 public final class PilotRun {
   private PilotRun() {}
 
@@ -28,34 +28,22 @@ public final class PilotRun {
   public record Spikes(int task, double[] timesMs, int[] neurons) {}
 
   /**
-   * What a pilot run consists of.
+   * Simulates trials with the newest checkpoint of a data directory.
    *
-   * @param loops number of training loops for each task
+   * @param experiment the experiment in this directory
    * @param trials number of trials for each task
+   * @param threads does not change the result
    */
-  public record Plan(int loops, int trials) {}
-
-  /**
-   * Trains a network from its initial weights and returns what it then does.
-   *
-   * @param threads number of threads that train; does not change the result
-   * @param parallel number of trials that run at the same time; does not change the result
-   */
-  public static List<Spikes> run(Experiment experiment, Plan plan, int threads, int parallel, ProgressListener progress) {
+  public static List<Spikes> simulate(
+      Backend backend, Path directory, Experiment experiment, int trials, int threads, ProgressListener progress) {
     ExperimentConfig config = experiment.config();
     int tasks = experiment.tasks().size();
-    NetworkTrainer trainer = NetworkTrainer.whole(Backend.processors(), experiment, threads);
-    TaskChoice choice = TaskChoice.inTurn(trainer.tasks());
-    int lastLoop = plan.loops() * trainer.tasks();
-    for (int loop = 1; loop <= lastLoop; loop++) {
-      trainer.run(0, new PlannedLoop(loop, choice.of(loop), false, 0));
-      progress.advanced("pilot run", loop, lastLoop);
-    }
-    LocalNetworkPart network = TestedNetwork.create(Backend.processors(), experiment.model());
-    copy(trainer.state().weights(), network.learned().weights(), config.population().neurons());
-    int total = plan.trials() * tasks;
+    experiment.requireSimulated(backend);
+    LocalNetworkPart network = TestedNetwork.create(backend, experiment.model());
+    TestedNetwork.load(directory, experiment, new RestorePoint.Latest(), network, progress::warn);
+    int total = trials * tasks;
     AtomicInteger done = new AtomicInteger();
-    return new ParallelTrials(network, Math.min(parallel, total)).run(total, (copy, trial) -> {
+    return new ParallelTrials(network, Math.clamp(backend.partitions(threads), 1, total)).run(total, (copy, trial) -> {
       int task = trial % tasks;
       Recorder recorder = new Recorder(config);
       copy.run(
@@ -65,14 +53,6 @@ public final class PilotRun {
       progress.advanced("trials of the pilot run", done.incrementAndGet(), total);
       return recorder.spikes(task);
     }, _ -> {});
-  }
-
-  private static void copy(LearnedRows from, LearnedRows to, int neurons) {
-    for (int neuron = 0; neuron < neurons; neuron++) {
-      RealArray row = RealArray.allocate(from.precision(), from.length(neuron));
-      from.copy(neuron, row, 0);
-      to.set(neuron, row, 0, row.length());
-    }
   }
 
   /** Records the spikes of a network that is simulated by one thread. */

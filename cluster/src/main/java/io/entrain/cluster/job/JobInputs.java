@@ -30,7 +30,7 @@ public final class JobInputs {
   public static Job resolve(Job job, Path directory, ConfinedRoots roots) {
     RootFiles files = new RootFiles(roots);
     requireDataDirectory(job, directory, files);
-    SentParameters.check(directory, new GivenSettings("set", job instanceof Job.Fit fit ? fit.set() : List.of()));
+    SentParameters.check(directory, new GivenSettings("set", job instanceof Job.Fit fit ? fit.spec().set() : List.of()));
     if (job instanceof Job.Perturb perturb && perturb.perturbations() != null
         && !perturb.perturbations().toLowerCase(Locale.ROOT).endsWith(".csv")) {
       throw new ConfigException("perturbations = " + SafeText.quoted(perturb.perturbations()) + ": must end with .csv");

@@ -2,8 +2,9 @@ package io.entrain.cluster.run;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.entrain.config.ConfigException;
-import java.util.List;
+import io.entrain.fit.FitSpec;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -31,37 +32,20 @@ public sealed interface Job {
   /** The same job with other names for the files that it reads. */
   Job withFiles(UnaryOperator<String> rename);
 
-  /** {@code entrain fit}. {@code set}: parameters, each written like a line of {@code entrain.conf}. */
-  record Fit(
-      String recording,
-      @Nullable Integer fold,
-      @Nullable String inputs,
-      List<String> events,
-      List<String> predict,
-      @Nullable String excitatory,
-      boolean noCouplings,
-      @Nullable Integer loops,
-      @Nullable Long seed,
-      List<String> set,
-      @Nullable String format) implements Job {
-
+  /** {@code entrain fit}. In JSON, its options are fields of the job. */
+  record Fit(String recording, @JsonUnwrapped FitSpec spec, @Nullable String format) implements Job {
     /**
-     * @throws ConfigException if the recording is missing, or a number is out of range
+     * @throws ConfigException if the recording is missing
      */
     public Fit {
       if (recording == null) {
         throw new ConfigException("settings.job.recording: is missing");
       }
-      requireAtLeast(0, "fold", fold);
-      requireAtLeast(1, "loops", loops);
-      events = texts("events", events);
-      predict = texts("predict", predict);
-      set = texts("set", set);
     }
 
     /** A fit with the default options. */
     public static Fit of(String recording) {
-      return new Fit(recording, null, null, List.of(), List.of(), null, false, null, null, List.of(), null);
+      return new Fit(recording, FitSpec.DEFAULT, null);
     }
 
     @Override
@@ -71,7 +55,7 @@ public sealed interface Job {
 
     @Override
     public Fit withFiles(UnaryOperator<String> rename) {
-      return new Fit(rename.apply(recording), fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, format);
+      return new Fit(rename.apply(recording), spec, format);
     }
   }
 
@@ -148,12 +132,5 @@ public sealed interface Job {
 
   private static void requireAtLeast(int min, String field, @Nullable Integer value) {
     ConfigException.requireAtLeast(min, "settings.job." + field, Objects.requireNonNullElse(value, min));
-  }
-
-  private static List<String> texts(String field, @Nullable List<String> given) {
-    if (given != null && given.stream().anyMatch(Objects::isNull)) {
-      throw new ConfigException("settings.job." + field + ": must contain only texts");
-    }
-    return given == null ? List.of() : List.copyOf(given);
   }
 }

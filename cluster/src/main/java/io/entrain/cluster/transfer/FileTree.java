@@ -119,35 +119,7 @@ public record FileTree(List<Entry> files, List<String> skipped) {
     return ("/" + name).toLowerCase(Locale.ROOT).endsWith("/" + LOCK);
   }
 
-  /** Deletes a folder with its content, if it exists. Links in it are not followed. */
-  public static void delete(Path folder) throws IOException {
-    Files.walkFileTree(folder, new TolerantVisitor() {
-      @Override
-      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-        Files.deleteIfExists(file);
-        return FileVisitResult.CONTINUE;
-      }
-
-      @Override
-      public FileVisitResult postVisitDirectory(Path directory, IOException failure) throws IOException {
-        Files.deleteIfExists(directory);
-        return FileVisitResult.CONTINUE;
-      }
-    });
-  }
-
-  /** Passes over files that another process deletes meanwhile. */
-  private static class TolerantVisitor extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-      if (failure instanceof NoSuchFileException) {
-        return FileVisitResult.CONTINUE;
-      }
-      throw failure;
-    }
-  }
-
-  private static final class Listing extends TolerantVisitor {
+  private static final class Listing extends SimpleFileVisitor<Path> {
     private final Path top;
     private final List<Entry> files = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
@@ -172,6 +144,15 @@ public record FileTree(List<Entry> files, List<String> skipped) {
         }
       }
       return FileVisitResult.CONTINUE;
+    }
+
+    /** Passes over files that another process deletes meanwhile. */
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+      if (failure instanceof NoSuchFileException) {
+        return FileVisitResult.CONTINUE;
+      }
+      throw failure;
     }
 
     private static boolean isHidden(Path path) {

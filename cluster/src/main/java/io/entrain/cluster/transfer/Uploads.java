@@ -205,7 +205,7 @@ public final class Uploads {
   /** The order ensures that no part counts as arrived whose content is gone, even after a crash. */
   private static void discard(Path folder) throws IOException {
     Files.deleteIfExists(folder.resolve(DESCRIPTION));
-    FileTree.delete(folder.resolve(ARRIVED));
-    FileTree.delete(folder);
+    Directories.deleteRecursively(folder.resolve(ARRIVED));
+    Directories.deleteRecursively(folder);
   }
 }

@@ -7,6 +7,7 @@ import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.config.ConfigException;
+import io.entrain.fit.FitSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +101,7 @@ class JobInputsTest {
       })
   void shouldCheckTheParametersOfAFit(String directory, String line, String reason) {
     assertRefused(
-        new Job.Fit("session.h5", null, null, List.of(), List.of(), null, false, null, null, List.of(line), null), directory, reason);
+        new Job.Fit("session.h5", new FitSpec(null, null, List.of(), List.of(), null, false, null, null, List.of(line)), null),
+        directory, reason);
   }
 }

@@ -1,8 +1,16 @@
 package io.entrain.config.loading;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
 import io.entrain.config.ConfigException;
+import io.entrain.config.DatasetReference;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Directories;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The parameters of a data directory, as the basis of other networks that differ from it in a few settings. */
 public final class BaseParameters {
@@ -24,6 +32,12 @@ public final class BaseParameters {
     return new BaseParameters(ConfigLoader.settings(base), base);
   }
 
+  /** The parameters of a new initialisation of a directory, with settings besides {@code entrain.conf}. */
+  public static BaseParameters forInitialisation(Path directory, GivenSettings given) {
+    Path base = directory.toAbsolutePath().normalize();
+    return new BaseParameters(ConfigLoader.forInitialisation(base, given), base);
+  }
+
   /**
    * The parameters with other settings, which must include a seed.
    *
@@ -37,8 +51,35 @@ public final class BaseParameters {
             });
   }
 
-  /** The settings as lines of a single {@code entrain.conf}. */
-  public String lines() {
-    return GivenSettings.lines(settings);
+  /**
+   * The settings that have the same effect in a {@linkplain #copyTo copy} as the given ones have here. They must include a seed.
+   *
+   * @throws ConfigException if they are invalid
+   */
+  public GivenSettings inCopy(GivenSettings given) {
+    List<String> lines = new ArrayList<>(given.lines());
+    for (NamedFile file : NamedFile.in(with(given).parameters())) {
+      if (file.path().isAbsolute() && DatasetReference.isMeantBy(file.parameter().value())) { // it may have been relative to the directory
+        lines.add(file.parameter().key() + " = " + ConfigUtil.quoteString(file.parameter().value()));
+      }
+    }
+    return new GivenSettings(given.source(), lines);
+  }
+
+  /**
+   * Writes these parameters into another directory as a single {@code entrain.conf}, and copies the files that they name.
+   *
+   * @param given the settings with which the copy will be used
+   * @param header comment at the beginning of the file
+   * @param otherFile name of another file that is copied if it exists
+   */
+  public void copyTo(Path target, GivenSettings given, String header, String otherFile) {
+    Directories.create(target);
+    Stream.concat(NamedFile.in(with(given).parameters()).stream().map(NamedFile::path), Stream.of(Path.of(otherFile)))
+        .filter(path -> !path.isAbsolute() && Files.exists(directory.resolve(path))).forEach(path -> {
+          Directories.create(Directories.of(target.resolve(path)));
+          AtomicFile.copy(directory.resolve(path), target.resolve(path));
+        });
+    AtomicFile.writeText(target.resolve(ConfigLoader.FILE_NAME), header + GivenSettings.lines(settings));
   }
 }

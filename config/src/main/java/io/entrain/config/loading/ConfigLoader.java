@@ -3,6 +3,7 @@ package io.entrain.config.loading;
 import com.typesafe.config.Config;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
+import io.entrain.config.expression.ValueException;
 import io.entrain.config.parsing.ParameterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,32 @@ public final class ConfigLoader {
   /** As the other method, with settings besides {@code entrain.conf}. */
   public static LoadedConfig inspect(Path directory, GivenSettings given) {
     return load(directory, given, SeedFile::read);
+  }
+
+  /**
+   * The seed that a new initialisation of a directory will have, also if its parameter file is still to be written. If there is none, draws
+   * one and writes it to {@code seed.conf}.
+   *
+   * @throws ConfigException if the settings cannot be read, or the seed is no number
+   */
+  public static long seedForInitialisation(Path directory, GivenSettings given) {
+    return writtenSeed(directory, given).orElseGet(() -> new SeedFile(base(directory)).readOrDraw());
+  }
+
+  /** The seed that the settings or the parameter file of a directory give, if any. The file need not exist. */
+  public static OptionalLong writtenSeed(Path directory, GivenSettings given) {
+    Config written = forInitialisation(base(directory), given);
+    try {
+      return written.hasPath(Seed.KEY) ? OptionalLong.of(SeedFile.parse(written.getValue(Seed.KEY))) : OptionalLong.empty();
+    } catch (ValueException | com.typesafe.config.ConfigException e) {
+      throw new ConfigException(directory + ": " + Seed.KEY + " must be a whole number of 64 bits", e);
+    }
+  }
+
+  /** The settings of a new initialisation, which are not checked. The parameter file need not exist. */
+  static Config forInitialisation(Path base, GivenSettings given) {
+    Config besides = given.over(GivenSettings.kept(base), base);
+    return Files.exists(base.resolve(FILE_NAME)) ? read(base, besides) : besides;
   }
 
   /** All settings of a directory, valid and in one piece. If it is initialised, they include defaults that have changed since. */

@@ -43,7 +43,8 @@ class BaseParametersTest {
     directory.write("more.conf", "tau_plas = { excitatory = 90 ms, inhibitory = 50 ms }");
     directory.write(GivenSettings.FILE_NAME, "Ncells = 1000");
     BaseParameters base = BaseParameters.of(path);
-    ExperimentConfig written = ConfigLoader.parse(base.lines() + "seed = 2", path).experiment();
+    base.copyTo(path.resolve("copy"), given("seed = 2"), "# A copy.\n", "neurons.csv");
+    ExperimentConfig written = ConfigLoader.inspect(path.resolve("copy"), given("seed = 2")).experiment();
     assertThat(written).isEqualTo(base.with(given("seed = 2")).experiment());
     assertThat(written.population().neurons()).isEqualTo(1000);
   }

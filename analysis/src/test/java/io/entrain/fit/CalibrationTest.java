@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class PilotRunRefinementTest {
+class CalibrationTest {
   /** Two rows of two neurons; only the first neuron has a bias. */
   @Test
   void shouldDoubleOnlyTheBiasOfEachNeuronForTheHalfStep() {
-    assertThat(PilotRunRefinement.withWholeBias(new float[] {3, 1, 1, -1}, new float[] {10, 30, 30, 30}, new double[] {0.1, 0}))
+    assertThat(Calibration.withWholeBias(new float[] {3, 1, 1, -1}, new float[] {10, 30, 30, 30}, new double[] {0.1, 0}))
         .containsExactly(4, 1, 4, -1);
   }
 }

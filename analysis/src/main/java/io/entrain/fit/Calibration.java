@@ -1,0 +1,184 @@
+package io.entrain.fit;
+
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.experiment.ConstantsFactory;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.TargetPlan;
+import io.entrain.experiment.TaskTables;
+import io.entrain.fit.CouplingFallback.Removal;
+import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronTable;
+import io.entrain.parallel.Parallel;
+import io.entrain.training.PilotRun;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Corrects targets for what a network makes of them. A trained network misses the recorded rates in a systematic way: penalties blunt sharp
+ * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained for a short time, and
+ * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
+ * needs. Networks with static synapses keep their targets: their noise is not known well enough to compare currents.
+ *
+ * <p>The pilot run also validates the couplings, with the trials that are learned. It is repeated only for a {@link CouplingFallback}.
+ * This class decides which networks are tried; its caller trains them.
+ */
+public final class Calibration {
+  private static final int MAX_LOOPS = 20;
+
+  /** Number of trials of all tasks together. */
+  private static final int TRIALS = 100;
+
+  private static final int MIN_TRIALS_PER_TASK = 20;
+  private static final double STEP_SIZE = 0.5;
+
+  /** Largest change of a target, in units of the threshold. */
+  private static final double MAX_CHANGE = 0.25;
+
+  /** Differences between lower rates do not count, Hz. */
+  private static final double MIN_RATE_HZ = 0.5;
+
+  private final Experiment draft;
+  private final double afterMs;
+  private final RicciardiTransfer[] transfers;
+  private final List<float[]> targetHz;
+
+  /**
+   * One pilot run.
+   *
+   * @param number from 1. The first one has the network and the targets of the draft
+   * @param removed which couplings its network lacks: {@code none}, {@code among} or {@code onto} some neurons, or {@code all}
+   * @param corrected whether its targets are corrected for the errors of the run before
+   */
+  public record Round(int number, String removed, boolean corrected, Supplier<Experiment> network) {
+    /** What was tried, and the fraction of the variance of the responses that it has missed. */
+    public Map<String, Object> describe(PilotErrors errors) {
+      String missed = String.format(Locale.ROOT, "%.1f %%", 100 * errors.unexplained());
+      return Map.of("pilot_run", number, "removed_couplings", removed, "corrected_targets", corrected, "missed", missed);
+    }
+  }
+
+  /**
+   * The calibrated network.
+   *
+   * @param rounds the number of pilot runs
+   */
+  public record Result(Experiment network, int rounds) {}
+
+  /**
+   * @param draft the network with the targets that Ricciardi's formula gives
+   * @param afterMs time of the rates to be learned after the centres of their rows
+   */
+  public Calibration(Experiment draft, double afterMs) {
+    this.draft = draft;
+    this.afterMs = afterMs;
+    transfers = TargetPlan.transfers(draft.config(), ConstantsFactory.noiseStrength(draft.config()));
+    double[] external = draft.model().constants().synapses().externalInput();
+    targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
+  }
+
+  /** Whether the targets of a network with these parameters can be calibrated. */
+  public static boolean isPossible(ExperimentConfig config) {
+    return config.dynamics().synapses().k() == 0;
+  }
+
+  /** The last loop of a pilot run, if the training will have this number of loops for each task. */
+  public int lastLoop(int loopsPerTask) {
+    return Math.clamp(loopsPerTask, 1, MAX_LOOPS) * draft.trainedTasks().size();
+  }
+
+  /** The number of trials of each task that follow it. */
+  public int trials() {
+    return Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size());
+  }
+
+  /** Compares these trials with the rates to be learned. */
+  public PilotErrors errors(List<PilotRun.Spikes> simulated) {
+    ExperimentConfig config = draft.config();
+    List<SpikeTrains.Trial> trials =
+        simulated.stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
+    SpikeTrains spikes = new SpikeTrains(config.population().neurons(), config.time().trainDurationMs(), trials);
+    return PilotErrors.of(spikes, targetHz, draft.undisturbed().tasks().size(), config.time().learnEveryMs(), afterMs);
+  }
+
+  /**
+   * Calibrates the draft. The same errors always lead to the same rounds, so those of an interrupted calibration can be stored.
+   *
+   * @param pilot returns the errors of a pilot run
+   * @param fallback null if the couplings must stay as they are
+   */
+  public Result run(Function<Round, PilotErrors> pilot, @Nullable CouplingFallback fallback) {
+    AtomicInteger rounds = new AtomicInteger();
+    CouplingFallback.Pilot counted = (removal, correction) -> pilot.apply(
+        new Round(
+            rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), correction != null,
+            () -> network(removal, correction)));
+    if (fallback == null || draft.model().changePenalty() == null) {
+      return new Result(network(Removal.NONE, counted.run(Removal.NONE, null)), rounds.get());
+    }
+    CouplingFallback.Choice choice = fallback.choose(counted);
+    return new Result(network(choice.removal(), choice.errors()), rounds.get());
+  }
+
+  private Experiment network(Removal removal, @Nullable PilotErrors correction) {
+    Experiment network = draft.withPlasticSynapses(removal.applyTo(draft.model().plasticSynapses()));
+    if (correction == null) {
+      return network;
+    }
+    double[] biases = correction.biases();
+    return new Experiment(draft.config(), network.model(), IntStream.range(0, targetHz.size()).mapToObj(task -> {
+      TaskTables tables = draft.tasks().get(task);
+      float[] excessHz = withWholeBias(correction.excessHz().get(task), targetHz.get(task), biases);
+      NeuronTable targets = refined(tables.targets(), targetHz.get(task), excessHz, transfers);
+      return new TaskTables(tables.stimulus(), targets, tables.feedForwardRates(), tables.stimulation());
+    }).toList());
+  }
+
+  /**
+   * Enlarges an excess, so that one step removes all of the bias of each neuron. The step is small because the excess in a single row is
+   * noisy, but the bias is known from all rows.
+   */
+  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases) {
+    float[] enlarged = excessHz.clone();
+    for (int i = 0; i < enlarged.length; i++) {
+      enlarged[i] += (float) ((1 / STEP_SIZE - 1) * biases[i % biases.length] * targetHz[i]);
+    }
+    return enlarged;
+  }
+
+  private static float[] ratesHz(NeuronTable targets, RicciardiTransfer[] transfers, double[] external) {
+    int neurons = transfers.length;
+    float[] rates = new float[targets.rows().length * neurons];
+    for (int i = 0; i < rates.length; i++) {
+      double target = targets.get(i / neurons, i % neurons);
+      rates[i] = Double.isNaN(target) ? 0 : (float) transfers[i % neurons].rate(target + external[i % neurons]);
+    }
+    return rates;
+  }
+
+  private static NeuronTable refined(NeuronTable targets, float[] targetHz, float[] excess, RicciardiTransfer[] transfers) {
+    int neurons = transfers.length;
+    RealArray[] rows = Parallel.map(targets.rows().length, row -> {
+      double[] values = new double[neurons];
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        int i = row * neurons + neuron;
+        values[neuron] = targets.get(row, neuron) + change(transfers[neuron], targetHz[i], targetHz[i] + excess[i]);
+      }
+      return RealArray.copyOf(targets.rows()[row].precision(), values, neurons);
+    }).toArray(RealArray[]::new);
+    return new NeuronTable(targets.neurons(), rows);
+  }
+
+  private static double change(RicciardiTransfer transfer, double targetHz, double modelHz) {
+    double needed = transfer.meanInput(Math.max(MIN_RATE_HZ, targetHz));
+    double reached = transfer.meanInput(Math.max(MIN_RATE_HZ, modelHz));
+    return Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
+  }
+}

@@ -1,0 +1,98 @@
+package io.entrain.fit;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.files.SafeText;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a fit, for all interfaces and files. What is null, empty or false has the value that the data directory has recorded, or
+ * else its default.
+ *
+ * @param fold fold that is held out, from 1; 0: none. By default the first one, if the recording has folds
+ * @param inputs what tells the network the time and the condition; tiled inputs by default
+ * @param events columns of the table of trials with the events that the inputs follow; by default all that the neurons respond to
+ * @param predict stimulations that the network does not learn, but predicts
+ * @param excitatory condition on the neurons that excite others; by default the recording decides
+ * @param noCouplings whether only mean responses are learned, not how neurons influence each other in single trials
+ * @param loops the last loop that is trained at most; by default about 50 for each task
+ * @param seed by default that of the parameters, or a random one
+ * @param set parameters besides those in {@code entrain.conf}, each written like a line of this file
+ */
+public record FitSpec(
+    @Nullable Integer fold,
+    @Nullable Inputs inputs,
+    List<String> events,
+    List<String> predict,
+    @Nullable String excitatory,
+    boolean noCouplings,
+    @Nullable Integer loops,
+    @Nullable Long seed,
+    List<String> set) {
+  public static final FitSpec DEFAULT = new FitSpec(null, null, List.of(), List.of(), null, false, null, null, List.of());
+
+  /**
+   * A list that is missing in JSON is empty.
+   *
+   * @throws ConfigException if a number is out of range
+   */
+  public FitSpec {
+    events = texts("events", events);
+    predict = texts("predict", predict);
+    set = texts("set", set);
+    ConfigException.requireAtLeast(0, "fold", Objects.requireNonNullElse(fold, 0));
+    ConfigException.requireAtLeast(1, "loops", Objects.requireNonNullElse(loops, 1));
+  }
+
+  private static List<String> texts(String field, @Nullable List<String> given) {
+    if (given != null && given.stream().anyMatch(Objects::isNull)) {
+      throw new ConfigException(field + ": must contain only texts");
+    }
+    return given == null ? List.of() : List.copyOf(given);
+  }
+
+  /** Jackson ignores unknown fields if the options are unwrapped in another object, but a mistyped option must not be ignored. */
+  @JsonAnySetter
+  void refuse(String field, @Nullable Object value) {
+    throw new ConfigException(SafeText.printable(field) + ": unknown field; it is no option of a fit");
+  }
+
+  /**
+   * These options, and the earlier ones where these leave something open. A seed that is given becomes the last of the settings, so that it
+   * takes the place of any other; the result has no {@link #seed}.
+   */
+  public FitSpec over(FitSpec earlier) {
+    Stream<String> given = seed == null ? set.stream() : Stream.concat(set.stream(), Stream.of("seed = " + seed));
+    List<String> settings = Stream.concat(earlier.set.stream(), given).toList().reversed().stream().distinct().toList().reversed();
+    return new FitSpec(
+        fold == null ? earlier.fold : fold, inputs == null ? earlier.inputs : inputs, events.isEmpty() ? earlier.events : events,
+        predict.isEmpty() ? earlier.predict : predict, excitatory == null ? earlier.excitatory : excitatory,
+        noCouplings || earlier.noCouplings, loops == null ? earlier.loops : loops, null, settings);
+  }
+
+  public FitSpec withFold(@Nullable Integer other) {
+    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set);
+  }
+
+  public FitSpec withInputs(Inputs other) {
+    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set);
+  }
+
+  public FitSpec withLoops(@Nullable Integer other) {
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set);
+  }
+
+  public FitSpec withSeed(@Nullable Long other) {
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set);
+  }
+
+  /** The lines of {@link #set}. They include a given seed only in the result of {@link #over}. */
+  public GivenSettings settings() {
+    return new GivenSettings("`set`", set);
+  }
+}

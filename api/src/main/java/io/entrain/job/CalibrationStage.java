@@ -1,0 +1,148 @@
+package io.entrain.job;
+
+import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.BaseParameters;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentCopy;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.Directories;
+import io.entrain.fit.Calibration;
+import io.entrain.fit.CouplingFallback;
+import io.entrain.fit.PilotErrors;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.training.PilotRun;
+import io.entrain.training.TrainOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Initialises a data directory with calibrated targets, for a fit or a network of its sweep. Each pilot run is the ordinary training of a
+ * data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of one run at most. The first
+ * of these directories is the draft, from which the others and the result are copied. The caller must hold the lock of the data directory.
+ *
+ * @param settings parameters besides those in {@code entrain.conf}
+ */
+record CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
+  private static final String FOLDER = ".calibration";
+  private static final String ERRORS = "pilot-errors.h5";
+  private static final String HEADER = "# The parameters of a pilot run.\n";
+
+  private Path pilot(int round) {
+    return directory.resolve(FOLDER).resolve("pilot-" + round);
+  }
+
+  private ExperimentDirectory target() {
+    return ExperimentDirectory.openForInitialisation(directory, settings);
+  }
+
+  private static boolean isInitialised(Path pilot) {
+    return Files.exists(pilot.resolve(ConfigLoader.FILE_NAME))
+        && ExperimentDirectory.local(pilot, ConfigLoader.inspect(pilot)).files().complete();
+  }
+
+  /** Whether a draft with the present parameters is stored. */
+  boolean hasDraft() {
+    return isInitialised(pilot(1))
+        && ConfigLoader.inspect(pilot(1)).experiment().digest().equals(target().loaded().experiment().digest());
+  }
+
+  /** Deletes the draft and the pilot runs. */
+  void discard() {
+    Directories.remove(directory.resolve(FOLDER));
+  }
+
+  /** Initialises the network without calibration. {@code provenance}: that of the data directory; it must have a pilot run. */
+  InitJob.Result writeDraft(InitOptions options, Provenance provenance) {
+    discard();
+    try {
+      return InitJob.initialise(pilot(1), options.with(copyParameters(pilot(1))), provenance, reporter);
+    } catch (ConfigException e) {
+      // The user must mend the original of a copied file.
+      throw new ConfigException(String.valueOf(e.getMessage()).replace(pilot(1).toString(), directory.toString()), e);
+    }
+  }
+
+  /** Returns the settings that belong to the copy. */
+  private GivenSettings copyParameters(Path copy) {
+    GivenSettings seed = new GivenSettings(settings.source(), List.of("seed = " + target().loaded().experiment().seed()));
+    BaseParameters base = BaseParameters.forInitialisation(directory, settings);
+    base.copyTo(copy, seed, HEADER, NeuronAttributes.FILE);
+    return base.inCopy(seed);
+  }
+
+  /**
+   * Calibrates the draft, and initialises the data directory with the result. The draft stays until it is discarded.
+   *
+   * @param fallback null if the couplings must stay as they are
+   * @param decisions receives what each pilot run has tried and found
+   */
+  void run(@Nullable CouplingFallback fallback, Consumer<Map<String, Object>> decisions) {
+    Provenance provenance = ProvenanceFile.read(pilot(1));
+    Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
+    Experiment draft = Experiment.read(ExperimentDirectory.open(pilot(1)));
+    Calibration.Result result = new Calibration.Result(draft, 0);
+    if (Calibration.isPossible(draft.config())) {
+      Calibration calibration = new Calibration(draft, planned.afterMs());
+      result = calibration.run(round -> {
+        Path file = pilot(round.number()).resolve(ERRORS);
+        if (!Files.exists(file)) {
+          runPilot(round, calibration, planned.loopsPerTask()).write(file, draft.config().digest());
+        }
+        PilotErrors errors = PilotErrors.read(file, draft.config().digest());
+        decisions.accept(round.describe(errors));
+        return errors;
+      }, fallback);
+    }
+    reporter.advanced("writing the network", 0, 1);
+    SharedInitialisation.requireNoCheckpoints(directory, draft.config());
+    Provenance.Refinement done = new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), false, result.rounds());
+    ExperimentCopy.write(pilot(1), result.network(), target(), ProvenanceFile.writer(provenance.calibrated(done), directory));
+    new CheckpointStore(directory, draft.config().digest()).deleteOrphanedFiles();
+  }
+
+  private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int loopsPerTask) {
+    Path pilot = pilot(round.number());
+    Experiment network = round.network().get();
+    if (!isInitialised(pilot)) {
+      ExperimentCopy.write(pilot(1), network, ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
+    }
+    JobContext context = reporter.context();
+    int lastLoop = calibration.lastLoop(loopsPerTask);
+    TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
+    TrainJob.Result training = TrainJob.run(new TrainJob.Request(pilot, options, true), context.with(new PilotListener(reporter)));
+    if (!training.complete()) {
+      throw new CancellationException("cancelled during this step: " + Reporter.PILOT_RUN);
+    }
+    return calibration.errors(
+        HardwareChoice.run(
+            training.backend(),
+            backend -> PilotRun.simulate(backend, pilot, network, calibration.trials(), context.parallelism(), reporter), reporter));
+  }
+
+  /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */
+  private record PilotListener(Reporter reporter) implements JobListener {
+    @Override
+    public void advanced(String phase, long done, long total) {
+      reporter.advanced(Reporter.PILOT_RUN, done, total);
+    }
+
+    @Override
+    public boolean cancelRequested() {
+      return reporter.cancelRequested();
+    }
+  }
+}

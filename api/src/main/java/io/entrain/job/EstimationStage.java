@@ -1,0 +1,94 @@
+package io.entrain.job;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.coupling.CouplingEstimate;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.SafeText;
+import io.entrain.fit.EstimatedRates;
+import io.entrain.fit.FitSpec;
+import io.entrain.fit.LongSteps;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.TrialEvents;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
+ * and stores the network that follows from them as the draft of the calibration.
+ */
+record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Reporter reporter) {
+  /** The decision that says for which parameters the estimates were made. */
+  static final String PARAMETERS = "parameters_digest";
+
+  private static final String NOTE = "note: ";
+
+  /**
+   * Runs the stage, and records it in the plan.
+   *
+   * @param conditions number of the tasks without a stimulation
+   * @return the couplings, if the comparison can use them
+   */
+  Optional<CouplingEstimate> run(int conditions) {
+    FitSpec spec = plan.spec();
+    GivenSettings settings = spec.settings();
+    int fold = Objects.requireNonNull(spec.fold());
+    EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
+    RecordedCouplings couplings = new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter);
+    if (!Files.exists(parameterFile())) {
+      String chosen = couplings.parameters(rates, Objects.requireNonNull(spec.inputs()), settings, directory);
+      AtomicFile.writeText(parameterFile(), plan.withParameterFile(LongSteps.addTo(chosen, rates, settings, directory)));
+      reportParameters(rates);
+    }
+    ExperimentConfig config = config();
+    Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
+    InitSources sources = rates.write(estimated)
+        ? InitSources.ofRates(estimated, null, spec.excitatory())
+        : InitSources.ofRates(estimates.recording(), fold == 0 ? null : fold, spec.excitatory());
+    int loopsPerTask = spec.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(spec.loops(), conditions);
+    InitOptions options =
+        couplings.addTo(SourceResolver.resolve(sources).with(reporter.context().threadsFor(config)), config, loopsPerTask);
+    Provenance provenance = new Provenance(
+        null, null, sources, new Provenance.Recording(estimates.recording(), plan.recording()), fold, spec,
+        new Provenance.Refinement(rates.afterMs(), loopsPerTask, false, 0), null, null);
+    InitJob.Result draft = new CalibrationStage(directory, settings, reporter).writeDraft(options, provenance);
+    Map<String, Object> decisions = Map.of(
+        PARAMETERS, config.digest(), "couplings", options.wiring().couplings().isPresent(), "events",
+        rates.events().stream().map(TrialEvents.Event::column).toList());
+    plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
+    reporter.report(draft);
+    return couplings.baseline();
+  }
+
+  private Path parameterFile() {
+    return directory.resolve(ConfigLoader.FILE_NAME);
+  }
+
+  private ExperimentConfig config() {
+    return ConfigLoader.loadForInitialisation(directory, plan.spec().settings()).experiment();
+  }
+
+  /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */
+  private EstimatedRates rates() {
+    List<String> events = plan.spec().events();
+    EstimatedRates rates = events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events);
+    return Files.exists(parameterFile()) ? rates.withRowsOf(config().time().learnEveryMs()).orElse(rates) : rates.resolved();
+  }
+
+  private void reportParameters(EstimatedRates rates) {
+    List<String> lines = rates.describeEvents().stream().map(SafeText::printableWords).toList();
+    lines.stream().filter(line -> line.startsWith(NOTE)).forEach(line -> reporter.warn(Warning.Kind.EVENTS, line.substring(NOTE.length())));
+    reporter.report(
+        new InitJob.ParametersCreated(
+            parameterFile(), "for the recording",
+            lines.stream().filter(line -> !line.startsWith(NOTE)).map(OptionNames::neutral).toList()));
+  }
+}

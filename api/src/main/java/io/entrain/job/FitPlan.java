@@ -1,0 +1,150 @@
+package io.entrain.job;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.ChecksummedJson;
+import io.entrain.files.DamagedFileException;
+import io.entrain.files.DataFileException;
+import io.entrain.files.Json;
+import io.entrain.files.Sha256;
+import io.entrain.fit.FitSpec;
+import io.entrain.provenance.Provenance;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The specification of a fit, and the decisions and warnings of the stages that it has completed. Each change is stored at once in the data
+ * directory, so that an interrupted fit continues as if it had not been interrupted. Not thread-safe.
+ */
+final class FitPlan {
+  static final String FILE = "fit-plan.json";
+
+  /** The stages of a fit, in their order. */
+  enum Stage {
+    ESTIMATION, CALIBRATION, TRAINING, EVALUATION
+  }
+
+  /**
+   * What a stage has done so far.
+   *
+   * @param decisions one entry, or one for each round
+   */
+  private record Progress(boolean complete, List<Map<String, Object>> decisions, List<Warning> warnings) {
+    static final Progress NONE = new Progress(false, List.of(), List.of());
+  }
+
+  /**
+   * The content of the file.
+   *
+   * @param recording checksum of the recording
+   * @param parameterFile checksum of the parameter file that the fit has written; null if the user has written it
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Content(FitSpec spec, String recording, @Nullable String parameterFile, Map<Stage, Progress> stages) {}
+
+  private final Path directory;
+  private final String recording;
+  private final Map<Stage, Progress> stages = new EnumMap<>(Stage.class);
+  private FitSpec spec;
+  private @Nullable String parameterFile;
+
+  private FitPlan(Path directory, Content content) {
+    this.directory = directory;
+    spec = content.spec;
+    recording = content.recording;
+    parameterFile = content.parameterFile;
+    stages.putAll(content.stages);
+  }
+
+  /** Stores the plan of a fit that begins anew. {@code recording}: its checksum. */
+  static FitPlan begin(Path directory, FitSpec spec, String recording) {
+    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of()));
+    plan.save();
+    return plan;
+  }
+
+  /**
+   * Reads the plan in a directory, if it has one.
+   *
+   * @throws DataFileException if the file is damaged
+   */
+  static Optional<FitPlan> read(Path directory) {
+    Path file = directory.resolve(FILE);
+    try {
+      return ChecksummedJson.read(file).map(json -> new FitPlan(directory, Json.read(json.node(), Content.class)));
+    } catch (DamagedFileException | IllegalArgumentException e) {
+      throw new DataFileException(file, "is damaged", "restore it, or delete it and give all options of the fit again", e);
+    }
+  }
+
+  FitSpec spec() {
+    return spec;
+  }
+
+  /** The checksum of the recording. */
+  String recording() {
+    return recording;
+  }
+
+  boolean isComplete(Stage stage) {
+    return progress(stage).complete;
+  }
+
+  /** The decisions of a stage, or of each of its rounds. */
+  List<Map<String, Object>> decisions(Stage stage) {
+    return progress(stage).decisions;
+  }
+
+  /** Whether the directory has the parameter file that this fit has written, and nobody has changed it. */
+  boolean ownsParameterFile() {
+    Path file = directory.resolve(ConfigLoader.FILE_NAME);
+    return Files.isRegularFile(file) && Provenance.Recording.of(file).sha256().equals(parameterFile);
+  }
+
+  /** Records the text of the parameter file before it is written, and returns it. */
+  String withParameterFile(String text) {
+    parameterFile = Sha256.fingerprint(text);
+    save();
+    return text;
+  }
+
+  /** Replaces the specification, and forgets what was done from this stage on. */
+  void restart(Stage first, FitSpec other) {
+    spec = other;
+    stages.keySet().removeIf(stage -> stage.compareTo(first) >= 0);
+    save();
+  }
+
+  /** Repeats the warnings that a stage has given so far. */
+  void repeatWarnings(Stage stage, Reporter reporter) {
+    progress(stage).warnings.forEach(reporter::warn);
+  }
+
+  /** Adds to what a stage has done. {@code decision}: empty if there is none. */
+  void record(Stage stage, boolean complete, Map<String, Object> decision, List<Warning> warnings) {
+    Progress before = progress(stage);
+    Stream<Map<String, Object>> added = decision.isEmpty() ? Stream.empty() : Stream.of(new TreeMap<>(decision));
+    stages.put(
+        stage,
+        new Progress(
+            complete, Stream.concat(before.decisions.stream(), added).distinct().toList(),
+            Stream.concat(before.warnings.stream(), warnings.stream()).distinct().toList()));
+    save();
+  }
+
+  private Progress progress(Stage stage) {
+    return stages.getOrDefault(stage, Progress.NONE);
+  }
+
+  private void save() {
+    AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(Json.of(new Content(spec, recording, parameterFile, stages))));
+  }
+}
