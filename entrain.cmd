@@ -38,7 +38,7 @@ set "COLLECTOR=-XX:+UseSerialGC"
 set "PROFILE=-XX:TieredStopAtLevel=1"
 call :find_command %*
 rem These commands simulate. The others only read, print or draw, and must start quickly.
-for %%c in (quickstart fit plan init import train test perturb sweep analyse analyze compare shell verify devices node) do (
+for %%c in (quickstart fit cross-validate plan init import train test perturb sweep analyse analyze compare shell verify devices node) do (
   if "%COMMAND%"=="%%c" (
     set "COLLECTOR=-XX:+UseParallelGC"
     set "PROFILE=@%OPTIONS%"

@@ -13,6 +13,7 @@ Neurons, tasks and trials are counted from 0, as everywhere in Python. Loops and
 
 from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
+from .cross_validation import CrossValidation, cross_validate
 from .experiment import Experiment, import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .prediction import Prediction
 from .record import Record
@@ -24,7 +25,7 @@ from .training import Training
 __version__ = "0.5.0"
 
 __all__ = [
-    "Cluster", "Comparison", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults", "Prediction", "Record",
-    "Recording", "Run", "Synapses", "TestResults", "Training", "compare", "connect", "convert", "fit", "import_run", "inspect", "open",
-    "perturb",
+    "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults",
+    "Prediction", "Record", "Recording", "Run", "Synapses", "TestResults", "Training", "compare", "connect", "convert", "cross_validate",
+    "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

@@ -11,7 +11,7 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
-from typing import Callable, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, TypeVar, Union
+from typing import Any, Callable, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, TypeVar, Union
 
 import numpy as np
 
@@ -128,12 +128,35 @@ class Cluster:
         >>> run.wait()
         >>> network = entrain.open(run.fetch())
         """
+        options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, set)
+        return self._submit_fits(directory, recording, {"kind": "fit", "fold": fold, **options}, priority, send_as, key)
+
+    def submit_cross_validation(
+        self,
+        directory: Union[str, Path],
+        recording: Union[str, "os.PathLike[str]"],
+        *,
+        seeds: Optional[int] = None,
+        priority: int = 0,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+        **options: Any,
+    ) -> "Run":
+        """Lets a node do what :func:`cross_validate` does, and returns the run. Other options are those of :meth:`submit_fit`."""
+        job = {"kind": "cross-validate", "seeds": seeds, **_fit_options(**options)}
+        return self._submit_fits(directory, recording, job, priority, send_as, key)
+
+    def _submit_fits(
+        self,
+        directory: Union[str, Path],
+        recording: Union[str, "os.PathLike[str]"],
+        job: Dict[str, Any],
+        priority: int,
+        send_as: Optional[str],
+        key: Optional[str],
+    ) -> "Run":
         name = transfer.provide_for_fit(self, str(directory), send_as, os.fspath(recording))
-        job = {
-            "kind": "fit", "recording": transfer.provide_file(self, os.fspath(recording), name), "fold": fold, "loops": nloops,
-            "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
-            "no_couplings": no_couplings, "set": [set] if isinstance(set, str) else list(set or ()),
-        }  # fmt: skip
+        job["recording"] = transfer.provide_file(self, os.fspath(recording), name)
         return self._submit_job(name, job, priority, key)
 
     def submit_test(
@@ -240,6 +263,22 @@ class Cluster:
 
 class NoNodeAnswersError(EntrainError):
     """No node of the cluster can be reached at the moment."""
+
+
+def _fit_options(
+    nloops: Optional[int] = None,
+    seed: Optional[int] = None,
+    excitatory: Optional[str] = None,
+    inputs: Optional[str] = None,
+    events: Union[str, Sequence[str], None] = None,
+    predict: Union[str, Sequence[str], None] = None,
+    no_couplings: bool = False,
+    set: Union[str, Sequence[str], None] = None,  # noqa: A002
+) -> Dict[str, Any]:
+    return {
+        "loops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
+        "no_couplings": no_couplings, "set": [set] if isinstance(set, str) else list(set or ()),
+    }  # fmt: skip
 
 
 def _names(given: Union[str, Sequence[str], None]) -> List[str]:

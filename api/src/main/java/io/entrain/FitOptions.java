@@ -3,6 +3,7 @@ package io.entrain;
 import io.entrain.config.ConfigException;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.job.CrossValidationJob;
 import io.entrain.job.FitJob;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,5 +109,12 @@ public final class FitOptions {
     FitJob.Request request = new FitJob.Request(directory, recording, spec());
     ProgressAdapter listener = new ProgressAdapter(progress);
     return listener.train(() -> FitJob.run(request, listener.context(threads)));
+  }
+
+  CrossValidation crossValidate(Path directory, Path recording, @Nullable Integer seeds) {
+    CrossValidationJob.Request request = new CrossValidationJob.Request(directory, recording, spec(), seeds);
+    ProgressAdapter listener = new ProgressAdapter(progress);
+    return new CrossValidation(
+        directory, listener.train(() -> CrossValidationJob.run(request, listener.context(threads))), threads, progress);
   }
 }

@@ -91,6 +91,10 @@ public record FitSpec(
     return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set);
   }
 
+  public FitSpec withSettings(List<String> other) {
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other);
+  }
+
   /** The lines of {@link #set}. They include a given seed only in the result of {@link #over}. */
   public GivenSettings settings() {
     return new GivenSettings("`set`", set);

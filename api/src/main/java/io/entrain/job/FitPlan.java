@@ -77,11 +77,15 @@ final class FitPlan {
    * @throws DataFileException if the file is damaged
    */
   static Optional<FitPlan> read(Path directory) {
-    Path file = directory.resolve(FILE);
+    return read(directory.resolve(FILE), Content.class).map(content -> new FitPlan(directory, content));
+  }
+
+  /** Reads a file with the options of fits, if it exists. */
+  static <T> Optional<T> read(Path file, Class<T> type) {
     try {
-      return ChecksummedJson.read(file).map(json -> new FitPlan(directory, Json.read(json.node(), Content.class)));
+      return ChecksummedJson.read(file).map(json -> Json.read(json.node(), type));
     } catch (DamagedFileException | IllegalArgumentException e) {
-      throw new DataFileException(file, "is damaged", "restore it, or delete it and give all options of the fit again", e);
+      throw new DataFileException(file, "is damaged", "restore it, or delete it and give all options again", e);
     }
   }
 

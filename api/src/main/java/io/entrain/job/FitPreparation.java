@@ -53,13 +53,16 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
           "`fold` %d: %s has %s"
               .formatted(fold, request.recording(), folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
     }
-    if (hasParameters() && new CheckpointStore(directory, "").highestLoop().isPresent()) {
+    if (CrossValidationJob.isIn(directory)) {
+      throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
+    }
+    if (isTrained(directory)) {
       return new TrainedFit(request, session, reporter).resume();
     }
     if (!hasParameters()) {
       request.spec().settings().requireKnownKeys(directory);
       if (!Files.exists(directory.resolve(FitPlan.FILE))) {
-        NewParameterFile.requireEmpty(directory, this::precedesFit);
+        NewParameterFile.requireEmpty(directory, file -> precedesFit(file, request.recording()));
       }
     }
     boolean isNew = !Files.exists(directory);
@@ -74,15 +77,20 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     }
   }
 
+  /** Whether a data directory has a checkpoint, with whichever parameters. */
+  static boolean isTrained(Path directory) {
+    return Files.exists(directory.resolve(ConfigLoader.FILE_NAME)) && new CheckpointStore(directory, "").highestLoop().isPresent();
+  }
+
   private boolean hasParameters() {
     return Files.exists(request.directory().resolve(ConfigLoader.FILE_NAME));
   }
 
   /** Whether a file belongs into a new data directory: also the recording, or a hidden file. */
-  private boolean precedesFit(Path file) {
+  static boolean precedesFit(Path file, Path recording) {
     String name = String.valueOf(file.getFileName());
     return EARLY_FILES.contains(name) || name.startsWith(".")
-        || file.toAbsolutePath().normalize().equals(request.recording().toAbsolutePath().normalize());
+        || file.toAbsolutePath().normalize().equals(recording.toAbsolutePath().normalize());
   }
 
   private Prepared initialise() {

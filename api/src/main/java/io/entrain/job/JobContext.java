@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param threads null: one for each processor, or fewer for a small network
  * @param gpus number of GPUs; 0: as few as the network needs, or processors if that is not possible; null: the default hardware
+ * @param jobs number of jobs that run side by side on these threads
  */
-public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener) {
+public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener, int jobs) {
+  /** For a job that has the threads to itself. */
+  public JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener) {
+    this(threads, gpus, trainer, listener, 1);
+  }
+
   /** Trains a network and returns a summary of each loop. It calls the listener on the calling thread. */
   @FunctionalInterface
   public interface Trainer {
@@ -35,7 +41,12 @@ public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trai
 
   /** The same with another listener. */
   public JobContext with(JobListener other) {
-    return new JobContext(threads, gpus, trainer, other);
+    return new JobContext(threads, gpus, trainer, other, jobs);
+  }
+
+  /** The context of each of this number of jobs that run side by side. */
+  JobContext sharedBy(int number) {
+    return new JobContext(threads, gpus, trainer, listener, jobs * number);
   }
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */
@@ -51,6 +62,6 @@ public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trai
   /** Number of threads that simulate a network in lockstep. Warns if they will be very slow. */
   int threadsFor(ExperimentConfig config) {
     SlowProcessor.warning().ifPresent(warning -> listener.warn(new Warning(Warning.Kind.RUN, warning)));
-    return threads == null ? NetworkTrainer.usefulThreads(config) : threads;
+    return threads != null && jobs == 1 ? threads : Math.clamp(parallelism() / jobs, 1, NetworkTrainer.usefulThreads(config));
   }
 }

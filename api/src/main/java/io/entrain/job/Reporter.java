@@ -12,6 +12,7 @@ final class Reporter implements JobListener {
   /** The phases that are not cancelled by an exception, because they must end with a checkpoint. */
   static final String TRAINING = "training";
   static final String PILOT_RUN = "pilot run";
+  static final String CROSS_VALIDATION = "cross-validation";
 
   private final JobContext context;
   private final JobListener listener;
@@ -50,7 +51,7 @@ final class Reporter implements JobListener {
 
   @Override
   public void advanced(String phase, long done, long total) {
-    if (cancelRequested() && !phase.equals(TRAINING) && !phase.equals(PILOT_RUN)) {
+    if (cancelRequested() && !Set.of(TRAINING, PILOT_RUN, CROSS_VALIDATION).contains(phase)) {
       throw new CancellationException("cancelled during this step: " + phase);
     }
     listener.advanced(phase, done, total);

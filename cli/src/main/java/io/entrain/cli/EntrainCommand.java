@@ -42,7 +42,7 @@ final class EntrainCommand implements Runnable {
       List.of(
           new Group(
               "Fit a recording", QuickstartCommand.class, InspectCommand.class, ConvertCommand.class, FitCommand.class,
-              PerturbCommand.class, ReportCommand.class),
+              CrossValidateCommand.class, PerturbCommand.class, ReportCommand.class),
           new Group(
               "Work step by step", PlanCommand.class, InitCommand.class, TrainCommand.class, TestCommand.class, CompareCommand.class,
               AnalyseCommand.class, SweepCommand.class, PlotCommand.class, PageCommand.class, ExportCommand.class, ImportCommand.class,

@@ -49,7 +49,7 @@ public final class Main {
     switch (command) {
       case "init", "test" -> KernelWarmUp.ofSteps();
       case "train" -> KernelWarmUp.ofLearning();
-      case "fit", "perturb" -> KernelWarmUp.ofNoise();
+      case "fit", "cross-validate", "perturb" -> KernelWarmUp.ofNoise();
       default -> {}
     }
   }

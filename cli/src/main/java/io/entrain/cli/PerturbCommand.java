@@ -43,7 +43,7 @@ final class PerturbCommand extends BaseCommand {
   @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
   private SubmitOptions submission = new SubmitOptions();
 
-  @Parameters(paramLabel = "DIR", description = "Data directory.")
+  @Parameters(paramLabel = "DIR", description = "Data directory, or that of a cross-validation to perturb each of its fits.")
   private Path directory;
 
   @Option(

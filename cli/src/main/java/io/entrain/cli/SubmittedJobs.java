@@ -4,6 +4,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.job.JobRunner;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
+import io.entrain.job.CrossValidationJob;
 import io.entrain.job.FitJob;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
@@ -38,6 +39,11 @@ final class SubmittedJobs implements JobRunner {
         case Job.Fit fit -> {
           return FitOutput
               .run(new FitJob.Request(directory, Path.of(fit.recording()), fit.spec()), screen, "entrain resume", format, contexts);
+        }
+        case Job.CrossValidate all -> {
+          return CrossValidationOutput.run(
+              new CrossValidationJob.Request(directory, Path.of(all.recording()), all.spec(), all.seeds()), screen, "entrain resume",
+              contexts);
         }
         case Job.Test test -> TestOutput.run(request(test, directory), screen, test.noPlot() ? null : format, contexts);
         case Job.Perturb perturb -> VerdictOutput.run(request(perturb, directory), screen, perturb.noPlot() ? null : format, contexts);

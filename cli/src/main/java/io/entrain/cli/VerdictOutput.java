@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
+import io.entrain.job.CrossValidationJob;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
@@ -49,6 +50,10 @@ final class VerdictOutput extends JobConsole {
 
   /** Runs perturbations, and prints their verdicts. {@code format}: of the figures; null: none are drawn. */
   static void run(PerturbJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
+    if (CrossValidationJob.isIn(request.directory())) {
+      CrossValidationOutput.perturb(request, screen, contexts);
+      return;
+    }
     try (VerdictOutput console = new VerdictOutput(screen, request.directory(), format)) {
       PerturbJob.run(request, contexts.of(console));
     }
@@ -102,7 +107,7 @@ final class VerdictOutput extends JobConsole {
         .formatted(hz(meanHz.applyAsDouble(TaskEffects::perturbation)), controls.getCount(), hz(controls.getMin()), hz(controls.getMax()));
   }
 
-  private static String hz(double change) {
+  static String hz(double change) {
     return String.format(Locale.ROOT, "%+.2f", change);
   }
 }

@@ -40,7 +40,7 @@ public final class JobSubmitter {
   public JsonNode submit(String directory, Job job, Options options) {
     String given = options.key();
     String key = given == null ? UUID.randomUUID().toString() : new SubmitKey(given).value();
-    String name = job instanceof Job.Fit fit
+    String name = job instanceof Job.OfRecording fit
         ? sender.provideForFit(directory, options.as(), fit.recording())
         : sender.provide(directory, options.as(), false);
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", name).put("priority", options.priority());

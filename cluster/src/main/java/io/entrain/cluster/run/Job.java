@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = Job.Fit.class, name = "fit"),
+  @JsonSubTypes.Type(value = Job.CrossValidate.class, name = "cross-validate"),
   @JsonSubTypes.Type(value = Job.Test.class, name = "test"),
   @JsonSubTypes.Type(value = Job.Perturb.class, name = "perturb")
 })
@@ -32,15 +33,20 @@ public sealed interface Job {
   /** The same job with other names for the files that it reads. */
   Job withFiles(UnaryOperator<String> rename);
 
-  /** {@code entrain fit}. In JSON, its options are fields of the job. */
-  record Fit(String recording, @JsonUnwrapped FitSpec spec, @Nullable String format) implements Job {
+  /** A job that fits networks to a recording, and may create its directory. In JSON, the options of the fits are fields of the job. */
+  sealed interface OfRecording extends Job {
+    String recording();
+
+    FitSpec spec();
+  }
+
+  /** {@code entrain fit}. */
+  record Fit(String recording, @JsonUnwrapped FitSpec spec, @Nullable String format) implements OfRecording {
     /**
      * @throws ConfigException if the recording is missing
      */
     public Fit {
-      if (recording == null) {
-        throw new ConfigException("settings.job.recording: is missing");
-      }
+      requireRecording(recording);
     }
 
     /** A fit with the default options. */
@@ -56,6 +62,33 @@ public sealed interface Job {
     @Override
     public Fit withFiles(UnaryOperator<String> rename) {
       return new Fit(rename.apply(recording), spec, format);
+    }
+  }
+
+  /** {@code entrain cross-validate}. */
+  record CrossValidate(String recording, @JsonUnwrapped FitSpec spec, @Nullable Integer seeds) implements OfRecording {
+    /**
+     * @throws ConfigException if the recording is missing, or a number is out of range
+     */
+    public CrossValidate {
+      requireRecording(recording);
+      requireAtLeast(1, "seeds", seeds);
+    }
+
+    @Override
+    public String command() {
+      return "cross-validate";
+    }
+
+    /** It draws no figures. */
+    @Override
+    public @Nullable String format() {
+      return null;
+    }
+
+    @Override
+    public CrossValidate withFiles(UnaryOperator<String> rename) {
+      return new CrossValidate(rename.apply(recording), spec, seeds);
     }
   }
 
@@ -127,6 +160,12 @@ public sealed interface Job {
       return new Perturb(
           change, perturbations == null ? null : rename.apply(perturbations), from, to, trials, controls, restore,
           recording == null ? null : rename.apply(recording), noPlot, format);
+    }
+  }
+
+  private static void requireRecording(@Nullable String recording) {
+    if (recording == null) {
+      throw new ConfigException("settings.job.recording: is missing");
     }
   }
 

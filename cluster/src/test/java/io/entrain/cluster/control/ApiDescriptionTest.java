@@ -163,7 +163,7 @@ class ApiDescriptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Job.Fit.class, Job.Test.class, Job.Perturb.class})
+  @ValueSource(classes = {Job.Fit.class, Job.CrossValidate.class, Job.Test.class, Job.Perturb.class})
   void shouldDescribeTheFieldsOfEachJob(Class<?> type) {
     assertThat(schema(type.getSimpleName() + "Job").path("properties").fieldNames()).toIterable()
         .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of("kind"), fields(type)).toList());
@@ -173,8 +173,8 @@ class ApiDescriptionTest {
   @CsvSource(
       delimiter = '|',
       textBlock = """
-          {"job": {"kind": "shell", "recording": "s.h5"}}             | known type ids = [fit, perturb, test]
-          {"job": {"kind": "fit", "recording": "s.h5", "plugin": ""}} | settings.job.plugin: unknown field
+          {"job": {"kind": "shell", "recording": "s.h5"}}             | known type ids = [cross-validate, fit, perturb, test]
+          {"job": {"kind": "fit", "recording": "s.h5", "plugin": ""}} | plugin: unknown field
           {"job": {"kind": "fit"}}                                    | settings.job.recording: is missing
           {"job": {"kind": "test", "trials": 0}}                      | settings.job.trials = 0: must be at least 1
           {"job": {"kind": "perturb"}}                                | must have either one change

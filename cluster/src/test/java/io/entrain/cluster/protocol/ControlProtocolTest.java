@@ -22,6 +22,7 @@ class ControlProtocolTest {
   void shouldCarryTheJobOfARun() {
     Instant noon = Instant.parse("2026-11-24T12:00:00Z");
     List<RunView> runs = Stream.of(
+        new Job.CrossValidate("s.h5", FitSpec.DEFAULT.withSeed(3L), 2),
         new Job.Fit("s.h5", new FitSpec(2, Inputs.CUES, List.of("go"), List.of(), null, true, 9, Long.MAX_VALUE, List.of("K = 9")), "png"),
         new Job.Test(3, "1:4", "best", "all", "npz", true, null),
         new Job.Perturb(Map.of("silence", "10%"), null, "0s", "1s", 5, 2, null, "s.h5", false, "svg"))

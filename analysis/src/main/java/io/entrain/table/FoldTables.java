@@ -1,0 +1,50 @@
+package io.entrain.table;
+
+import io.entrain.comparison.FoldScore;
+import io.entrain.files.Directories;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.FoldEffects;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The results of a cross-validation as CSV files, with a row for each fit. */
+public final class FoldTables {
+  /** Name of the table of the scores. */
+  public static final String SCORES = "cross-validation.csv";
+
+  private FoldTables() {}
+
+  /** Writes the scores into the directory of a cross-validation, and returns the file. {@code recording}: its checksum. */
+  public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
+    CsvTable table = new CsvTable(
+        "fold", "seed", "directory", "checkpoint_loop", "recording", "trials", "explained", "error", "baseline", "determined");
+    for (FoldScore each : scores) {
+      table.add(
+          each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), recording, each.trials(),
+          each.explained(), each.error(), each.baseline(), each.determined());
+    }
+    return table.write(directory.resolve(SCORES));
+  }
+
+  /** Writes the effects of one perturbation into the directory of a cross-validation, and returns the file. */
+  public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
+    CsvTable table = new CsvTable(
+        "perturbation", "group", "fold", "seed", "checkpoint_loop", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
+        "reason");
+    for (FoldEffects group : groups) {
+      for (FoldEffects.InFit fit : group.fits()) {
+        EffectVerdict effect = fit.effect();
+        table.add(
+            group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.checkpointLoop(), effect.neurons(),
+            effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(), effect.verdict().name().toLowerCase(Locale.ROOT),
+            effect.reason().name().toLowerCase(Locale.ROOT));
+      }
+    }
+    Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + "-folds.csv");
+    Directories.create(Directories.of(file));
+    return table.write(file);
+  }
+}

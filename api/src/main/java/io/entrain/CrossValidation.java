@@ -1,0 +1,73 @@
+package io.entrain;
+
+import io.entrain.comparison.FoldScore;
+import io.entrain.config.ConfigException;
+import io.entrain.job.CrossValidationJob;
+import io.entrain.job.PerturbFoldsJob;
+import io.entrain.job.Warning;
+import io.entrain.perturbation.Estimate;
+import io.entrain.verdict.FoldEffects;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The fits of a recording with each fold held out in turn, and their scores. {@code Entrain.crossValidate} returns it. */
+public final class CrossValidation {
+  private final Path directory;
+  private final CrossValidationJob.Result result;
+  private final int threads;
+  private final Progress progress;
+
+  /**
+   * The effects of a perturbation in all fits.
+   *
+   * @param groups the effects on each group of neurons, with their mean over folds
+   */
+  public record Effects(List<FoldEffects> groups, List<Warning> warnings) {}
+
+  CrossValidation(Path directory, CrossValidationJob.Result result, int threads, Progress progress) {
+    this.directory = directory;
+    this.result = result;
+    this.threads = threads;
+    this.progress = progress;
+  }
+
+  /** False if it was stopped; the same call continues it. The scores are then those of the complete fits only. */
+  public boolean complete() {
+    return result.complete();
+  }
+
+  /** The held-out score of each fit beside its baseline, by fold and then by seed. {@link Entrain#open} opens their directories. */
+  public List<FoldScore> fits() {
+    return result.fits();
+  }
+
+  /** The share of the explainable variance that the networks explain: the mean over folds, and its standard error. */
+  public Estimate explained() {
+    return result.explained();
+  }
+
+  /** The same for the PSTH of the training trials. */
+  public Estimate baseline() {
+    return result.baseline();
+  }
+
+  /** The same for the share of the networks less that of their baselines. */
+  public Estimate difference() {
+    return result.difference();
+  }
+
+  /** The warnings of the fits. Those that differ only in their numbers appear once. */
+  public List<Warning> warnings() {
+    return result.warnings();
+  }
+
+  /**
+   * Applies a perturbation to each fit, with the threads and the listener of the cross-validation.
+   *
+   * @throws ConfigException if the perturbation is invalid, or the cross-validation is not complete
+   */
+  public Effects perturb(Perturbation perturbation) {
+    PerturbFoldsJob.Result perturbed = PerturbFoldsJob.run(perturbation.request(directory), new ProgressAdapter(progress).context(threads));
+    return new Effects(perturbed.effects(), perturbed.warnings());
+  }
+}

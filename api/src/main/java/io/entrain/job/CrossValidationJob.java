@@ -1,0 +1,309 @@
+package io.entrain.job;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.comparison.FoldScore;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.BaseParameters;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.conversion.ConversionAdvice;
+import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.Directories;
+import io.entrain.files.Json;
+import io.entrain.files.RunLock;
+import io.entrain.fit.EstimatedRates;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.CrossValidationPlan.Fit;
+import io.entrain.parallel.Parallel;
+import io.entrain.perturbation.Estimate;
+import io.entrain.provenance.Provenance;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.TrialEvents;
+import io.entrain.table.FoldTables;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fits a network for each fold of a recording, and for several seeds if asked, and scores each in its held-out fold. Each is the same as
+ * that of a single {@link FitJob}. The fits run side by side, and share the recording and the estimates of a fold.
+ */
+public final class CrossValidationJob {
+  /** The seed of the first fit of each fold, unless the options or the parameters have one. */
+  public static final long DEFAULT_SEED = 1;
+
+  private static final int MAX_FITS = 10_000;
+
+  /** The heap that a fit is assumed to need: a fixed part, and a multiple of the size of the recording. */
+  private static final long BASE_BYTES = 256L << 20;
+  private static final int BYTES_PER_RECORDED_BYTE = 25;
+
+  /** Progress is counted in the stages of the fits, without the estimation. */
+  private static final int STEPS_PER_FIT = 3;
+
+  /**
+   * What to cross-validate. What is left open has the value that the directory has recorded, or else its default.
+   *
+   * @param directory gets a data directory for each fit. A parameter file in it applies to all
+   * @param recording a converted recording with folds
+   * @param spec the options of all fits; it must name no fold
+   * @param seeds the number of consecutive seeds for each fold; one by default
+   */
+  public record Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds) {
+    public Request {
+      ConfigException.requireAtLeast(1, "seeds", Objects.requireNonNullElse(seeds, 1));
+      if (spec.fold() != null) {
+        throw new ConfigException("`fold` " + spec.fold() + ": cannot be given, because a cross-validation holds out each fold in turn");
+      }
+    }
+  }
+
+  /**
+   * The scores.
+   *
+   * @param complete false if the job was stopped; the same request continues it
+   * @param fits those that are complete, by fold and then by seed
+   * @param explained the mean over folds of the share that the networks explain, and its standard error
+   * @param baseline the same for the PSTH of the training trials
+   * @param difference the same for the first less the second
+   * @param warnings those of the fits, each kind of message once
+   */
+  public record Result(
+      boolean complete, List<FoldScore> fits, Estimate explained, Estimate baseline, Estimate difference, List<Path> files,
+      List<Warning> warnings) {}
+
+  /** The cross-validation begins. */
+  public record Started(FitJob.Started recording, int folds, int seeds) implements JobEvent {}
+
+  /** A fit is complete. */
+  public record FitEnded(FoldScore score) implements JobEvent {}
+
+  private record Task(Fit fit, Estimates estimates) {}
+
+  private final Request request;
+  private final Path directory;
+  private final Reporter reporter;
+  private final AtomicInteger steps = new AtomicInteger();
+  private final Map<Fit, FitJob.Result> results = new ConcurrentHashMap<>();
+
+  private CrossValidationJob(Request request, Reporter reporter) {
+    this.request = request;
+    this.reporter = reporter;
+    directory = request.directory();
+  }
+
+  /** Whether a directory is that of a cross-validation. */
+  public static boolean isIn(Path directory) {
+    return Files.exists(directory.resolve(CrossValidationPlan.FILE));
+  }
+
+  public static Result run(Request request, JobContext context) {
+    FitJob.requireOrder(request.directory(), request.recording());
+    return context.run(reporter -> new CrossValidationJob(request, reporter).run());
+  }
+
+  private Result run() {
+    Session session = ConversionAdvice.session(request.recording());
+    requireUsable(session);
+    Directories.create(directory);
+    try (RunLock _ = RunLock.forCommand(directory, reporter::warn)) {
+      Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
+      CrossValidationPlan plan = plan(earlier, LearnedRecording.folds(session));
+      plan.write(directory);
+      Directories.remove(directory.resolve(FoldTables.SCORES));
+      reporter.report(
+          new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
+      try {
+        fitAll(plan);
+      } catch (ConfigException e) {
+        if (!isTrained(plan)) { // otherwise a wrong option would be kept when the user leaves it out
+          earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
+        }
+        throw e;
+      }
+      return result(plan);
+    }
+  }
+
+  private void requireUsable(Session session) {
+    if (LearnedRecording.folds(session) < 2 || !ConvertedRecording.hasTrials(request.recording())) {
+      throw new ConfigException(request.recording() + ": has no trials in folds; convert it with `folds` 5");
+    }
+    request.spec().settings().requireKnownKeys(directory);
+    if (Files.exists(directory.resolve(ParameterSnapshot.FILE_NAME)) || Files.exists(directory.resolve(FitPlan.FILE))) {
+      throw new ConfigException(directory + ": is the data directory of a single network; give a new directory");
+    }
+    if (!isIn(directory) && !hasParameters()) {
+      NewParameterFile.requireEmpty(
+          directory, file -> FitPreparation.precedesFit(file, request.recording()) || Files.exists(file.resolve(FitPlan.FILE)));
+    }
+  }
+
+  private boolean hasParameters() {
+    return Files.exists(directory.resolve(ConfigLoader.FILE_NAME));
+  }
+
+  private CrossValidationPlan plan(Optional<CrossValidationPlan> earlier, int folds) {
+    FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(FitSpec.DEFAULT));
+    FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(DEFAULT_SEED));
+    int seeds = Objects.requireNonNullElse(request.seeds(), earlier.map(CrossValidationPlan::seeds).orElse(1));
+    if ((long) folds * seeds > MAX_FITS) {
+      throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
+    }
+    CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, Provenance.Recording.of(request.recording()).sha256());
+    earlier.filter(this::isTrained).ifPresent(stored -> requireSame(stored, plan));
+    return plan;
+  }
+
+  private boolean isTrained(CrossValidationPlan plan) {
+    return plan.fits(directory).stream().anyMatch(fit -> FitPreparation.isTrained(fit.directory()));
+  }
+
+  /** Only the limit of loops and the number of seeds may change. Otherwise the fits would not be comparable. */
+  private void requireSame(CrossValidationPlan stored, CrossValidationPlan plan) {
+    if (!stored.recording().equals(plan.recording())) {
+      throw new ConfigException(
+          "%s: is not the recording of the cross-validation in %s: its checksum is %s instead of %s; use a new directory"
+              .formatted(request.recording(), directory, plan.recording(), stored.recording()));
+    }
+    ObjectNode before = options(stored);
+    options(plan).properties().stream().filter(option -> !option.getValue().equals(before.get(option.getKey()))).findFirst()
+        .ifPresent(option -> {
+          throw new ConfigException(
+              "%s = %s: the cross-validation in %s was begun with %s; leave the option out, or use a new directory"
+                  .formatted(option.getKey(), option.getValue(), directory, before.get(option.getKey())));
+        });
+  }
+
+  /** The seed counts as an option, not as one of the settings. */
+  private static ObjectNode options(CrossValidationPlan plan) {
+    FitSpec spec = plan.spec();
+    ObjectNode options = Json.of(spec.withLoops(null));
+    ArrayNode settings = options.putArray("set");
+    spec.set().stream().filter(line -> !line.equals("seed = " + spec.seed())).forEach(settings::add);
+    return options;
+  }
+
+  private void fitAll(CrossValidationPlan plan) {
+    // A task that is taken from the queue releases the estimates of its fold when it ends.
+    Queue<Task> tasks = tasks(plan);
+    int count = tasks.size();
+    int lanes = Math.min(count, sideBySide());
+    JobContext context = reporter.context().sharedBy(lanes).with(new FitListener(count));
+    Parallel.forEach(lanes, _ -> {
+      for (Task task = tasks.poll(); task != null && !reporter.stopRequested(); task = tasks.poll()) {
+        try {
+          fit(task, plan.spec(), context);
+        } catch (CancellationException _) {
+          return;
+        } catch (RuntimeException | Error e) {
+          tasks.clear();
+          throw e;
+        }
+      }
+    });
+  }
+
+  private Queue<Task> tasks(CrossValidationPlan plan) {
+    IntFunction<EstimatedRates> rates = EstimatedRates.ofFolds(request.recording());
+    Map<Integer, Estimates> estimates = new HashMap<>();
+    return plan.fits(directory).stream()
+        .map(fit -> new Task(fit, estimates.computeIfAbsent(fit.fold(), fold -> new Estimates(request.recording(), fold, rates))))
+        .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+  }
+
+  /** The number of fits that the threads and the heap allow at the same time. GPUs take one after the other. */
+  private int sideBySide() {
+    long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * request.recording().toFile().length();
+    JobContext context = reporter.context();
+    return context.gpus() == null ? Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism()) : 1;
+  }
+
+  private void fit(Task task, FitSpec common, JobContext context) {
+    Fit fit = task.fit;
+    FitSpec spec = common.withFold(fit.fold()).withSeed(fit.seed());
+    if (hasParameters()) {
+      BaseParameters base = BaseParameters.forInitialisation(directory, GivenSettings.NONE);
+      GivenSettings given = spec.over(FitSpec.DEFAULT).settings();
+      base.copyTo(fit.directory(), given, "# A copy of the parameters of the cross-validation.\n", NeuronAttributes.FILE);
+      spec = spec.withSettings(base.inCopy(given).lines());
+    }
+    FitJob.Result result = FitJob.run(new FitJob.Request(fit.directory(), request.recording(), spec), context, _ -> task.estimates);
+    if (result.evaluation().isPresent()) {
+      results.put(fit, result);
+      reporter.report(new FitEnded(score(fit, result)));
+    }
+  }
+
+  private static FoldScore score(Fit fit, FitJob.Result result) {
+    FitJob.Evaluation evaluation = result.evaluation().orElseThrow();
+    VarianceShare share = evaluation.comparison().orElseThrow().results().score();
+    boolean known = share.hasSignal() && (share.explained().isKnown() || share.isPoor());
+    return new FoldScore(
+        fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), share.trialCount(), known ? share.explained().value() : Double.NaN,
+        known ? share.explained().error() : Double.NaN, known ? share.explainedByMean().value() : Double.NaN, evaluation.determined());
+  }
+
+  private Result result(CrossValidationPlan plan) {
+    List<Fit> fits = plan.fits(directory).stream().filter(results::containsKey).toList();
+    List<FitJob.Result> ended = fits.stream().map(results::get).toList();
+    List<FoldScore> scores = IntStream.range(0, fits.size()).mapToObj(i -> score(fits.get(i), ended.get(i))).toList();
+    CrossValidationPlan.merge(fits, ended.stream().map(FitJob.Result::warnings).toList()).forEach(reporter::warn);
+    long unknown = scores.stream().filter(score -> Double.isNaN(score.explained())).count();
+    if (unknown > 0) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "%d of the %d fits have no score and are left out of the mean, because noise hides the responses in their held-out trials; "
+              .formatted(unknown, scores.size()) + "convert with fewer `folds`.");
+    }
+    boolean complete = fits.size() == plan.folds() * plan.seeds();
+    return new Result(
+        complete, scores, FoldScore.overFolds(scores, FoldScore::fold, FoldScore::explained),
+        FoldScore.overFolds(scores, FoldScore::fold, FoldScore::baseline),
+        FoldScore.overFolds(scores, FoldScore::fold, score -> score.explained() - score.baseline()),
+        complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings());
+  }
+
+  /** Counts the stages of the fits, and cancels them when the job is to stop. Their warnings are merged at the end. */
+  private final class FitListener implements JobListener {
+    private final int fits;
+
+    FitListener(int fits) {
+      this.fits = fits;
+    }
+
+    @Override
+    public void advanced(String phase, long done, long total) {
+      reporter.advanced(Reporter.CROSS_VALIDATION, steps.get(), (long) STEPS_PER_FIT * fits);
+    }
+
+    @Override
+    public void report(JobEvent event) {
+      if (event instanceof TrainJob.Started || event instanceof TrainJob.Result || event instanceof CompareJob.Result) {
+        steps.incrementAndGet();
+      }
+    }
+
+    @Override
+    public boolean cancelRequested() {
+      return reporter.stopRequested();
+    }
+  }
+}

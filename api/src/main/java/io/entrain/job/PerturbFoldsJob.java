@@ -1,0 +1,73 @@
+package io.entrain.job;
+
+import io.entrain.config.ConfigException;
+import io.entrain.job.CrossValidationPlan.Fit;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.table.FoldTables;
+import io.entrain.verdict.FoldEffects;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
+public final class PerturbFoldsJob {
+  /**
+   * The effects.
+   *
+   * @param effects for each perturbation in the order of the request, those on each group of neurons
+   * @param files a table for each perturbation; the other results are in the directories of the fits
+   */
+  public record Result(List<FoldEffects> effects, List<Path> files, List<Warning> warnings) {}
+
+  private PerturbFoldsJob() {}
+
+  /** {@code request}: its directory is that of a complete cross-validation. */
+  public static Result run(PerturbJob.Request request, JobContext context) {
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(PerturbJob.Request request, Reporter reporter) {
+    Path directory = request.directory();
+    List<Fit> fits = CrossValidationPlan.read(directory).map(plan -> plan.fits(directory)).orElse(List.of());
+    if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
+      throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
+    }
+    List<PerturbJob.Result> results = new ArrayList<>();
+    for (Fit fit : fits) {
+      JobListener progress = new JobListener() {
+        @Override
+        public void advanced(String phase, long done, long total) {
+          reporter.advanced("perturbing the fits", results.size(), fits.size());
+        }
+      };
+      results.add(PerturbJob.run(in(fit.directory(), request), reporter.context().with(progress)));
+    }
+    CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
+    List<FoldEffects> effects = new ArrayList<>();
+    List<Path> files = new ArrayList<>();
+    for (int index = 0; index < results.getFirst().effects().size(); index++) {
+      List<FoldEffects.InFit> inFits = new ArrayList<>();
+      for (int i = 0; i < fits.size(); i++) {
+        Fit fit = fits.get(i);
+        PerturbJob.Effect effect = results.get(i).effects().get(index);
+        effect.verdicts()
+            .forEach(each -> inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), effect.results().checkpointLoop(), each)));
+      }
+      PerturbationChoice choice = results.getFirst().effects().get(index).results().choice();
+      List<FoldEffects> groups = FoldEffects.byGroup(choice.change().text(), inFits);
+      effects.addAll(groups);
+      files.add(FoldTables.writeEffects(groups, choice, directory));
+    }
+    return new Result(effects, files, reporter.warnings());
+  }
+
+  private static boolean isComplete(Fit fit) {
+    return FitPlan.read(fit.directory()).filter(plan -> plan.isComplete(FitPlan.Stage.EVALUATION)).isPresent();
+  }
+
+  private static PerturbJob.Request in(Path directory, PerturbJob.Request request) {
+    return new PerturbJob.Request(
+        directory, request.change(), request.from(), request.to(), request.origin(), request.file(), request.trials(), request.controls(),
+        request.checkpoint(), request.spikes(), request.recording());
+  }
+}

@@ -1,0 +1,110 @@
+package io.entrain.cli;
+
+import io.entrain.comparison.FoldScore;
+import io.entrain.files.SafeText;
+import io.entrain.job.CrossValidationJob;
+import io.entrain.job.FitJob;
+import io.entrain.job.JobEvent;
+import io.entrain.job.PerturbFoldsJob;
+import io.entrain.job.PerturbJob;
+import io.entrain.perturbation.Estimate;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.FoldEffects;
+import io.entrain.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** Prints the scores of a cross-validation, and the effects of perturbations in its fits. */
+final class CrossValidationOutput extends JobConsole {
+  private CrossValidationOutput(Screen screen) {
+    super(screen);
+  }
+
+  /** Runs and prints a cross-validation, and returns whether it is complete. {@code command}: what continues it. */
+  static boolean run(CrossValidationJob.Request request, Screen screen, String command, Contexts contexts) {
+    try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
+      console.handleSignals(true);
+      CrossValidationJob.Result result = CrossValidationJob.run(request, contexts.of(console));
+      screen.result(result);
+      if (result.complete()) {
+        console.print(result, request.directory());
+      } else if (!screen.isInBackground()) {
+        screen.line("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
+      }
+      return result.complete();
+    }
+  }
+
+  /** Applies perturbations to all fits of a cross-validation, and prints their effects. */
+  static void perturb(PerturbJob.Request request, Screen screen, Contexts contexts) {
+    try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
+      PerturbFoldsJob.Result result = PerturbFoldsJob.run(request, contexts.of(console));
+      screen.result(result);
+      result.effects().forEach(console::print);
+      screen.line("");
+      console.endStep();
+      result.files().forEach(file -> screen.line("Table   " + file));
+    }
+  }
+
+  @Override
+  public void report(JobEvent event) {
+    switch (event) {
+      case CrossValidationJob.Started(FitJob.Started recording, int folds, int seeds) -> screen
+          .text("Recording: %s; %d folds%s".formatted(FitSummary.recording(recording), folds, seeds == 1 ? "" : ", " + seeds + " seeds"));
+      case CrossValidationJob.FitEnded(FoldScore score) -> screen.line("Fitted " + score.directory());
+      default -> super.report(event);
+    }
+  }
+
+  private void print(CrossValidationJob.Result result, Path directory) {
+    screen.line("");
+    screen.line("Noise-corrected R\u00b2 in the held-out trials");
+    TextTable table = new TextTable("FOLD", "SEED", "TRIALS", "NETWORK", "PSTH BASELINE", "CONNECTIVITY CHECK");
+    for (FoldScore fit : result.fits()) {
+      table.add(
+          String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.valueOf(fit.trials()), percent(fit.explained()),
+          percent(fit.baseline()), fit.determined() ? "passed" : "not passed");
+    }
+    table.add("mean", "", "", percent(result.explained()), percent(result.baseline()), "");
+    table.lines().forEach(screen::line);
+    if (!Double.isNaN(result.difference().mean())) {
+      screen.text("Network less baseline: " + percent(result.difference()) + ". Errors are standard errors over folds.");
+    }
+    screen.line("");
+    endStep();
+    result.files().forEach(file -> screen.line("Table   " + file));
+    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(result.fits().getFirst().directory()));
+    if (result.fits().stream().allMatch(FoldScore::determined)) {
+      screen.line("Next, silence some neurons; each effect is given for each fold:");
+      screen.line("  " + Screen.program() + " perturb " + SafeText.shellWord(directory) + " --silence 10%");
+    }
+  }
+
+  private static String percent(double share) {
+    return Double.isNaN(share) ? "unknown" : String.format(Locale.ROOT, "%.1f %%", 100 * share);
+  }
+
+  private static String percent(Estimate share) {
+    return Double.isNaN(share.error())
+        ? percent(share.mean())
+        : String.format(Locale.ROOT, "%.1f \u00b1 %.1f %%", 100 * share.mean(), 100 * share.error());
+  }
+
+  private void print(FoldEffects group) {
+    screen.line("");
+    screen.text("%s: effect on %s".formatted(group.perturbation(), SafeText.printableWords(group.group())));
+    TextTable table = new TextTable("FOLD", "SEED", "RATE (Hz)", "CHANGE", "VERDICT");
+    for (FoldEffects.InFit fit : group.fits()) {
+      EffectVerdict effect = fit.effect();
+      table.add(
+          String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.format(Locale.ROOT, "%.2f", effect.rateHz()),
+          VerdictOutput.hz(effect.changeHz()), effect.verdict().text() + ": " + effect.explanation());
+    }
+    long supported = group.fits().stream().filter(fit -> fit.effect().verdict() == Verdict.SUPPORTED).count();
+    table.add(
+        "mean", "", "", String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", group.changeHz().mean(), group.changeHz().error()),
+        "supported in " + supported + " of " + group.fits().size() + " fits");
+    table.lines().forEach(screen::line);
+  }
+}

@@ -1,0 +1,62 @@
+package io.entrain.cli;
+
+import io.entrain.fit.FitSpec;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.job.InitJob;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that a fit and a cross-validation have in common. */
+final class FitArguments {
+  @Mixin
+  private SharedOptions.Settings settings;
+
+  @Option(
+      names = "--inputs",
+      paramLabel = "KIND",
+      description = "What tells the network the time and the condition: tiled, cues or none; see 'entrain init --help' (default: "
+          + InitJob.DEFAULT_INPUTS + ").")
+  private @Nullable String inputs;
+
+  @Option(
+      names = "--excitatory",
+      paramLabel = "CONDITION",
+      description = "The excitatory neurons, such as 'type == \"exc\"'; the others inhibit (default: the recording decides).")
+  private @Nullable String excitatory;
+
+  @Option(
+      names = "--no-couplings",
+      description = "Fit the PSTHs only, without estimating functional connectivity from single trials. The weights are then not "
+          + "identifiable, so the network cannot predict perturbations.")
+  private boolean withoutCouplings;
+
+  @Option(
+      names = "--events",
+      paramLabel = "COLUMN",
+      split = ",",
+      description = "Events that the inputs of a new network tell it: columns of the table of trials with times, such as cue,go (default: "
+          + "all that the neurons respond to).")
+  private List<String> events = List.of();
+
+  @Option(
+      names = "--predict",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Stimulations of the recording that the network does not learn, but predicts (default: it learns all).")
+  private List<String> predicted = List.of();
+
+  @Option(
+      names = {"-n", "--nloops"},
+      paramLabel = "N",
+      converter = OptionConverters.Positive.class,
+      description = "Train for at most N loops (default: about 50 for each task).")
+  private @Nullable Integer loops;
+
+  FitSpec spec(@Nullable Integer fold, @Nullable Long seed) {
+    return new FitSpec(
+        fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops, seed,
+        settings.given().lines());
+  }
+}

@@ -1,0 +1,105 @@
+"""Cross-validation: a fit for each fold of a recording."""
+
+import os
+from pathlib import Path
+from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
+
+import h5py
+import numpy as np
+
+from . import arguments, command
+from .arguments import Neurons
+from .record import Record
+from .recordings import FittedNetwork
+from .tables import Tables
+
+
+class CrossValidation:
+    """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate`.
+
+    ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
+    ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the ``baseline`` has, and whether
+    the weights are ``determined``. The attributes ``explained``, ``baseline`` and ``difference`` each have the ``mean`` over folds and its
+    standard ``error``. ``warnings`` is a list of texts.
+    """
+
+    def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
+        self.directory = Path(directory)
+        self.scores = _table(result.fits)
+        self.explained = _estimate(result.explained)
+        self.baseline = _estimate(result.baseline)
+        self.difference = _estimate(result.difference)
+        self.warnings = [warning.message for warning in result.warnings]
+
+    def __repr__(self) -> str:
+        network, baseline = (f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline))
+        return f"noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
+
+    @property
+    def networks(self) -> List[FittedNetwork]:
+        """The fitted networks, in the order of ``scores``."""
+        return [FittedNetwork.open(Path(directory)) for directory in self.scores.directory]
+
+    def perturb(
+        self,
+        trials: Optional[int] = None,
+        silence: Neurons = None,
+        drive: Optional[Tuple[Neurons, float]] = None,
+        cut: Optional[str] = None,
+        *,
+        during_s: Optional[Tuple[float, float]] = None,
+        **options: object,
+    ) -> Tables:
+        """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`. Returns two tables.
+
+        ``folds`` has the ``change_hz`` and the ``verdict`` of each ``group`` of neurons in each fit. ``mean`` has the mean ``change_hz`` of
+        each group over folds, and its standard error ``error_hz``. Other options are those of ``entrain perturb``.
+
+        >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
+        """
+        with h5py.File(Path(self.scores.directory[0]) / "wpIndexIn.h5", "r") as file:
+            count = len(file["wpIndexIn/offsets"]) - 1
+        begin, end = (None, None) if during_s is None else map(arguments.time, during_s)
+        given: Dict[str, object] = {
+            "ntrials": trials, "silence": arguments.neurons("silence", silence, count), "cut": cut, "from": begin, "to": end,
+            "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], count)}: {drive[1]}", **options,
+        }  # fmt: skip
+        (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
+        folds = [
+            {"perturbation": group.perturbation, "fold": fit.fold, "seed": fit.seed, **fit.effect}
+            for group in result.effects
+            for fit in group.fits
+        ]
+        means = [
+            {"perturbation": group.perturbation, "group": group.group, "change_hz": group.change_hz.mean, "error_hz": group.change_hz.error}
+            for group in result.effects
+        ]
+        return Tables(folds=_table(folds), mean=_table(means), warnings=result.warnings)
+
+
+def cross_validate(
+    directory: Union[str, "os.PathLike[str]"],
+    recording: Union[str, "os.PathLike[str]"],
+    *,
+    seeds: Optional[int] = None,
+    **options: object,
+) -> CrossValidation:
+    """Fits a network for each fold of a recording from :func:`convert`, and scores each in its held-out fold.
+
+    If it is interrupted, the same call continues it. ``seeds``: the number of consecutive seeds for each fold; the first one is ``seed``, or
+    1. Other options are those of :func:`fit`, except ``fold``.
+
+    >>> study = entrain.cross_validate("study", "two-areas.h5")
+    >>> study.scores.to_pandas()
+    """
+    words = command.options({"seeds": seeds, **options}, joined=True)
+    (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)
+    return CrossValidation(directory, result)
+
+
+def _table(rows: Sequence[Dict[str, Any]]) -> Record:
+    return Record((name, np.array([np.nan if row[name] is None else row[name] for row in rows])) for name in rows[0])
+
+
+def _estimate(given: Record) -> Record:
+    return Record((name, np.nan if value is None else value) for name, value in given.items())
