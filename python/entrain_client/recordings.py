@@ -25,7 +25,8 @@ class Recording:
 
     ``rates_hz`` (tasks, time, neurons): mean rates of the trials of each task. ``times_s`` (time): the beginning of each bin, after the
     event. ``tasks``: what the trials of each task have in common. ``neurons`` and ``trials``: records with an array for each column.
-    ``warnings``: those of the conversion, each with a ``kind`` and a ``message``.
+    ``warnings``: those of the conversion, each with a ``kind`` and a ``message``. They name the units and trials that were dropped
+    although no filter expression excludes them.
     """
 
     def __init__(self, file: Union[str, "os.PathLike[str]"], warnings: Sequence[Record] = ()) -> None:

@@ -47,6 +47,12 @@ class RecordingsTest(unittest.TestCase):
         peaks = recording.rates_hz[0].argmax(axis=0)
         self.assertTrue((np.diff(peaks) >= 0).all() and peaks[-1] > peaks[0])
 
+    def test_warns_of_units_that_it_drops_unasked(self) -> None:
+        with self.assertWarnsRegex(entrain.EntrainWarning, "1 of 11 units dropped"):
+            recording = self.convert({**session(), 110: np.array([0.75])}, keep_units="id != 100")
+        dropped = [(each.kind, each.message) for each in recording.warnings if "dropped" in each.message]
+        self.assertEqual(dropped, [("recording", "1 of 11 units dropped, no spikes in the trials: 110")])
+
     def test_takes_lists_names_and_objects_with_times(self) -> None:
         spikes = list(session().values())
         expected = self.convert(spikes).rates_hz

@@ -14,6 +14,7 @@ import java.util.List;
  * @param neurons a row for each unit that is used
  * @param tasks what the trials of each task have in common
  * @param trials number of trials that are used
+ * @param warnings they include the units and trials that were dropped although no filter expression excludes them
  */
 public record ConversionResult(Path file, AttributeTable neurons, List<String> tasks, int trials, List<Warning> warnings) {
   static ConversionResult of(ConvertJob.Result result) {

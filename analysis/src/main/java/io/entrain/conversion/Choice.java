@@ -2,15 +2,18 @@ package io.entrain.conversion;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Which units or trials are kept, and why the others are not. */
 public final class Choice {
   private final String[] reasons;
+  private final BitSet excludedByUser = new BitSet();
 
   Choice(int count) {
     reasons = new String[count];
@@ -24,11 +27,12 @@ public final class Choice {
     }
   }
 
-  /** Drops all elements that do not match. */
+  /** Drops all elements that do not match a filter expression of the user. */
   void keep(boolean[] matching, String reason) {
     for (int element = 0; element < reasons.length; element++) {
       if (!matching[element]) {
         drop(element, reason);
+        excludedByUser.set(element);
       }
     }
   }
@@ -49,12 +53,21 @@ public final class Choice {
 
   /** The elements that were dropped, by reason. */
   public Map<String, List<Integer>> dropped() {
+    return dropped(_ -> true);
+  }
+
+  private Map<String, List<Integer>> dropped(IntPredicate among) {
     Map<String, List<Integer>> dropped = new LinkedHashMap<>();
     for (int element = 0; element < reasons.length; element++) {
-      if (!isKept(element)) {
+      if (!isKept(element) && among.test(element)) {
         dropped.computeIfAbsent(reasons[element], _ -> new ArrayList<>()).add(element);
       }
     }
     return Collections.unmodifiableMap(dropped);
+  }
+
+  /** As {@link #dropped()}, without the elements that a filter expression excludes. */
+  Map<String, List<Integer>> droppedUnasked() {
+    return dropped(element -> !excludedByUser.get(element));
   }
 }

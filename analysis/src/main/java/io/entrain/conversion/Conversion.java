@@ -1,8 +1,10 @@
 package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.files.SafeText;
 import io.entrain.recording.ConvertedRecording;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +17,9 @@ import java.util.stream.Stream;
  */
 public record Conversion(
     ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, int[] trialsOfTask, List<String> notes) {
+  /** Number of dropped units or trials that a message names. */
+  public static final int MAX_NAMED = 10;
+
   public Conversion {
     notes = List.copyOf(notes);
   }
@@ -22,5 +27,22 @@ public record Conversion(
   /** The same with other notes before its own. */
   Conversion withNotes(List<String> others) {
     return new Conversion(result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList());
+  }
+
+  /** The identifier of a row of {@link #units}, for messages. */
+  public String unitName(int unit) {
+    return SafeText.printable(units.textOr("id", unit, Integer.toString(unit + 1)));
+  }
+
+  /** Names the units and trials that were dropped although no filter expression excludes them, in one line for each reason. */
+  public List<String> omissions() {
+    return Stream.concat(omissions("units", unitChoice, this::unitName), omissions("trials", trialChoice, row -> Integer.toString(row + 1)))
+        .toList();
+  }
+
+  private static Stream<String> omissions(String what, Choice choice, IntFunction<String> name) {
+    return choice.droppedUnasked().entrySet().stream().map(
+        reason -> reason.getValue().size() + " of " + choice.count() + " " + what + " dropped, " + reason.getKey() + ": "
+            + SafeText.list(reason.getValue(), MAX_NAMED, name::apply));
   }
 }

@@ -93,6 +93,13 @@ class ConverterTest {
   }
 
   @Test
+  void shouldNameWhatIsDroppedUnlessAFilterExpressionExcludesIt() {
+    assertThat(convert(settings(Optional.empty(), Optional.of("id != 11"), List.of("side"), 1)).omissions())
+        .containsExactly("1 of 3 units dropped, no spikes in the trials: 12", "1 of 6 trials dropped, no side: 6");
+    assertThat(convert(settings(Optional.empty(), Optional.of("rate > 1"), List.of(), 1)).omissions()).isEmpty();
+  }
+
+  @Test
   void shouldKeepTheTrialsOfAFoldApart() {
     Conversion conversion = convert(settings(Optional.empty(), Optional.empty(), List.of(), 3));
     assertThat(conversion.result().folds()).hasSize(3);

@@ -88,6 +88,7 @@ public final class ConvertJob {
     RecordingSource recording = read(request, reporter);
     Conversion conversion = recording.convert(Release.signature(), settings, reporter);
     Consumer<String> note = text -> reporter.warn(Warning.Kind.RECORDING, text);
+    conversion.omissions().forEach(note);
     recording.notes().forEach(note);
     conversion.notes().forEach(note);
     Path target = request.target();

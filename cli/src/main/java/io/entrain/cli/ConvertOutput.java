@@ -5,6 +5,7 @@ import io.entrain.conversion.Choice;
 import io.entrain.conversion.Conversion;
 import io.entrain.files.SafeText;
 import io.entrain.job.ConvertJob;
+import io.entrain.job.Warning;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.Stimulation;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints what a conversion has kept and dropped. */
 final class ConvertOutput extends JobConsole {
-  private static final int MAX_SHOWN = 10;
+  /** Warnings that only repeat the lists of dropped units and trials. */
+  private List<Warning> omissions = List.of();
 
   /** The result as JSON. {@code file} is null if nothing was written; {@code trials} has a number for each task. */
   private record Fields(
@@ -32,6 +34,7 @@ final class ConvertOutput extends JobConsole {
     Conversion conversion = result.conversion();
     screen.line(result.format() + " " + source);
     show(conversion);
+    omissions = conversion.omissions().stream().map(text -> new Warning(Warning.Kind.RECORDING, text)).toList();
     endStep();
     screen.line(
         result.file()
@@ -46,8 +49,15 @@ final class ConvertOutput extends JobConsole {
     screen.result(json(fields, result.warnings()));
   }
 
+  @Override
+  void show(Warning warning) {
+    if (!omissions.contains(warning)) {
+      super.show(warning);
+    }
+  }
+
   private void show(Conversion conversion) {
-    show("units", conversion.unitChoice(), unit -> SafeText.printable(conversion.units().text("id", unit)));
+    show("units", conversion.unitChoice(), conversion::unitName);
     show("trials", conversion.trialChoice(), trial -> Integer.toString(trial + 1));
     ConvertedRecording result = conversion.result();
     TextTable table = new TextTable("task #", "trials", "mean rate (Hz)", "condition");
@@ -82,7 +92,8 @@ final class ConvertOutput extends JobConsole {
     screen.line(what + ": " + choice.kept().length + " of " + choice.count() + " are used");
     for (Map.Entry<String, List<Integer>> reason : choice.dropped().entrySet()) {
       List<Integer> dropped = reason.getValue();
-      screen.line("  " + dropped.size() + " dropped, " + reason.getKey() + ": " + SafeText.list(dropped, MAX_SHOWN, name::apply));
+      screen
+          .line("  " + dropped.size() + " dropped, " + reason.getKey() + ": " + SafeText.list(dropped, Conversion.MAX_NAMED, name::apply));
     }
   }
 }

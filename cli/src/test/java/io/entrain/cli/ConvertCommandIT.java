@@ -180,6 +180,13 @@ class ConvertCommandIT {
   }
 
   @Test
+  void shouldReportDroppedTrialsOnceInTextAndAsAWarningInJson() throws IOException {
+    Path trials = Files.writeString(temporary.resolve("trials.csv"), "start_time,go_cue\n0,0\n6,n/a\n");
+    assertThat(convert("--trials", trials).out()).containsOnlyOnce("dropped, no go_cue: 2");
+    assertThat(convert("--trials", trials, "--output", "json").out()).contains("\"message\":\"1 of 2 trials dropped, no go_cue: 2\"");
+  }
+
+  @Test
   void shouldInspectRecordings() {
     assertThat(CommandRun.of("inspect", RECORDINGS.resolve("session.nwb")).out())
         .contains("NWB file", "8 units", "area: ALM (5), VISp (3)", "trials: 24", "side: ");
