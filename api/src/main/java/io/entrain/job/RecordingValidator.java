@@ -269,12 +269,15 @@ final class RecordingValidator {
     if (fold > 0 && learned.stream().anyMatch(known -> dividesOtherwise(known, session))) {
       return Optional.of(
           "its trials are divided into other folds, so the network has learned some of fold " + fold
-              + "; convert with the same `folds`, `by` and `keep_trials`");
+              + "; convert with the same options for folds, and the same `by` and `keep_trials`");
     }
     return Optional.empty();
   }
 
-  /** Whether a trial that both have is in another fold. Trials are recognised by their beginning. */
+  /**
+   * Whether a trial that both have is in another fold. Trials are recognised by their beginning, and by their order if they have the same
+   * one, as trials with clocks of their own do.
+   */
   private static boolean dividesOtherwise(Session learned, Session session) {
     Map<String, String> folds = folds(learned);
     return folds(session).entrySet().stream()
@@ -284,12 +287,13 @@ final class RecordingValidator {
   private static Map<String, String> folds(Session session) {
     AttributeTable trials = session.trials();
     Map<String, String> folds = new HashMap<>();
-    if (trials.has(FOLD) && trials.has(TrialEvents.START)) {
-      for (int trial = 0; trial < trials.rows(); trial++) {
-        String fold = trials.text(FOLD, trial);
-        if (!fold.isEmpty()) {
-          folds.put(trials.text(TrialEvents.START, trial), fold);
-        }
+    Map<String, Integer> occurrences = new HashMap<>();
+    for (int trial = 0; trial < trials.rows(); trial++) {
+      String start = trials.textOr(TrialEvents.START, trial, "");
+      int occurrence = occurrences.merge(start, 1, Integer::sum);
+      String fold = trials.textOr(FOLD, trial, "");
+      if (!fold.isEmpty()) {
+        folds.put(start + " #" + occurrence, fold);
       }
     }
     return folds;

@@ -7,6 +7,7 @@ import io.entrain.job.RecordingValidator.Alignment;
 import io.entrain.job.RecordingValidator.Content;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -65,11 +66,12 @@ class RecordingValidatorTest {
     assertThat(RecordingValidator.difference(NETWORK, spikes, false)).isEmpty();
   }
 
-  /** A trial begins after 1 s and is in this fold. */
-  private static Session session(String digest, int fold) {
-    AttributeTable trial = AttributeTable.ofRows(1).with("start_time", new double[] {1}).with("fold", new double[] {fold});
+  /** All trials begin after 1 s, and are in these folds. */
+  private static Session session(String digest, double... folds) {
+    AttributeTable trials =
+        AttributeTable.ofRows(folds.length).with("start_time", Arrays.stream(folds).map(_ -> 1).toArray()).with("fold", folds);
     String provenance = "{\"files\": [{\"file\": \"params.py\", \"sha256\": \"0\"}, {\"file\": \"a\", \"sha256\": \"" + digest + "\"}]}";
-    return new Session(AttributeTable.ofRows(1), trial, List.of(""), new Timing(0, 0.02, 10), provenance);
+    return new Session(AttributeTable.ofRows(1), trials, List.of(""), new Timing(0, 0.02, 10), provenance);
   }
 
   @Test
@@ -85,5 +87,12 @@ class RecordingValidatorTest {
     assertThat(RecordingValidator.otherSession(List.of(session("1", 2)), session("1", 1), 1)).get().asString()
         .startsWith("its trials are divided into other folds");
     assertThat(RecordingValidator.otherSession(List.of(session("1", 2)), session("1", 1), 0)).isEmpty();
+  }
+
+  @Test
+  void shouldCompareTheFoldsOfTrialsThatHaveTheSameBeginning() {
+    List<Session> interleaved = List.of(session("1", 1, 2, 1, 2));
+    assertThat(RecordingValidator.otherSession(interleaved, session("1", 1, 1, 2, 2), 1)).isPresent();
+    assertThat(RecordingValidator.otherSession(interleaved, session("1", Double.NaN, 2, 1, 2), 1)).isEmpty();
   }
 }
