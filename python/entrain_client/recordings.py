@@ -178,6 +178,8 @@ def convert(
     window: Union[str, Sequence[Time], None] = None,
     by: Union[str, Sequence[str], None] = None,
     folds: Optional[int] = None,
+    contiguous: bool = False,
+    fold_column: Optional[str] = None,
     keep_units: Optional[str] = None,
     keep_trials: Optional[str] = None,
     stimulations: Union[str, "os.PathLike[str]", None] = None,
@@ -196,7 +198,8 @@ def convert(
     DataFrame or a mapping of columns, such as ``area``, with a row for each unit.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
-    condition. ``folds``: number of folds for cross-validation. ``keep_units``, ``keep_trials``: filter expressions such as
+    condition. ``folds``: number of interleaved folds for cross-validation; with ``contiguous``, each is a block of consecutive trials.
+    ``fold_column``: a column with your own folds, in place of ``folds``. ``keep_units``, ``keep_trials``: filter expressions such as
     ``"quality == 'good' and rate > 1"``. ``stimulations``: a CSV file that describes optogenetic trials. ``bin``: width of the bins of the
     PSTHs. ``smooth``: standard deviation of their Gaussian kernel, or a text such as ``"box:50ms"``. ``clock_offset``: what is added to
     spike times. Times are seconds, or texts with a unit. Other options are those of :func:`inspect` and ``entrain convert``.
@@ -207,7 +210,8 @@ def convert(
     with tempfile.TemporaryDirectory() as folder:
         given: Dict[str, object] = {
             "trials": None if trials is None else trials_file(trials, Path(folder)), "align": align, "window": arguments.window(window),
-            "by": by, "folds": folds, "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
+            "by": by, "folds": folds, "contiguous": contiguous, "fold_column": fold_column,
+            "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
             "clock_offset": arguments.time(clock_offset), "keep_units": keep_units, "keep_trials": keep_trials,
             "stimulations": stimulations, "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
         }  # fmt: skip

@@ -53,6 +53,13 @@ class RecordingsTest(unittest.TestCase):
         dropped = [(each.kind, each.message) for each in recording.warnings if "dropped" in each.message]
         self.assertEqual(dropped, [("recording", "1 of 11 units dropped, no spikes in the trials: 110")])
 
+    def test_makes_contiguous_folds(self) -> None:
+        self.assertEqual(self.convert(session(), by="side", folds=2, contiguous=True).trials.fold.tolist(), [1] * 10 + [2] * 10)
+
+    def test_takes_folds_from_a_column(self) -> None:
+        with self.assertWarnsRegex(entrain.EntrainWarning, "fold 1 is 'left' .10 trials., fold 2 is 'right'"):
+            self.assertEqual(self.convert(session(), fold_column="side").trials.fold.tolist(), [1, 2] * 10)
+
     def test_takes_lists_names_and_objects_with_times(self) -> None:
         spikes = list(session().values())
         expected = self.convert(spikes).rates_hz

@@ -1,5 +1,6 @@
 package io.entrain;
 
+import io.entrain.conversion.FoldRule;
 import io.entrain.job.ConvertJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.ReadingHints;
@@ -21,6 +22,8 @@ public final class ConvertOptions {
   private @Nullable String keepUnits;
   private @Nullable Path stimulations;
   private int folds = 1;
+  private boolean contiguous;
+  private @Nullable String foldColumn;
   private double bin = ConvertJob.DEFAULT_BIN_MS / 1000.0;
   private String smooth = ConvertJob.DEFAULT_SMOOTHING;
   private @Nullable String timeUnit;
@@ -91,9 +94,21 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** Divides the trials of each task into this number of folds for cross-validation. */
+  /** Divides the trials of each task into this number of interleaved folds for cross-validation. */
   public ConvertOptions folds(int number) {
     folds = number;
+    return this;
+  }
+
+  /** Makes each of the {@link #folds} a contiguous block of the trials of each task. */
+  public ConvertOptions contiguous() {
+    contiguous = true;
+    return this;
+  }
+
+  /** Takes the folds from a column of the trials, in place of {@link #folds}. Its sorted values become the folds 1, 2 and so on. */
+  public ConvertOptions foldColumn(String column) {
+    foldColumn = column;
     return this;
   }
 
@@ -188,7 +203,9 @@ public final class ConvertOptions {
 
   ConvertJob.Request request(Path source, Path target) {
     return new ConvertJob.Request(
-        source, target, hints(), trials, align, window, by, keepTrials, keepUnits, stimulations, folds, bin, smooth);
+        source, target, hints(), trials, align, window, by, keepTrials, keepUnits, stimulations,
+        new FoldRule(folds, contiguous, foldColumn),
+        bin, smooth);
   }
 
   JobContext context() {

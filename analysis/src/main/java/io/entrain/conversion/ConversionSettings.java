@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param units condition on the units to keep, such as {@code quality == "good" && rate > 1}; empty: all that fire
  * @param trials condition on the trials to keep; empty: all
  * @param conditions columns of the trials; trials with the same values are averaged to one task. Empty: all trials are one task
- * @param folds number of parts for cross-validation; 1: none
+ * @param folds how the trials are divided for cross-validation
  * @param stimulations trials in which some neurons were stimulated; they become tasks of their own
  * @param keepSilence whether long silences are real; otherwise they count as time in which units were not observed
  */
@@ -25,7 +25,7 @@ public record ConversionSettings(
     Optional<String> units,
     Optional<String> trials,
     List<String> conditions,
-    int folds,
+    FoldRule folds,
     List<StimulatedTrials> stimulations,
     boolean keepSilence) {
   public ConversionSettings {
@@ -33,7 +33,7 @@ public record ConversionSettings(
     stimulations = List.copyOf(stimulations);
   }
 
-  /** Settings for a recording without stimulated neurons. */
+  /** Settings for a recording without stimulated neurons, with this number of interleaved folds. */
   public ConversionSettings(
       String alignment,
       Optional<Window> window,
@@ -43,7 +43,7 @@ public record ConversionSettings(
       Optional<String> trials,
       List<String> conditions,
       int folds) {
-    this(alignment, window, binWidthS, smoothing, units, trials, conditions, folds, List.of(), false);
+    this(alignment, window, binWidthS, smoothing, units, trials, conditions, FoldRule.interleaved(folds), List.of(), false);
   }
 
   /** A time window, s from the event. */

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 final class Converter {
   /** Column with the mean rate of a unit in the windows of all trials, Hz. */
   private static final String RATE = "rate";
+  private static final String FOLD = "fold";
 
   private final Recording recording;
   private final ConversionSettings settings;
@@ -40,6 +41,8 @@ final class Converter {
   private final TrialPlan plan;
   private final Timing timing;
   private final int reach;
+  /** Number of trials, [fold][task]. */
+  private final int[][] trialsOfFold;
 
   private Converter(Recording recording, ConversionSettings settings) {
     this.recording = recording;
@@ -49,6 +52,7 @@ final class Converter {
     this.plan = observation.emptyTrials().isEmpty() ? all : TrialPlan.of(recording, settings, observation.emptyTrials());
     this.timing = new Timing(plan.window().fromS(), settings.binWidthS(), plan.rows());
     this.reach = settings.smoothing().reach(settings.binWidthS());
+    this.trialsOfFold = IntStream.range(0, plan.folds()).mapToObj(plan::trialsOfFold).toArray(int[][]::new);
   }
 
   /**
@@ -97,7 +101,7 @@ final class Converter {
       if (!(rates[unit].meanHz > 0)) {
         choice.drop(unit, "no spikes in the trials");
       } else if (!rates[unit].isComplete()) {
-        choice.drop(unit, "not observed in a part of the window" + (settings.folds() > 1 ? " of a fold" : ""));
+        choice.drop(unit, "not observed in a part of the window" + (plan.folds() > 1 ? " of a fold" : ""));
       }
     }
     if (settings.units().isPresent()) {
@@ -105,10 +109,10 @@ final class Converter {
     }
     int[] kept = choice.kept();
     if (kept.length == 0) {
-      throw new ConfigException("no unit is left: " + choice.dropped().keySet() + observedWindow(rates));
+      throw new ConfigException("no unit is left: " + choice.dropped().keySet() + observedWindow(rates) + foldAdvice(rates));
     }
     List<Fold> folds = new ArrayList<>();
-    for (int fold = 0; settings.folds() > 1 && fold < settings.folds(); fold++) {
+    for (int fold = 0; plan.folds() > 1 && fold < plan.folds(); fold++) {
       int part = fold;
       folds.add(new Fold(tables(rates, kept, each -> each != part), tables(rates, kept, each -> each == part)));
     }
@@ -121,6 +125,7 @@ final class Converter {
             stimulations(table.select(kept)), provenance);
     int[] trials = IntStream.range(0, plan.tasks().size()).map(plan::trials).toArray();
     List<String> notes = new ArrayList<>(plan.notes());
+    notes.addAll(foldNotes());
     notes.addAll(observation.notes());
     windows.flatMap(this::silence).ifPresent(notes::add);
     if (recording instanceof SpikeRecording spikes && !settings.keepSilence()) {
@@ -135,6 +140,18 @@ final class Converter {
     return new Conversion(result, table, choice, plan.choice(), trials, notes);
   }
 
+  private List<String> foldNotes() {
+    AttributeTable table = recording.trials().table();
+    String column = settings.folds().column();
+    List<String> notes = new ArrayList<>(column == null ? List.of() : new FoldColumn(table, column).notes(plan));
+    if (table.has(FOLD) && !FOLD.equalsIgnoreCase(column)) {
+      notes.add(
+          "the column fold of the trials is not used for cross-validation" + (plan.folds() > 1 ? ", and the new folds replace it" : "")
+              + "; --fold-column fold uses it");
+    }
+    return notes;
+  }
+
   /** Names the longest window in which some unit was observed; an empty text if that is all of the present one, or none of it. */
   private String observedWindow(UnitRates[] rates) {
     int[] rows = Arrays.stream(rates).map(unit -> longestRun(unit::hasData)).max(Comparator.comparingInt(run -> run[1] - run[0]))
@@ -144,6 +161,15 @@ final class Converter {
         ? ""
         : "; nothing was recorded in the rest of it, so choose --window " + time.apply(rows[0]) + ":" + time.apply(rows[1])
             + ", or --keep-silence if the silence there is real";
+  }
+
+  /** Units of pooled sessions are missing from whole folds, unless these are interleaved. */
+  private String foldAdvice(UnitRates[] rates) {
+    FoldRule rule = settings.folds();
+    return (rule.contiguous() || rule.column() != null) && Arrays.stream(rates).noneMatch(UnitRates::isComplete)
+        ? "; a unit must have been observed in each fold, so use interleaved folds in place of "
+            + (rule.contiguous() ? "--contiguous" : "--fold-column " + rule.column())
+        : "";
   }
 
   /** The first row of the longest run of rows that pass a test, and the row after its last one. */
@@ -257,9 +283,9 @@ final class Converter {
   private AttributeTable trials() {
     double[] task = Arrays.stream(plan.task()).mapToDouble(each -> each < 0 ? Double.NaN : each + 1).toArray();
     AttributeTable table = recording.trials().table().with(ConvertedRecording.TASK, task);
-    if (settings.folds() > 1) {
+    if (plan.folds() > 1) {
       table = table.with(
-          "fold", IntStream.range(0, task.length).mapToDouble(i -> Double.isNaN(task[i]) ? Double.NaN : plan.fold()[i] + 1).toArray());
+          FOLD, IntStream.range(0, task.length).mapToDouble(i -> Double.isNaN(task[i]) ? Double.NaN : plan.fold()[i] + 1).toArray());
     }
     return table;
   }
@@ -296,8 +322,8 @@ final class Converter {
 
     private UnitRates(int unit, int[][][] trialsOfLast) {
       int bins = plan.rows() + 2 * reach;
-      spikes = new float[plan.tasks().size()][settings.folds()][bins];
-      int[][][] measured = new int[plan.tasks().size()][settings.folds()][bins];
+      spikes = new float[plan.tasks().size()][plan.folds()][bins];
+      int[][][] measured = new int[plan.tasks().size()][plan.folds()][bins];
       double total = 0;
       int binsWithData = 0;
       int used = 0;
@@ -321,9 +347,10 @@ final class Converter {
       return IntStream.range(0, plan.rows()).allMatch(this::hasData);
     }
 
-    /** Whether a row has data in each fold of each task. */
+    /** Whether a row has data in each fold of each task, unless the fold has no trials of that task. */
     private boolean hasData(int row) {
-      return Arrays.stream(trials).flatMap(Arrays::stream).allMatch(fold -> fold[reach + row] > 0);
+      return IntStream.range(0, trials.length).allMatch(
+          task -> IntStream.range(0, plan.folds()).allMatch(fold -> trialsOfFold[fold][task] == 0 || trials[task][fold][reach + row] > 0));
     }
 
     private static void add(double[] counts, float[] sums, int[] trials) {
@@ -335,13 +362,13 @@ final class Converter {
       }
     }
 
-    /** The mean rate in a part of the trials, smoothed, Hz. */
+    /** The mean rate in a part of the trials, smoothed, Hz; NaN if it has no trials of the task. */
     private double[] rates(int task, Folds folds) {
       double[] mean = new double[plan.rows() + 2 * reach];
       for (int bin = 0; bin < mean.length; bin++) {
         double sum = 0;
         int count = 0;
-        for (int fold = 0; fold < settings.folds(); fold++) {
+        for (int fold = 0; fold < plan.folds(); fold++) {
           if (folds.contain(fold)) {
             sum += spikes[task][fold][bin];
             count += trials[task][fold][bin];

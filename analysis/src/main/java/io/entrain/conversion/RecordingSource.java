@@ -1,8 +1,11 @@
 package io.entrain.conversion;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.IoFailures;
@@ -122,7 +125,7 @@ public record RecordingSource(
         .put("keep_units", settings.units().orElse(""))
         .put("keep_trials", settings.trials().orElse(""))
         .put("by", String.join(",", settings.conditions()))
-        .put("folds", settings.folds());
+        .set("folds", folds(settings.folds()));
     if (settings.keepSilence()) {
       json.withObject("/settings").put("keep_silence", true);
     }
@@ -131,6 +134,17 @@ public record RecordingSource(
         each -> stimulations.addObject().put("name", each.name()).put("trials", each.trials()).put("units", each.units())
             .put("from", each.from()).put("to", each.to()));
     return json.toPrettyString();
+  }
+
+  /**
+   * The number of interleaved folds, or a text for other ones. All rules share one setting, because a setting that only one of two files
+   * has does not tell them apart.
+   */
+  private static JsonNode folds(FoldRule rule) {
+    if (rule.column() != null) {
+      return TextNode.valueOf("column " + rule.column());
+    }
+    return rule.contiguous() ? TextNode.valueOf(rule.count() + " contiguous") : IntNode.valueOf(rule.count());
   }
 
   /**

@@ -7,10 +7,12 @@ import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.regex.Pattern;
  * @param zeroS time of the event that each trial is aligned to, s
  * @param task task of each trial, counted from 0; -1 if it is not used
  * @param fold part of the trials of a task for cross-validation, counted from 0
+ * @param folds number of folds; 1: none
  * @param rows number of bins in the window
  * @param stimulated the last tasks, in which neurons were stimulated
  * @param notes what the user should know about the windows
@@ -34,6 +37,7 @@ record TrialPlan(
     double[] zeroS,
     int[] task,
     int[] fold,
+    int folds,
     List<String> tasks,
     List<StimulatedTask> stimulated,
     List<String> notes) {
@@ -73,7 +77,7 @@ record TrialPlan(
     empty.stream().forEach(trial -> choice.drop(trial, "no unit fires, as in a gap of the recording (--keep-silence keeps them)"));
     notes.addAll(times(recording, zeroS, choice, settings.alignment(), window).notes());
     StimulatedGroups stimulations = new StimulatedGroups(recording.trials(), zeroS, settings.stimulations());
-    return group(table, choice, settings, window, rows, zeroS, stimulations, notes);
+    return group(recording, choice, settings, window, rows, zeroS, stimulations, notes);
   }
 
   /**
@@ -159,7 +163,7 @@ record TrialPlan(
   }
 
   private static TrialPlan group(
-      AttributeTable table,
+      Recording recording,
       Choice choice,
       ConversionSettings settings,
       Window window,
@@ -167,6 +171,7 @@ record TrialPlan(
       double[] zeroS,
       StimulatedGroups stimulations,
       List<String> notes) {
+    AttributeTable table = recording.trials().table();
     for (String condition : settings.conditions()) {
       requireColumn(table, "--by", condition);
       for (int trial = 0; trial < table.rows(); trial++) {
@@ -175,6 +180,8 @@ record TrialPlan(
         }
       }
     }
+    Optional<FoldColumn> column = Optional.ofNullable(settings.folds().column()).map(name -> new FoldColumn(table, name));
+    column.ifPresent(given -> dropWithoutFold(given, choice));
     stimulations.dropUnknown(choice);
     TreeMap<Group, List<Integer>> groups = new TreeMap<>(TrialPlan::compare);
     for (int trial : choice.kept()) {
@@ -184,16 +191,23 @@ record TrialPlan(
     if (groups.isEmpty()) {
       throw new ConfigException("no trial is left: " + reasons(choice));
     }
-    dropRare(groups, settings, choice);
+    column.ifPresentOrElse(given -> dropInOneFold(groups, settings, choice, given), () -> dropRare(groups, settings, choice));
     dropWithoutUndisturbed(groups, settings, choice);
     int[] task = new int[table.rows()];
     int[] fold = new int[table.rows()];
     Arrays.fill(task, -1);
     List<String> tasks = new ArrayList<>();
-    groups.forEach((group, trials) -> {
+    List<String> foldValues = column.map(given -> given.folds(choice.kept())).orElse(List.of());
+    int folds = column.isPresent() ? foldValues.size() : settings.folds().count();
+    boolean contiguous = settings.folds().contiguous();
+    boolean byTime = contiguous && (recording instanceof SpikeRecording || recording.hasOneClock());
+    groups.forEach((group, rowsOfTask) -> {
+      List<Integer> trials = byTime ? rowsOfTask.stream().sorted(Comparator.comparingDouble(trial -> zeroS[trial])).toList() : rowsOfTask;
       for (int i = 0; i < trials.size(); i++) {
-        task[trials.get(i)] = tasks.size();
-        fold[trials.get(i)] = i % settings.folds();
+        int trial = trials.get(i);
+        task[trial] = tasks.size();
+        fold[trial] = column.map(given -> foldValues.indexOf(given.value(trial)))
+            .orElse(contiguous ? (int) ((long) i * folds / trials.size()) : i % folds);
       }
       tasks.add(group.name(settings));
     });
@@ -203,7 +217,7 @@ record TrialPlan(
       int undisturbed = ordered.indexOf(group.undisturbed());
       return stimulations.task(group.stimulation(), ordered.indexOf(group), undisturbed, entry.getValue(), window);
     }).toList();
-    return new TrialPlan(choice, window, rows, zeroS, task, fold, tasks, stimulated, notes);
+    return new TrialPlan(choice, window, rows, zeroS, task, fold, folds, tasks, stimulated, notes);
   }
 
   /**
@@ -244,7 +258,7 @@ record TrialPlan(
 
   /** Drops the trials of tasks that cannot have one in each fold. */
   private static void dropRare(Map<Group, List<Integer>> groups, ConversionSettings settings, Choice choice) {
-    int folds = settings.folds();
+    int folds = settings.folds().count();
     int most = groups.values().stream().mapToInt(List::size).max().orElse(0);
     if (most < folds) {
       throw new ConfigException("--folds " + folds + ": no task has more than " + most + (most == 1 ? " trial" : " trials"));
@@ -257,6 +271,34 @@ record TrialPlan(
       }
       return rare;
     });
+  }
+
+  private static void dropWithoutFold(FoldColumn column, Choice choice) {
+    requireColumn(column.table(), "--fold-column", column.name());
+    for (int trial : choice.kept()) {
+      if (column.value(trial).isEmpty() || MISSING.matcher(column.value(trial)).matches()) {
+        choice.drop(trial, "no " + column.name());
+      }
+    }
+  }
+
+  /** Drops the trials of tasks that lie wholly in one fold, because nothing is left to learn if that fold is held out. */
+  private static void dropInOneFold(Map<Group, List<Integer>> groups, ConversionSettings settings, Choice choice, FoldColumn column) {
+    List<String> all = column.folds(choice.kept());
+    groups.entrySet().removeIf(group -> {
+      List<String> values = column.values(group.getValue().stream().mapToInt(Integer::intValue));
+      if (values.size() == 1) {
+        String reason = "%s occurs only where %s is %s, and cannot be learned without that fold"
+            .formatted(group.getKey().name(settings), column.name(), SafeText.quoted(values.getFirst()));
+        group.getValue().forEach(trial -> choice.drop(trial, reason));
+      }
+      return values.size() == 1;
+    });
+    if (groups.isEmpty()) {
+      throw new ConfigException(
+          "--fold-column %s: a condition must occur in at least two folds, but each lies wholly in one of the %d; choose another column"
+              .formatted(column.name(), all.size()) + ", or another --by");
+    }
   }
 
   private static String reasons(Choice choice) {
@@ -291,5 +333,12 @@ record TrialPlan(
   /** Number of trials of a task. */
   int trials(int index) {
     return (int) Arrays.stream(task).filter(each -> each == index).count();
+  }
+
+  /** Number of trials of each task in a fold. */
+  int[] trialsOfFold(int index) {
+    int[] counts = new int[tasks.size()];
+    Arrays.stream(choice.kept()).filter(trial -> fold[trial] == index).forEach(trial -> counts[task[trial]]++);
+    return counts;
   }
 }

@@ -49,8 +49,8 @@ class StimulatedTrialsTest {
 
   private static ConvertedRecording convert(List<String> by, StimulatedTrials... stimulations) {
     ConversionSettings settings = new ConversionSettings(
-        Trials.START, Optional.of(new Window(0.1, 0.9)), 0.1, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), by, 1,
-        List.of(stimulations), false);
+        Trials.START, Optional.of(new Window(0.1, 0.9)), 0.1, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), by,
+        FoldRule.interleaved(1), List.of(stimulations), false);
     return Converter.convert(recording(), settings, "{}", ProgressListener.NONE).result();
   }
 

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.conversion.FoldRule;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.conversion.StimulatedTrials;
@@ -41,7 +42,7 @@ public final class ConvertJob {
    * @param keepTrials a condition on the trials to use; null: all
    * @param keepUnits a condition on the units to use; null: all that fire
    * @param stimulations a CSV file that says in which trials which units were stimulated; null: none
-   * @param folds number of folds for cross-validation; 1: none
+   * @param folds how the trials are divided for cross-validation
    * @param bin time between two rates, s
    * @param smooth the kernel: {@code gauss:SD} or only the SD, {@code box:WIDTH}, {@code exp:TAU} or {@code none}
    */
@@ -56,12 +57,11 @@ public final class ConvertJob {
       @Nullable String keepTrials,
       @Nullable String keepUnits,
       @Nullable Path stimulations,
-      int folds,
+      FoldRule folds,
       double bin,
       String smooth) {
     public Request {
       by = List.copyOf(by);
-      ConfigException.requireAtLeast(1, "folds", folds);
       ReadingHints.requirePositive("`bin`", bin);
     }
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.FoldRule;
 import io.entrain.export.ExportFormat;
 import io.entrain.files.Json;
 import io.entrain.fit.FitSpec;
@@ -39,7 +40,9 @@ class RequestsTest {
         new TrainOptions.Patience(4, 2, 0.01));
     return Stream.of(
         new InspectJob.Request(FILE, HINTS),
-        new ConvertJob.Request(FILE, null, HINTS, "trials.csv", "cue", "-1s:2s", List.of("side"), null, "rate > 1", FILE, 5, 0.02, "none"),
+        new ConvertJob.Request(
+            FILE, null, HINTS, "trials.csv", "cue", "-1s:2s", List.of("side"), null, "rate > 1", FILE, FoldRule.interleaved(5), 0.02,
+            "none"),
         new InitJob.Request(DIRECTORY, InitSources.ofRates(FILE, 2, "type == \"exc\""), SETTINGS, Inputs.CUES, 0.02),
         new TrainJob.Request(DIRECTORY, training, false),
         new TestJob.Request(

@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.conversion.FoldRule;
 import io.entrain.job.ConvertJob;
 import io.entrain.job.ReadingHints;
 import java.nio.file.Path;
@@ -98,8 +99,19 @@ final class ConvertCommand extends BaseCommand {
         paramLabel = "F",
         converter = OptionConverters.Positive.class,
         defaultValue = "1",
-        description = "Divide the trials of each condition into F folds for cross-validation; 'entrain fit' holds one out.")
+        description = "Divide the trials of each condition into F interleaved folds for cross-validation; 'entrain fit' holds one out.")
     private int folds = 1;
+
+    @Option(
+        names = "--contiguous",
+        description = "With --folds: make each fold a contiguous block of the trials of each condition, for recordings that drift.")
+    private boolean contiguous;
+
+    @Option(
+        names = "--fold-column",
+        paramLabel = "COLUMN",
+        description = "Column of the trials with your own folds, such as a session or a block. Its sorted values become folds 1, 2, ...")
+    private @Nullable String foldColumn;
   }
 
   /** Options for the computation of rates. */
@@ -127,7 +139,8 @@ final class ConvertCommand extends BaseCommand {
         reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence);
     ConvertJob.Request request = new ConvertJob.Request(
         source, dryRun ? null : target, hints, selection.trials, selection.alignment, selection.window, selection.conditions,
-        selection.keptTrials, selection.keptUnits, selection.stimulations, selection.folds, rates.bin, rates.smooth);
+        selection.keptTrials, selection.keptUnits, selection.stimulations,
+        new FoldRule(selection.folds, selection.contiguous, selection.foldColumn), rates.bin, rates.smooth);
     try (ConvertOutput console = new ConvertOutput(output.screen(out(), err()))) {
       console.print(source, ConvertJob.run(request, console.context(null)));
     }

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.conversion.FoldRule;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Trials;
 import java.util.Arrays;
@@ -112,9 +113,8 @@ record KnownRates(long[][] samples, int[][] gaps) {
 
   static ConversionSettings settings(String event, double toS, boolean keepSilence) {
     return new ConversionSettings(
-        event, Optional.of(new Window(0, toS)), 1.0 / BINS, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(), 1,
-        List.of(),
-        keepSilence);
+        event, Optional.of(new Window(0, toS)), 1.0 / BINS, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(),
+        FoldRule.interleaved(1), List.of(), keepSilence);
   }
 
   /** Options for trials whose times have this unit, and whose clock is ahead by this time, s. */
