@@ -103,9 +103,18 @@ final class LearnedRecording {
 
   /** Number of folds of a recording; 0 if it is not divided. */
   static int folds(Session session) {
-    return session.trials().has("fold")
+    return session.trials().has("fold") && !isUndivided(session)
         ? (int) Arrays.stream(session.trials().numbers("fold")).filter(Double::isFinite).max().orElse(0)
         : 0;
+  }
+
+  /** Whether a recording was converted without folds. A column {@code fold} is then the user's own. */
+  private static boolean isUndivided(Session session) {
+    try {
+      return new ObjectMapper().readTree(session.provenance()).at("/settings/folds").asInt() == 1;
+    } catch (JsonProcessingException _) {
+      return false; // written by another program
+    }
   }
 
   /**

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 public final class OptionNames {
   /** Other words between backticks are users' text. */
   public static final Set<String> ALL = Set.of(
-      "align", "axes", "bin", "by", "clock_offset", "dataset", "event_time_unit", "events", "excitatory", "feedforward_rates",
-      "first_number", "fold", "folds", "from", "gpu",
+      "align", "axes", "bin", "by", "clock_offset", "contiguous", "dataset", "event_time_unit", "events", "excitatory", "feedforward_rates",
+      "first_number", "fold", "fold_column", "folds", "from", "gpu",
       "hold_out_neurons", "inputs", "itasks", "keep_external_input", "keep_silence", "keep_trials", "keep_units", "lower_targets",
       "mean_rate", "neuron_map",
       "no_couplings",

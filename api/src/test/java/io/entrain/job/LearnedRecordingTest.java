@@ -35,6 +35,15 @@ class LearnedRecordingTest {
   }
 
   @ParameterizedTest
+  @CsvSource(quoteCharacter = '`', value = {"1, 0", "2, 2", "\"column block\", 2"})
+  void shouldTakeAColumnForFoldsOnlyIfTheRecordingWasDivided(String setting, int folds) {
+    AttributeTable trials = AttributeTable.ofRows(2).with("fold", new double[] {1, 2});
+    ConvertedRecording.Session session = new ConvertedRecording.Session(
+        trials, trials, List.of("task"), new ConvertedRecording.Timing(0, 0.02, 10), "{\"settings\": {\"folds\": " + setting + "}}");
+    assertThat(LearnedRecording.folds(session)).isEqualTo(folds);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       quoteCharacter = '"', value = {
         "ab, 'folds': 5, true", "cd, 'folds': 5, false", "ab, 'folds': 4, false", "ab, 'smooth': 'none', true", "ab, 'new': 1, true"

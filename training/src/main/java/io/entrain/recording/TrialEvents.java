@@ -77,6 +77,9 @@ public final class TrialEvents {
   private final Optional<Set<String>> chosen;
   private final Set<String> conditions;
 
+  /** The setting of the folds, which may name a column. */
+  private final String folds;
+
   private TrialEvents(Path file, Session session) {
     this.session = session;
     task = session.trials().has(ConvertedRecording.TASK) ? session.trials().numbers(ConvertedRecording.TASK) : new double[0];
@@ -86,6 +89,7 @@ public final class TrialEvents {
     smoothing = settings.has(SMOOTHING) ? SmoothingKernel.parse(settings.text(SMOOTHING)) : SmoothingKernel.NONE;
     chosen = settings.has(CHOSEN) ? Optional.of(Set.of(settings.text(CHOSEN).split("\n"))) : Optional.empty();
     conditions = settings.has(CONDITIONS) ? Set.of(settings.text(CONDITIONS).split(",")) : Set.of();
+    folds = settings.node().path("folds").asText();
   }
 
   /**
@@ -148,6 +152,7 @@ public final class TrialEvents {
         ? Stream.empty()
         : trials.columns().stream()
             .filter(column -> !NO_EVENTS.contains(column) && (!column.equals(START) || column.equals(alignment)))
+            .filter(column -> !folds.equals("column " + column))
             .map(this::event)
             .filter(event -> event.timesMs().length > 0);
   }

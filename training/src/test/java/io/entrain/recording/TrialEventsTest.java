@@ -41,6 +41,13 @@ class TrialEventsTest {
   }
 
   @Test
+  void shouldNotTakeTheColumnWithTheFoldsForAnEvent() {
+    String provenance = "{\"settings\": {\"align\": \"tone_time\", \"folds\": \"column go_cue_times\"}}";
+    Session session = new Session(AttributeTable.ofRows(1), TRIALS, List.of("left", "right"), new Timing(-0.5, 0.02, 200), provenance);
+    assertThat(TrialEvents.describe(Path.of("session.h5"), session).events()).containsOnlyKeys("tone", "Song onset");
+  }
+
+  @Test
   void shouldStateTimesFromTheBeginningOfTheTargets() {
     RecordedTrials trials = describe("tone_time");
     assertThat(trials.startMs()).isEqualTo(-500);
