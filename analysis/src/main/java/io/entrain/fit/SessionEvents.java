@@ -129,6 +129,6 @@ record SessionEvents(List<Event> events, List<String> conditions, Optional<Strin
 
   /** Time from the event that trials are aligned to. */
   private static String seconds(Session session, double timeMs) {
-    return Math.rint(timeMs + 1000 * session.timing().startS()) / 1000 + " s";
+    return Math.rint(timeMs + 1000 * session.timing().startS()) / 1000 + 0.0 + " s"; // the sum turns -0.0 into 0.0
   }
 }
