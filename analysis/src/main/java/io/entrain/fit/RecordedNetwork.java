@@ -45,7 +45,7 @@ public final class RecordedNetwork {
     NONE;
 
     /** The kind of inputs with this name. */
-    @JsonCreator
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Inputs parse(String name) {
       return ValueText.choice("inputs", name, values());
     }

@@ -33,6 +33,6 @@ class EntrainCommandTest {
             .filter(
                 name -> Set.of("shell", "compare").contains(name) || commands.get(name).getCommandSpec().findOption("--threads") != null)
             .toList();
-    assertThat(listed.group(1).split("[ |]+")).containsExactlyInAnyOrderElementsOf(simulating);
+    assertThat(listed.group(1).split("[\\s|\\\\]+")).containsExactlyInAnyOrderElementsOf(simulating);
   }
 }
