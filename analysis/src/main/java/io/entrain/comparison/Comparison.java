@@ -11,12 +11,12 @@ import java.util.stream.IntStream;
 
 /**
  * A network compared with a recording of the same neurons and tasks. The arrays have one value per neuron, averaged over tasks; NaN if it
- * is not defined.
+ * is not defined. The statistics are those of all trials; the scores are those in the held-out trials, if there are any.
  *
  * @param correlation correlation of the mean response of the network over its trials with that of the recording
  * @param ceiling the highest correlation that can be expected, because the recorded mean response contains noise
  * @param bitsPerSpike how much better the network predicts the recorded spikes than the mean rate of the neuron does, in bits per spike
- * @param variances what the network explains of the recorded response; in the held-out trials, if there are any
+ * @param variances what the network explains of the recorded response
  * @param spread standard deviation, over the folds that the network was fitted to, of the share that it explains; NaN if there are few
  */
 public record Comparison(
@@ -38,8 +38,9 @@ public record Comparison(
   public static Comparison of(
       SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Optional<? extends Baseline> mean) {
     Responses responses = Responses.of(model, recorded, binMs);
-    BinnedSpikes ofModel = responses.model();
-    BinnedSpikes ofRecording = responses.recorded();
+    Responses scored = heldOutFold == 0 ? responses : responses.with(recorded.ofFold(heldOutFold), binMs);
+    BinnedSpikes ofModel = scored.model();
+    BinnedSpikes ofRecording = scored.recorded();
     List<SpikeStatistics> statistics = Parallel.map(List.of(model, recorded), SpikeStatistics::of);
     return new Comparison(
         statistics.getFirst(),
@@ -48,7 +49,7 @@ public record Comparison(
         ofNeurons(
             responses, series -> Math.sqrt(Math.clamp(ofRecording.signalVariance(series) / ofRecording.variance(series), 0, 1))),
         ofNeurons(responses, series -> recorded.binned() ? Double.NaN : bitsPerSpike(ofModel, ofRecording, series)),
-        NeuronVariances.of(heldOutFold == 0 ? responses : responses.with(recorded.ofFold(heldOutFold), binMs), mean),
+        NeuronVariances.of(scored, mean),
         VarianceShare.spread(responses, recorded, binMs, heldOutFold));
   }
 

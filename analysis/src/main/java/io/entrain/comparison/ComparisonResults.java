@@ -32,4 +32,9 @@ public record ComparisonResults(
   public VarianceShare score() {
     return shares.reversed().stream().filter(share -> share.neurons().equals(NeuronRole.TRAINED)).findFirst().orElse(shares.getLast());
   }
+
+  /** The recorded trials in which single neurons are scored: {@code held out}, {@code all}, or {@code fold 2} and so on. */
+  public String scoredTrials() {
+    return shares.getLast().trials();
+  }
 }

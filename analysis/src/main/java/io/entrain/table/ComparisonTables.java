@@ -58,7 +58,7 @@ public final class ComparisonTables {
     CsvTable table =
         new CsvTable(
             "neuron", "model_hz", "recorded_hz", "model_cv", "recorded_cv", "model_fano", "recorded_fano", "correlation", "ceiling",
-            "bits_per_spike", "explained", "excitation", "inhibition", "id", "area", "psth_explained");
+            "bits_per_spike", "explained", "excitation", "inhibition", "id", "area", "psth_explained", "scored_trials");
     SpikeStatistics model = comparison.model();
     SpikeStatistics recorded = comparison.recorded();
     double[] byMean = comparison.variances().sharesOfMean();
@@ -67,7 +67,8 @@ public final class ComparisonTables {
           neuron + 1, model.ratesHz()[neuron], recorded.ratesHz()[neuron], model.intervalCv()[neuron], recorded.intervalCv()[neuron],
           model.fano()[neuron], recorded.fano()[neuron], comparison.correlation()[neuron], comparison.ceiling()[neuron],
           comparison.bitsPerSpike()[neuron], comparison.explained()[neuron], balance.excitation()[neuron], balance.inhibition()[neuron],
-          results.neurons().textOr(TestResults.ID, neuron, ""), results.neurons().textOr(TestResults.AREA, neuron, ""), byMean[neuron]);
+          results.neurons().textOr(TestResults.ID, neuron, ""), results.neurons().textOr(TestResults.AREA, neuron, ""), byMean[neuron],
+          results.scoredTrials());
     }
     return table;
   }

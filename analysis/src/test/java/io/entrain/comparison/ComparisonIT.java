@@ -201,6 +201,17 @@ class ComparisonIT {
   }
 
   @Test
+  void shouldScoreEachNeuronInHeldOutTrialsOnly() {
+    SpikeTrains model = poisson(1, 20, 0.8);
+    SpikeTrains recorded = poisson(2, 20, 0.8);
+    Comparison comparison = Comparison.of(model, recorded, BIN_MS, 2, Optional.empty());
+    Comparison heldOut = Comparison.of(model, recorded.ofFold(2), BIN_MS, 0, Optional.empty());
+    assertThat(comparison.correlation()).containsExactly(heldOut.correlation());
+    assertThat(comparison.ceiling()).containsExactly(heldOut.ceiling());
+    assertThat(comparison.bitsPerSpike()).containsExactly(heldOut.bitsPerSpike());
+  }
+
+  @Test
   void shouldDescribeAPoissonProcess() {
     SpikeStatistics statistics = SpikeStatistics.of(poisson(5, 100, 0));
     assertThat(Arrays.stream(statistics.ratesHz()).average().orElseThrow()).isCloseTo(0.65 * 1000 / BIN_MS, Offset.offset(0.1));

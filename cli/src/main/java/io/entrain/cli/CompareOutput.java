@@ -90,13 +90,14 @@ final class CompareOutput {
     add(table, "Fano factor", comparison, SpikeStatistics::fano);
     add(table, "correlation of counts", comparison, SpikeStatistics::countCorrelations);
     table.lines().forEach(screen::detail);
+    String scored = " (" + results.scoredTrials() + " trials)";
     double ceiling = median(comparison.ceiling());
     screen.detail(
         String.format(Locale.ROOT, "correlation of responses: median %.3f", median(comparison.correlation()))
-            + (Double.isNaN(ceiling) ? "" : String.format(Locale.ROOT, "; at most %.3f can be expected", ceiling)));
+            + (Double.isNaN(ceiling) ? "" : String.format(Locale.ROOT, "; at most %.3f can be expected", ceiling)) + scored);
     double bits = median(comparison.bitsPerSpike());
     if (!Double.isNaN(bits)) {
-      screen.detail(String.format(Locale.ROOT, "bits per spike: median %.3f", bits));
+      screen.detail(String.format(Locale.ROOT, "bits per spike: median %.3f", bits) + scored);
       if (bits < 0) {
         screen.detail(
             "Below 0: most neurons are predicted worse than by their mean rate. In the explained variance, strong responses count most.");

@@ -52,6 +52,7 @@ public final class ComparisonFigure {
     add(correlation, "network", comparison.correlation(), Theme.BLUE);
     CurvePlot bits = new CurvePlot();
     add(bits, "network", comparison.bitsPerSpike(), Theme.BLUE);
+    String scored = " (" + results.scoredTrials() + ")";
     List<PanelGrid.Panel> panels =
         List.of(
             new PanelGrid.Panel("firing rate (Hz)", null, both(comparison, SpikeStatistics::ratesHz)),
@@ -59,8 +60,8 @@ public final class ComparisonFigure {
                 title("CV of intervals", comparison.recorded().intervalCv()), null, both(comparison, SpikeStatistics::intervalCv)),
             new PanelGrid.Panel(title("Fano factor", comparison.recorded().fano()), null, both(comparison, SpikeStatistics::fano)),
             new PanelGrid.Panel("noise correlation", null, both(comparison, SpikeStatistics::countCorrelations)),
-            new PanelGrid.Panel("correlation of responses", null, correlation.finish(PERCENT, MAX_TICKS)),
-            new PanelGrid.Panel(title("bits per spike", comparison.bitsPerSpike()), null, bits.finish(PERCENT, MAX_TICKS)));
+            new PanelGrid.Panel("PSTH correlation" + scored, null, correlation.finish(PERCENT, MAX_TICKS)),
+            new PanelGrid.Panel(title("bits per spike" + scored, comparison.bitsPerSpike()), null, bits.finish(PERCENT, MAX_TICKS)));
     Legend legend =
         new Legend(
             List.of(
