@@ -63,7 +63,7 @@ public final class LearnedReader {
   /** Creates a network for one thread with the weights of a checkpoint. {@code experiment} must be complete. */
   public Restored restore(Experiment experiment, RestorePoint point) {
     LocalNetworkPart network = TestedNetwork.create(Backend.processors(), experiment.model());
-    int loop = untrained(point) ? 0 : TestedNetwork.load(directory.path(), experiment, point, network, warnings);
+    int loop = untrained(point) ? 0 : TestedNetwork.load(directory.path(), experiment, point, network, warnings).loop();
     return new Restored(loop, network);
   }
 

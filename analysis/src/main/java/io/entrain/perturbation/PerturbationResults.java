@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.checkpoint.WeightsId;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,7 +12,7 @@ import java.util.stream.IntStream;
  * @param perturbed the neurons that it acted on, and their mean rate without it; those of a control set have nearly the same
  * @param synapses number of synapses that were cut
  * @param trials number of pairs of trials of each task
- * @param checkpointLoop loop of the checkpoint that was tested; 0 for the untrained network
+ * @param weights the weights that were tested
  * @param bins the bins of all results over time
  * @param groups the effects that get a verdict
  */
@@ -21,11 +22,16 @@ public record PerturbationResults(
     int synapses,
     List<NeuronSet> controls,
     int trials,
-    int checkpointLoop,
+    WeightsId weights,
     String parametersDigest,
     TimeBins bins,
     List<TaskEffects> tasks,
     List<GroupEffect> groups) {
+  /** The loop of the checkpoint that was tested; 0 for the untrained network. */
+  public int checkpointLoop() {
+    return weights.loop();
+  }
+
   /** The rate of each neuron without the perturbation while it would last, on average over the tasks. */
   public double[] ratesHz() {
     return during((task, bin) -> task.ratesHz()[bin]);

@@ -1,6 +1,7 @@
 package io.entrain.perturbation;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
@@ -116,7 +117,7 @@ public final class PerturbationRunner {
     List<PlannedPerturbation> planned =
         choices.stream().map(choice -> PlannedPerturbation.of(choice, experiment, attributes, recorded, options.controls() > 0)).toList();
     LocalNetworkPart network = TestedNetwork.create(backend, experiment.model());
-    int loop = TestedNetwork.load(directory, complete, options.restorePoint(), network, progress::warn);
+    WeightsId weights = TestedNetwork.load(directory, complete, options.restorePoint(), network, progress::warn);
     int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
     total = trials * (2 * references(planned) + planned.size() * (1 + options.controls()));
     int parallel = Math.max(1, Math.min(backend.partitions(options.threads()), trials));
@@ -134,7 +135,7 @@ public final class PerturbationRunner {
         LocalNetworkPart without = cut.network(backend, network.learned().weights());
         return new Tested(cut.model(), without, new ParallelTrials(without, parallel));
       }).orElse(intact);
-      PerturbationResults tested = test(perturbation, reference, changed, attributes, loop);
+      PerturbationResults tested = test(perturbation, reference, changed, attributes, weights);
       PerturbationResultsFile.write(directory, tested);
       results.accept(tested);
     }
@@ -152,10 +153,10 @@ public final class PerturbationRunner {
   }
 
   private PerturbationResults test(
-      PlannedPerturbation perturbation, Reference reference, Tested network, AttributeTable attributes, int loop) {
+      PlannedPerturbation perturbation, Reference reference, Tested network, AttributeTable attributes, WeightsId weights) {
     TimeBins bins = reference.bins();
     double[] ratesHz = reference.ratesHz(neurons);
-    List<TrialPairs> pairs = reference.pairs(respond(network, bins, perturbation, loop));
+    List<TrialPairs> pairs = reference.pairs(respond(network, bins, perturbation, weights));
     List<NeuronSet> controls = new ArrayList<>();
     List<List<Effect>> controlEffects = new ArrayList<>();
     ControlSets sets = new ControlSets(perturbation.neurons(), ratesHz, config.population(), config.seed());
@@ -179,7 +180,7 @@ public final class PerturbationRunner {
     }).toList();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), perturbation.cut().map(SynapseCut::synapses).orElse(0),
-        controls, options.trials(), loop, config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, neurons));
+        controls, options.trials(), weights, config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, neurons));
   }
 
   /**
@@ -191,7 +192,7 @@ public final class PerturbationRunner {
   private record Change(List<TaskTables> tasks, @Nullable NeuronPerturbation neurons) {}
 
   /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
-  private List<List<TrialResponse>> respond(Tested network, TimeBins bins, PlannedPerturbation perturbation, int loop) {
+  private List<List<TrialResponse>> respond(Tested network, TimeBins bins, PlannedPerturbation perturbation, WeightsId weights) {
     Change change = new Change(perturbation.tasks(experiment), perturbation.of(perturbation.neurons(), neurons));
     SpikeFormat format = options.spikes();
     if (format == null) {
@@ -209,7 +210,7 @@ public final class PerturbationRunner {
       List<InputBalance> balances =
           spikes.totals().stream()
               .map(totals -> InputBalance.of(network.model(), network.part().learned().weights(), totals.ratesPerMs())).toList();
-      SpikeFile.Origin origin = new SpikeFile.Origin(config.digest(), loop, options.trials(), time.stimOffMs(), balances);
+      SpikeFile.Origin origin = new SpikeFile.Origin(config.digest(), weights, options.trials(), time.stimOffMs(), balances);
       SpikeFile.write(file, format, log, origin, () -> NeuronAttributes.labels(directory, neurons));
       return responses;
     }

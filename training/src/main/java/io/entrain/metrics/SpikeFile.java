@@ -1,6 +1,7 @@
 package io.entrain.metrics;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.files.AtomicFile;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
@@ -29,12 +30,12 @@ public final class SpikeFile {
    * Where spikes come from.
    *
    * @param parametersDigest digest of the parameters
-   * @param checkpointLoop loop of the checkpoint that was tested; 0 for the untrained network
+   * @param weights the weights that were tested
    * @param trials number of trials of each task
    * @param stimOffMs end of the stimulus in each trial
    * @param balances excitation and inhibition in each task
    */
-  public record Origin(String parametersDigest, int checkpointLoop, int trials, double stimOffMs, List<InputBalance> balances) {}
+  public record Origin(String parametersDigest, WeightsId weights, int trials, double stimOffMs, List<InputBalance> balances) {}
 
   /**
    * What is known of the neurons and tasks, which an NWB file names.
@@ -73,12 +74,11 @@ public final class SpikeFile {
   }
 
   private Hdf5Writer header() {
-    return new Hdf5Writer(FileHeader.current(origin.parametersDigest()))
+    return origin.weights().addTo(new Hdf5Writer(FileHeader.current(origin.parametersDigest())))
         .attribute("/", SpikeDatasets.COUNT, log.chosen().length)
         .attribute("/", "trials", origin.trials())
         .attribute("/", "tasks", origin.balances().size())
-        .attribute("/", "stim_off_ms", origin.stimOffMs())
-        .attribute("/", "checkpoint_loop", origin.checkpointLoop());
+        .attribute("/", "stim_off_ms", origin.stimOffMs());
   }
 
   private Hdf5Writer sonata() {

@@ -2,6 +2,7 @@ package io.entrain.metrics;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.SynapticCurrent;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param checkpointLoop loop of the checkpoint that was tested; 0 for the untrained network
  * @param attributes what is known of each neuron of the network; without columns if nothing is known
  * @param overview what figures show of the whole network
+ * @param weightsDigest digest of the tested weights, as in {@link WeightsId}
  */
 public record TestResults(
     int[] neurons,
@@ -36,7 +38,8 @@ public record TestResults(
     int checkpointLoop,
     String parametersDigest,
     AttributeTable attributes,
-    NetworkOverview overview) {
+    NetworkOverview overview,
+    String weightsDigest) {
   /** Column of the attributes with the area of a neuron. */
   public static final String AREA = "area";
 
@@ -47,6 +50,24 @@ public record TestResults(
     tasks = List.copyOf(tasks);
     correlations = List.copyOf(correlations);
     balances = List.copyOf(balances);
+  }
+
+  /** Results whose weights are known only by their loop. */
+  public TestResults(
+      int[] neurons,
+      Timing timing,
+      SynapticCurrent measured,
+      boolean recordedRates,
+      List<Task> tasks,
+      List<TestCorrelations> correlations,
+      List<InputBalance> balances,
+      int checkpointLoop,
+      String parametersDigest,
+      AttributeTable attributes,
+      NetworkOverview overview) {
+    this(
+        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, attributes, overview,
+        "");
   }
 
   /** Results without attributes of the neurons, excitation and inhibition, or an overview. */
@@ -67,13 +88,20 @@ public record TestResults(
   /** The same results with other attributes of the neurons. */
   public TestResults with(AttributeTable other) {
     return new TestResults(
-        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, other, overview);
+        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, other, overview,
+        weightsDigest);
   }
 
   /** The same results with another overview. */
   public TestResults with(NetworkOverview other) {
     return new TestResults(
-        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, attributes, other);
+        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, attributes, other,
+        weightsDigest);
+  }
+
+  /** The weights that were tested. */
+  public WeightsId weightsId() {
+    return new WeightsId(checkpointLoop, weightsDigest);
   }
 
   /**

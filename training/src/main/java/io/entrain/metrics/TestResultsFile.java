@@ -2,6 +2,7 @@ package io.entrain.metrics;
 
 import io.entrain.attributes.AttributeDatasets;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.SynapticCurrent;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.FileHeader;
@@ -49,7 +50,7 @@ import java.util.stream.IntStream;
  * </table>
  *
  * Attributes of the root: {@code trials}, {@code tasks}, {@code steps}, {@code dt_ms}, {@code stim_off_ms}, {@code learn_every_ms}, {@code
- * checkpoint_loop}, and those of every file ({@link FileHeader}).
+ * checkpoint_loop}, {@code weights_digest}, and those of every file ({@link FileHeader}).
  */
 public final class TestResultsFile {
   /** Name of the file in a data directory. */
@@ -90,14 +91,13 @@ public final class TestResultsFile {
    */
   public static void write(Path file, TestResults results) {
     List<Task> tasks = results.tasks();
-    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()))
+    Hdf5Writer writer = results.weightsId().addTo(new Hdf5Writer(FileHeader.current(results.parametersDigest())))
         .attribute("/", "trials", results.trials())
         .attribute("/", "tasks", tasks.size())
         .attribute("/", "steps", results.timing().steps())
         .attribute("/", "dt_ms", results.timing().dtMs())
         .attribute("/", "stim_off_ms", results.timing().stimOffMs())
         .attribute("/", "learn_every_ms", results.timing().learnEveryMs())
-        .attribute("/", "checkpoint_loop", results.checkpointLoop())
         .ints(NEURONS, results.neurons())
         .ragged(
             TIMES,
@@ -177,11 +177,12 @@ public final class TestResultsFile {
       List<TestCorrelations> correlations = correlations(file, tasks);
       int network = correlations.isEmpty() ? 0 : correlations.getFirst().singleTrials().length;
       AttributeTable attributes = AttributeDatasets.read(file, ATTRIBUTES, network);
+      WeightsId weights = WeightsId.read(file);
       return new TestResults(
           neurons, timing, measured(file), file.textAttribute(RATE, SOURCE).equals(RECORDED),
           tasks(file, tasks, trials, neurons.length, timing.steps()), correlations, InputBalance.read(file),
-          (int) file.integer("/", "checkpoint_loop"), file.header().parametersDigest(),
-          attributes.columns().isEmpty() ? AttributeTable.ofRows(0) : attributes, NetworkOverview.read(file));
+          weights.loop(), file.header().parametersDigest(),
+          attributes.columns().isEmpty() ? AttributeTable.ofRows(0) : attributes, NetworkOverview.read(file), weights.digest());
     }
   }
 

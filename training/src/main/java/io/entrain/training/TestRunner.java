@@ -1,6 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
@@ -92,7 +93,7 @@ public final class TestRunner {
       TestResults results = runTrials(listener);
       SpikeFile.Origin origin =
           new SpikeFile.Origin(
-              config.digest(), results.checkpointLoop(), options.trials(), results.timing().stimOffMs(), results.balances());
+              config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances());
       SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, config.population().neurons()));
       return results;
     }
@@ -111,7 +112,7 @@ public final class TestRunner {
     int tasks = experiment.tasks().size();
     experiment.requireSimulated(backend);
     LocalNetworkPart network = TestedNetwork.create(backend, experiment.model());
-    int loop = TestedNetwork.load(directory, experiment, options.restorePoint(), network, listener::warn);
+    WeightsId weights = TestedNetwork.load(directory, experiment, options.restorePoint(), network, listener::warn);
     AttributeTable attributes = NeuronAttributes.read(directory, config.population().neurons());
     int total = Math.multiplyExact(options.trials(), tasks);
     ParallelTrials parallel = new ParallelTrials(network, Math.max(1, Math.min(backend.partitions(options.threads()), total)));
@@ -142,10 +143,11 @@ public final class TestRunner {
         results,
         ofNetwork,
         spikeTotals.stream().map(spikes -> InputBalance.of(experiment.model(), network.learned().weights(), spikes.ratesPerMs())).toList(),
-        loop,
+        weights.loop(),
         config.digest(),
         attributes,
-        overview.overview(shown, network.learned().weights(), attributes));
+        overview.overview(shown, network.learned().weights(), attributes),
+        weights.digest());
   }
 
   /** Chooses neurons for figures by how well they follow their targets in some more trials. Empty if there are few trials. */

@@ -3,6 +3,7 @@ package io.entrain.training;
 import io.entrain.checkpoint.CheckpointContent;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.experiment.Experiment;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
@@ -27,16 +28,16 @@ public final class TestedNetwork {
    *
    * @param wanted the checkpoint; null: the newest, or the initial weights if there is none
    * @param warnings receives warnings for the user
-   * @return loop of the checkpoint; 0: the network is untrained
    */
-  public static int load(
+  public static WeightsId load(
       Path directory, Experiment experiment, @Nullable RestorePoint wanted, LocalNetworkPart network, Consumer<String> warnings) {
     CheckpointStore store = new CheckpointStore(directory, experiment.config().digest());
     if (wanted == null && store.highestLoop().isEmpty()) {
       warnings.accept("there is no checkpoint: testing the untrained network");
-      return 0;
+      return WeightsId.UNTRAINED;
     }
     store.setExperiment(experiment.digest());
-    return store.load(wanted == null ? new RestorePoint.Latest() : wanted, CheckpointContent.WEIGHTS, network.learned(), warnings).loop();
+    RestorePoint point = wanted == null ? new RestorePoint.Latest() : wanted;
+    return WeightsId.of(store.load(point, CheckpointContent.WEIGHTS, network.learned(), warnings));
   }
 }
