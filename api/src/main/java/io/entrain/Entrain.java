@@ -30,6 +30,8 @@ import io.entrain.job.TestJob;
 import io.entrain.job.TrainJob;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
@@ -228,7 +230,8 @@ public final class Entrain {
    * Compares the last test with a recording, and writes tables to the data directory. The test must have {@linkplain TestOptions#saveSpikes
    * saved its spikes}, as that of a fit does.
    *
-   * @throws ConfigException if the network has learned another recording, or the fold that the options name
+   * @throws ConfigException if the network has learned another recording or the fold that the options name, or if the tested weights were
+   *     replaced since
    */
   public ComparisonResult compare(Path recording, CompareOptions options) {
     return ComparisonResult.of(CompareJob.run(options.request(directory(), recording), context()));
@@ -311,15 +314,20 @@ public final class Entrain {
     return experiment().test(options, trials);
   }
 
-  /** The trials of the last test, read from {@code test.h5}. */
+  /**
+   * The trials of the last test, read from {@code test.h5}. If they are not those of the default checkpoint, the listener gets a notice.
+   *
+   * @throws ConfigException if the tested weights were replaced since
+   */
   public TestTrials lastTest() {
+    StoredResults.in(directory()).test().ifPresent(test -> test.check(progress::notice));
     TestResults results = TestResultsFile.read(directory().resolve(TestResultsFile.NAME));
     return new TestTrials(results, 0);
   }
 
-  /** Draws the last test for all tested neurons, and the learning curve, as PDF files. */
+  /** Draws the last test for all tested neurons, and the learning curve, as PDF files. A test of replaced weights is left out. */
   public List<Path> plot() {
-    return figures().draw(directory(), "pdf", null);
+    return plot("pdf");
   }
 
   /**
@@ -330,6 +338,7 @@ public final class Entrain {
    * @return the files written
    */
   public List<Path> plot(String format, int... neurons) {
+    StoredResults.in(directory()).test().map(StoredResult::message).filter(message -> !message.isEmpty()).ifPresent(progress::notice);
     return figures().draw(directory(), format, neurons.length == 0 ? null : neurons.clone());
   }
 

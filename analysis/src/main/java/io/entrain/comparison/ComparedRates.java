@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
@@ -83,9 +84,9 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
   }
 
   /** Replaces the file in a data directory, and returns it. */
-  public Path write(Path directory, String parametersDigest) {
+  public Path write(Path directory, String parametersDigest, WeightsId weights) {
     Path file = directory.resolve(FILE);
-    new Hdf5Writer(FileHeader.current(parametersDigest))
+    weights.addTo(new Hdf5Writer(FileHeader.current(parametersDigest)))
         .array(MODEL, modelHz).unit(MODEL, "Hz")
         .array(RECORDED, recordedHz).unit(RECORDED, "Hz")
         .attribute("/", FOLD, heldOutFold)
@@ -94,14 +95,17 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
     return file;
   }
 
-  /** Reads the rates of held-out trials that belong to a test; empty if the network in the directory was not scored on any. */
+  /** Reads the rates of held-out trials that belong to a test; empty if the tested weights were not scored on any. */
   public static Optional<ComparedRates> heldOut(Path directory, TestResults test) {
     if (!Files.exists(directory.resolve(FILE)) || test.overview().recorded().isEmpty()) {
       return Optional.empty();
     }
     try (Hdf5File file = Hdf5File.open(directory.resolve(FILE))) {
       int fold = Math.toIntExact(file.integer("/", FOLD));
-      boolean current = file.textAttribute("/", EXPERIMENT).equals(identity(directory))
+      boolean sameWeights = file.hasAttribute("/", WeightsId.LOOP)
+          ? WeightsId.read(file).matches(test.weightsId())
+          : test.weightsDigest().isEmpty(); // an earlier release has written both files
+      boolean current = sameWeights && file.textAttribute("/", EXPERIMENT).equals(identity(directory))
           && file.header().parametersDigest().equals(test.parametersDigest());
       return fold > 0 && current ? Optional.of(new ComparedRates(fold, rates(file, MODEL), rates(file, RECORDED))) : Optional.empty();
     }

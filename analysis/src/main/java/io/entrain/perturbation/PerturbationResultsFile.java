@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -51,6 +52,9 @@ public final class PerturbationResultsFile {
   /** Folder in a data directory. */
   public static final String FOLDER = "perturbations";
 
+  /** End of the names of the tables with verdicts in this folder. */
+  public static final String VERDICTS_SUFFIX = "-verdicts.csv";
+
   private static final String ENDING = ".h5";
   private static final String PERTURBATION = "perturbation";
 
@@ -79,10 +83,15 @@ public final class PerturbationResultsFile {
     }
   }
 
-  /** Reads the changes of rates by all perturbations in a data directory, by name. */
-  public static Map<String, ChangedRates> changedRates(Path directory) {
+  /** Reads the changes of rates by the perturbations in a data directory, by name. {@code wanted} chooses among their files. */
+  public static Map<String, ChangedRates> changedRates(Path directory, Predicate<Path> wanted) {
     Map<String, ChangedRates> all = new TreeMap<>();
-    names(directory).forEach(name -> all.put(name, read(directory.resolve(FOLDER).resolve(name + ENDING))));
+    for (String name : names(directory)) {
+      Path file = directory.resolve(FOLDER).resolve(name + ENDING);
+      if (wanted.test(file)) {
+        all.put(name, read(file));
+      }
+    }
     return all;
   }
 
@@ -120,10 +129,9 @@ public final class PerturbationResultsFile {
   static void write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
     List<TaskEffects> tasks = results.tasks();
-    new Hdf5Writer(FileHeader.current(results.parametersDigest()))
+    results.weights().addTo(new Hdf5Writer(FileHeader.current(results.parametersDigest())))
         .attribute("/", PERTURBATION, results.choice().toString())
         .attribute("/", "trials", results.trials())
-        .attribute("/", "checkpoint_loop", results.checkpointLoop())
         .ints("neurons", results.perturbed().neurons())
         .doubles("bin_edges_ms", IntStream.rangeClosed(0, results.bins().count()).mapToDouble(results.bins()::edgeMs).toArray())
         .array("rate_hz", tasks.stream().map(TaskEffects::ratesHz).toArray(double[][][]::new))

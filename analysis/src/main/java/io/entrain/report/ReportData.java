@@ -15,16 +15,16 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
-import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Recipe;
-import io.entrain.table.VerdictTable;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.ShardTimesFile;
@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  * for a directory of any size. Thread-safe.
  */
 public final class ReportData {
-  private static final String COMPARISON = "comparison-variance.csv";
   private static final String STIMULATIONS = "comparison-stimulations.csv";
   private static final String CHANGES = "comparison-changes.csv";
   private static final int MOST_CHANGES = 3000;
@@ -58,7 +57,8 @@ public final class ReportData {
   private static final Pattern SHOWN =
       Pattern.compile(
           "entrain\\.conf|test\\.h5|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
-              + Pattern.quote(COMPARISON) + "|" + Pattern.quote(ShardTimesFile.NAME));
+              + Pattern.quote(StoredResults.COMPARISON) + "|" + Pattern.quote(ResultInputs.COMPARISON_FILE) + "|"
+              + Pattern.quote(ShardTimesFile.NAME));
 
   private final String program;
   private @Nullable TestFile lastTest;
@@ -99,9 +99,6 @@ public final class ReportData {
     if (!loops.isEmpty()) {
       json.set("curve", curve(loops));
     }
-    if (Files.exists(directory.resolve(TestResultsFile.NAME))) {
-      json.set("test", test(directory));
-    }
     List<SavedCheckpoint> saved = new CheckpointStore(directory, loaded.experiment().digest()).saved();
     if (!saved.isEmpty()) {
       json.set("checkpoints", checkpoints(saved));
@@ -111,23 +108,33 @@ public final class ReportData {
     if (Files.exists(directory.resolve(ShardTimesFile.NAME))) {
       json.set("times", table(AttributeCsv.read(directory.resolve(ShardTimesFile.NAME))));
     }
-    if (Files.exists(directory.resolve(COMPARISON))) {
-      json.set("comparison", table(AttributeCsv.read(directory.resolve(COMPARISON))));
-    }
-    if (Files.exists(directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
-      json.set("fit", fit(directory.resolve(ProvenanceFile.FIT_SUMMARY)));
-    }
-    if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {
-      json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));
-      json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
-    }
-    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
-    Directories.names(folder).stream().filter(name -> name.endsWith(VerdictTable.SUFFIX)).sorted().limit(MAX_PERTURBATIONS)
-        .forEach(name -> json.withArrayProperty("perturbations").add(table(AttributeCsv.read(folder.resolve(name)))));
+    addResults(json, directory, StoredResults.withoutPaths(directory, loaded.experiment().digest()));
     if (Files.exists(directory.resolve(EVENTS))) {
       json.set("events", events(directory.resolve(EVENTS)));
     }
     return json;
+  }
+
+  private void addResults(ObjectNode json, Path directory, StoredResults results) {
+    results.test().filter(result -> admit(result, json)).ifPresent(_ -> json.set("test", test(directory)));
+    results.comparison().filter(result -> admit(result, json)).ifPresent(result -> {
+      json.set("comparison", table(AttributeCsv.read(directory.resolve(result.file()))));
+      if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {
+        json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));
+        json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
+      }
+    });
+    results.fit().filter(result -> admit(result, json)).ifPresent(result -> json.set("fit", fit(directory.resolve(result.file()))));
+    results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
+        .forEach(result -> json.withArrayProperty("perturbations").add(table(AttributeCsv.read(directory.resolve(result.file())))));
+  }
+
+  /** Returns whether the page may show a result. Unless the result is current, this adds its message to the page. */
+  private static boolean admit(StoredResult result, ObjectNode json) {
+    if (result.state() != StoredResult.State.CURRENT) {
+      json.withArrayProperty("not_current").add(Json.of(result));
+    }
+    return result.state() != StoredResult.State.STALE;
   }
 
   private synchronized ObjectNode test(Path directory) {

@@ -1,5 +1,6 @@
 package io.entrain.table;
 
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
@@ -12,25 +13,30 @@ import java.util.Optional;
 
 /** The verdicts on the effects of a perturbation as a CSV file, with a row for each group of neurons. */
 public final class VerdictTable {
-  /** End of the names of these files, in the folder of the perturbations. */
-  public static final String SUFFIX = "-verdicts.csv";
-
   private VerdictTable() {}
 
-  /** Writes the table into a data directory, and returns its file. */
-  public static Path write(PerturbationResults results, List<EffectVerdict> verdicts, Path directory, Optional<RecordedTrials> recorded) {
+  /**
+   * Writes the table into a data directory, and returns its file.
+   *
+   * @param recordingSha256 checksum of the recording that the effects were checked against; empty: none
+   */
+  public static Path write(
+      PerturbationResults results, List<EffectVerdict> verdicts, Path directory, Optional<RecordedTrials> recorded,
+      String recordingSha256) {
     CsvTable table = new CsvTable(
         "perturbation", "from_ms", "to_ms", "checkpoint_loop", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
-        "reason", "explanation");
+        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials");
     double originMs = recorded.map(RecordedTrials::startMs).orElse(0.0);
     TimeBins bins = results.bins();
     for (EffectVerdict each : verdicts) {
       table.add(
           results.choice().change().text(), originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING)),
           originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING)), results.checkpointLoop(), each.group(), each.neurons(), each.rateHz(),
-          each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()), name(each.reason()), each.explanation());
+          each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()), name(each.reason()), each.explanation(),
+          results.weights().digest(), recordingSha256, results.trials());
     }
-    return table.write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName() + SUFFIX));
+    String name = results.choice().fileName() + PerturbationResultsFile.VERDICTS_SUFFIX;
+    return table.write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(name));
   }
 
   private static String name(Enum<?> constant) {

@@ -39,5 +39,5 @@ const Page = () => {
   return html`<h1>${data.name}</h1>
     <p class="soft">${data.neurons} neurons${data.feed_forward ? ` and ${data.feed_forward} feed-forward neurons` : ""}, ${data.program}</p>
     <nav aria-label="Sections">${sections.map(([id, title]) => html`<a href=${"#" + id} onClick=${event => go(event, id)}>${title}</a>`)}</nav>
-    <${comparison ? Score : TrainingScore} /><${Verdicts} />${sections.map(([, , section]) => section)}`;
+    <${NotCurrent} /><${comparison ? Score : TrainingScore} /><${Verdicts} />${sections.map(([, , section]) => section)}`;
 };

@@ -13,6 +13,10 @@ const MOST_ERROR = 50;
 /** A message of a job, with its options spelled as on the command line. */
 const withFlags = text => text.replace(/`(\w+)`/g, (_, name) => "--" + name.replaceAll("_", "-"));
 
+/** The results that are not those of the current network. Stale ones are missing on the page. */
+const NotCurrent = () => data.not_current && html`<section id="not-current">
+  ${data.not_current.map(result => html`<p class="problem">${result.message}</p>`)}</section>`;
+
 /** What `fit` has concluded, unless the results are those of another checkpoint. */
 const Verdicts = () => {
   const { fit, test } = data;
@@ -42,9 +46,11 @@ const Score = () => {
   const main = heldOut ?? known[0];
   const share = (value, error) => Number(error) >= MOST_ERROR ? "–" : withError(value, error);
   const baseline = main != null && comparison.psth_explained?.[main];
+  const other = data.not_current?.find(result => result.file.startsWith("comparison"));
   return html`<section class="cards" id="score">
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
-      <b>Network:</b> noise-corrected R² ± standard error (${groups[main]}). 100 % would mean equal firing rates at all
+      <b>${other ? `Network of loop ${other.checkpoint_loop}, not the current one:` : "Network:"}</b>
+      ${" "}noise-corrected R² ± standard error (${groups[main]}). 100 % would mean equal firing rates at all
       times.${heldOut == null && " The network may have been trained on these trials."}<//>`}
     ${baseline && html`<${Card} value=${share(baseline, comparison.psth_explained_error[main])}>
       <b>Baseline:</b> the same for the PSTH of the training trials, which needs no model.<//>`}

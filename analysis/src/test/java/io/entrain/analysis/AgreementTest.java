@@ -25,7 +25,7 @@ class AgreementTest {
         .array("change_hz", new double[][][] {{{1, 9, 3}, {5, 9, 7}}})
         .array("change_error_hz", new double[][][] {{{1, 0, 1}, {1, 0, 1}}})
         .write(folder.resolve("perturbations/silenced.h5"));
-    Map<String, ChangedRates> effects = PerturbationResultsFile.changedRates(folder);
+    Map<String, ChangedRates> effects = PerturbationResultsFile.changedRates(folder, _ -> true);
     assertThat(effects).containsOnlyKeys("silenced");
     assertThat(effects.get("silenced").changes()).containsExactly(1, Double.NaN, 3, 5, Double.NaN, 7);
     assertThat(effects.get("silenced").reliability()).isCloseTo(1 - 1 / 5.0, within(1e-12));
@@ -33,6 +33,6 @@ class AgreementTest {
 
   @Test
   void shouldFindNoEffectsIfNothingWasPerturbed() {
-    assertThat(PerturbationResultsFile.changedRates(folder)).isEmpty();
+    assertThat(PerturbationResultsFile.changedRates(folder, _ -> true)).isEmpty();
   }
 }

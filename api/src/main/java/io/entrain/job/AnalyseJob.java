@@ -1,15 +1,19 @@
 package io.entrain.job;
 
 import io.entrain.analysis.Agreement;
+import io.entrain.analysis.ChangedRates;
 import io.entrain.analysis.NetworkAnalyser;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +72,16 @@ public final class AnalyseJob {
     }
     List<Agreement> agreement = networks.size() < 2
         ? List.of()
-        : Agreement.of(
-            networks.stream().map(Network::analysis).toList(),
-            request.directories().stream().map(PerturbationResultsFile::changedRates).toList());
+        : Agreement.of(networks.stream().map(Network::analysis).toList(), networks.stream().map(AnalyseJob::changedRates).toList());
     return new Result(networks, agreement, reporter.warnings());
+  }
+
+  /** The effects of the stored perturbations of the weights that were analysed. */
+  private static Map<String, ChangedRates> changedRates(Network network) {
+    StoredResults results = StoredResults.in(network.directory());
+    return PerturbationResultsFile.changedRates(network.directory(), file -> {
+      StoredResult result = results.perturbation(file);
+      return result.state() != StoredResult.State.STALE && result.checkpointLoop() == network.analysis().loop();
+    });
   }
 }

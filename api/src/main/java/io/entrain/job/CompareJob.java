@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.Baseline;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.Comparison;
@@ -33,6 +34,9 @@ import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.Stimulation;
 import io.entrain.table.ComparisonTables;
@@ -121,6 +125,7 @@ public final class CompareJob {
 
   private Result compareTest(Optional<CouplingEstimate> couplings) {
     Path spikes = spikesIn(directory, "a test with `spikes` all creates it");
+    StoredResults.in(directory).spikes().ifPresent(this::check);
     SpikeTrains allModel = SpikeTrains.read(spikes);
     SpikeTrains allRecorded = RecordingValidator.read(recording);
     RecordingValidator.requireCompatible(directory, recording, allModel, allRecorded, Objects.requireNonNullElse(request.fold(), 0))
@@ -145,17 +150,18 @@ public final class CompareJob {
         StimulationEffect.of(allModel, allRecorded, fold, stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     wrongRates(MeanRates.of(model, recorded, binMs)).ifPresent(reporter::warn);
-    int loop = testedLoop(spikes);
+    ResultInputs inputs = inputs(spikes, fold);
     int heldOutFold = heldOut ? fold : 0;
     Optional<SingleTrialScore> singleTrials =
-        new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, results.score().isPoor(), couplings).run(loop, reporter);
+        new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, inputs, results.score().isPoor(), couplings).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, directory));
     RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).ifPresent(trials -> {
       ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
       ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.smoothing());
-      files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(directory, config.digest()));
+      files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(directory, config.digest(), inputs.weights()));
     });
-    return new Result(results, loop, heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
+    files.add(inputs.writeForComparison(directory));
+    return new Result(results, inputs.checkpointLoop(), heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
   }
 
   private int defaultFold(Provenance provenance, SpikeTrains recorded) {
@@ -183,6 +189,7 @@ public final class CompareJob {
     PerturbationChoice choice = PerturbationResultsFile.choice(directory, name);
     Path folder = PerturbationResultsFile.folder(directory, choice);
     Path spikes = spikesIn(folder, "test the perturbation again with `spikes` all");
+    check(StoredResults.in(directory).perturbation(spikes));
     ExpectedRates expected = ExpectedRates.of(ExperimentDirectory.open(directory), choice);
     double fromMs = expected.fromMs();
     boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
@@ -200,8 +207,14 @@ public final class CompareJob {
         .map(trials -> ValueText.plain(Math.rint(fromMs + trials.startMs()) / 1000) + " s after " + trials.event())
         .orElse(ValueText.plain(fromMs) + " ms");
     Optional<String> period = Optional.of(choice + ": compared from " + start + " on");
-    return new Result(
-        results, testedLoop(spikes), 0, Optional.empty(), period, folder, ComparisonTables.write(results, folder), reporter.warnings());
+    ResultInputs inputs = inputs(spikes, 0);
+    List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
+    files.add(inputs.writeForComparison(folder));
+    return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), period, folder, files, reporter.warnings());
+  }
+
+  private void check(StoredResult spikes) {
+    spikes.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message));
   }
 
   private static Path spikesIn(Path folder, String advice) {
@@ -212,9 +225,11 @@ public final class CompareJob {
     return spikes;
   }
 
-  private static int testedLoop(Path spikes) {
+  private ResultInputs inputs(Path spikes, int fold) {
     try (Hdf5File file = Hdf5File.open(spikes)) {
-      return file.hasAttribute("/", "checkpoint_loop") ? Math.toIntExact(file.integer("/", "checkpoint_loop")) : 0;
+      WeightsId weights = WeightsId.read(file);
+      int trials = Math.toIntExact(file.integer("/", "trials"));
+      return new ResultInputs(weights.loop(), weights.digest(), Provenance.Recording.of(recording).sha256(), fold, trials);
     }
   }
 

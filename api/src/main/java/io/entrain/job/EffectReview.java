@@ -8,6 +8,7 @@ import io.entrain.fit.CouplingStart;
 import io.entrain.metrics.TestResults;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.provenance.Provenance;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.verdict.EffectChecks;
@@ -31,6 +32,7 @@ final class EffectReview {
   private final AttributeTable neurons;
   private final Reporter reporter;
   private final Optional<Path> recording;
+  private final String recordingSha256;
   private @Nullable EffectChecks checks;
 
   /** {@code given}: the recording, if it is not where the directory has recorded it. */
@@ -40,6 +42,12 @@ final class EffectReview {
     this.neurons = neurons;
     this.reporter = reporter;
     recording = Identifiability.learnedRecording(directory) || given != null ? LearnedRecording.find(directory, given) : Optional.empty();
+    recordingSha256 = recording.map(file -> Provenance.Recording.of(file).sha256()).orElse("");
+  }
+
+  /** The checksum of the recording that effects are checked against; empty if there is none. */
+  String recordingSha256() {
+    return recordingSha256;
   }
 
   List<EffectVerdict> verdicts(PerturbationResults results) {
@@ -49,7 +57,7 @@ final class EffectReview {
     }
     Identifiability known = Identifiability.read(directory);
     Optional<Reason> doubt = Identifiability.warning(directory, loop).map(_ -> Reason.UNDETERMINED_WEIGHTS)
-        .or(() -> known.poorFit() ? Optional.of(Reason.POOR_FIT) : Optional.empty());
+        .or(() -> known.isPoorFit(loop) ? Optional.of(Reason.POOR_FIT) : Optional.empty());
     Optional<Session> session = recording.flatMap(ConvertedRecording::session);
     // Without a score of single trials, the recording may lack what the checks need: several trials, and spike times.
     boolean checkable = !known.scores().isEmpty() && session.filter(found -> found.neurons().rows() == neurons.rows()).isPresent();

@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
@@ -9,10 +10,13 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.fit.RecordedNetwork;
+import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
+import io.entrain.metrics.TestResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.ResultInputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
 import io.entrain.training.TestOptions;
@@ -31,16 +35,25 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
-      List<Warning> warnings) {}
+      List<Warning> warnings, ResultInputs inputs) {}
 
   /** {@code maxLoops}: the limit of loops that the training had; null: the default. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared, @Nullable Integer maxLoops) {
     FitJob.Evaluation scored = evaluate(prepared, maxLoops);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-        reporter.warnings());
+        reporter.warnings(), inputs(scored));
     AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.of(summary).toPrettyString() + "\n");
     return scored;
+  }
+
+  /** A fit that was not compared has only its test. */
+  private ResultInputs inputs(FitJob.Evaluation scored) {
+    return scored.comparison().flatMap(_ -> ResultInputs.ofComparison(directory.path())).orElseGet(() -> {
+      try (Hdf5File test = Hdf5File.open(directory.path().resolve(TestResultsFile.NAME))) {
+        return new ResultInputs(scored.loop(), WeightsId.read(test).digest(), Provenance.Recording.of(recording).sha256(), 0, TEST_TRIALS);
+      }
+    });
   }
 
   private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared, @Nullable Integer maxLoops) {
@@ -58,9 +71,9 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
             compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0, Optional.of(trials),
             RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
-    return new FitJob.Evaluation(
-        test.results().checkpointLoop(), comparison, verdict, trials, Identifiability.read(directory.path()).areDetermined(),
-        alignment.isPresent(), files);
+    int loop = test.results().checkpointLoop();
+    boolean determined = Identifiability.read(directory.path()).isDetermined(loop);
+    return new FitJob.Evaluation(loop, comparison, verdict, trials, determined, alignment.isPresent(), files);
   }
 
   /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */

@@ -8,58 +8,84 @@ import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether the recording determines the weights of a network, so that they say what a perturbation does. {@link CompareJob} finds it out and
  * keeps it in the data directory; jobs that show effects of weights warn.
  *
- * @param scores of the checkpoints that were judged; empty if there are none
- * @param reason why there is no score: a clause; empty if there is one, or if the network was not compared
- * @param poorFit whether the network explained much less of the held-out responses than their PSTH
+ * @param scores those of the checkpoints that were compared, one for each loop
+ * @param reason why the last comparison has given no score: a clause; empty if it has, or if the network was not compared
  */
-record Identifiability(List<CheckpointScore> scores, String reason, boolean poorFit) {
+record Identifiability(List<CheckpointScore> scores, String reason) {
   static final String FILE = "single-trials.json";
 
-  /** The score of the network after a loop. */
-  record CheckpointScore(int loop, SingleTrialScore score) {}
+  private static final String POOR_FIT = "poor_fit";
 
-  static Identifiability unknown(String reason) {
-    return new Identifiability(List.of(), reason, false);
+  /**
+   * The score of the weights of a checkpoint.
+   *
+   * @param poorFit whether they explained much less of the held-out responses than their PSTH
+   */
+  record CheckpointScore(ResultInputs inputs, SingleTrialScore score, boolean poorFit) {
+    int loop() {
+      return inputs.checkpointLoop();
+    }
   }
 
+  /** The same with the score of one checkpoint added or replaced. */
+  Identifiability with(CheckpointScore added) {
+    return new Identifiability(Stream.concat(Stream.of(added), scores.stream().filter(each -> each.loop() != added.loop())).toList(), "");
+  }
+
+  /** The same after a comparison that has given no score. */
+  Identifiability withReason(String why) {
+    return new Identifiability(scores, why);
+  }
+
+  /** The field {@value #POOR_FIT} of the whole file is the one that earlier releases read and wrote. */
   void write(Path directory) {
-    ObjectNode json = ChecksummedJson.object().put("experiment", identity(directory)).put("reason", reason).put("poor_fit", poorFit);
+    ObjectNode json = ChecksummedJson.object().put("experiment", identity(directory)).put("reason", reason)
+        .put(POOR_FIT, scores.stream().anyMatch(CheckpointScore::poorFit));
     ArrayNode list = json.putArray("scores");
     for (CheckpointScore each : scores) {
-      list.addObject().put("loop", each.loop).put("network", each.score.network()).put("chance", each.score.chance())
-          .put("couplings", each.score.couplings());
+      list.addObject().put("loop", each.loop()).put("network", each.score.network()).put("chance", each.score.chance())
+          .put("couplings", each.score.couplings()).put(POOR_FIT, each.poorFit).set(ResultInputs.FIELD, Json.of(each.inputs));
     }
     AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(json));
   }
 
-  /** What is known of the network in a directory; nothing if it was not compared since its initialisation. */
+  /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */
   static Identifiability read(Path directory) {
     try {
       return ChecksummedJson.read(directory.resolve(FILE)).filter(json -> json.text("experiment").equals(identity(directory)))
-          .map(
-              json -> new Identifiability(
-                  json.objects("scores").stream().map(Identifiability::score).toList(), json.text("reason"),
-                  json.node().path("poor_fit").asBoolean()))
-          .orElse(unknown(""));
+          .map(json -> new Identifiability(validScores(json, StoredResults.in(directory)), json.text("reason")))
+          .orElse(new Identifiability(List.of(), ""));
     } catch (DataFileException e) {
-      return unknown(e.getMessage());
+      return new Identifiability(List.of(), e.getMessage());
     }
   }
 
-  private static CheckpointScore score(JsonFields json) {
+  private static List<CheckpointScore> validScores(JsonFields file, StoredResults results) {
+    return file.objects("scores").stream().map(json -> score(json, file.node().path(POOR_FIT).asBoolean()))
+        .filter(each -> results.stateOf(each.inputs.weights()) != StoredResult.State.STALE).toList();
+  }
+
+  private static CheckpointScore score(JsonFields json, boolean poorFitOfFile) {
     return new CheckpointScore(
-        json.integer("loop"), new SingleTrialScore(json.real("network"), json.real("chance"), json.real("couplings")));
+        json.has(ResultInputs.FIELD) ? ResultInputs.in(json) : new ResultInputs(json.integer("loop"), "", "", 0, 0),
+        new SingleTrialScore(json.real("network"), json.real("chance"), json.real("couplings")),
+        json.node().path(POOR_FIT).asBoolean(poorFitOfFile));
   }
 
   /** Changes with each initialisation. */
@@ -84,13 +110,23 @@ record Identifiability(List<CheckpointScore> scores, String reason, boolean poor
     return Files.exists(directory.resolve(ExperimentFiles.RATES));
   }
 
-  /** Whether the recording determines the weights of each checkpoint that was compared with it. */
-  boolean areDetermined() {
-    return !scores.isEmpty() && scores.stream().allMatch(each -> each.score.isDetermined());
+  /** The score of the checkpoint of a loop; empty if it was not compared. */
+  Optional<SingleTrialScore> scoreOf(int loop) {
+    return scores.stream().filter(each -> each.loop() == loop).map(CheckpointScore::score).findFirst();
+  }
+
+  /** Whether the recording is known to determine the weights of a checkpoint. */
+  boolean isDetermined(int loop) {
+    return scoreOf(loop).filter(SingleTrialScore::isDetermined).isPresent();
+  }
+
+  /** Whether a checkpoint is known to explain much less of the held-out responses than their PSTH. */
+  boolean isPoorFit(int loop) {
+    return scores.stream().anyMatch(each -> each.loop() == loop && each.poorFit);
   }
 
   private Optional<String> warning(int loop) {
-    Optional<SingleTrialScore> score = scores.stream().filter(each -> each.loop == loop).map(CheckpointScore::score).findFirst();
+    Optional<SingleTrialScore> score = scoreOf(loop);
     if (score.isEmpty()) {
       String why = reason.isEmpty()
           ? "the network of loop " + loop + " was not compared with it; test this checkpoint with `spikes` all, and compare it"

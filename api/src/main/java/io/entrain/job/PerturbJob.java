@@ -102,7 +102,7 @@ public final class PerturbJob {
         List<EffectVerdict> verdicts = review.verdicts(results);
         List<Path> files = new ArrayList<>();
         files.add(PerturbationResultsFile.file(path, results.choice()));
-        files.add(VerdictTable.write(results, verdicts, path, recorded));
+        files.add(VerdictTable.write(results, verdicts, path, recorded, review.recordingSha256()));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(path, results.choice()).resolve(spikes.fileName()));
         }

@@ -16,10 +16,10 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.job.Identifiability.CheckpointScore;
+import io.entrain.provenance.ResultInputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,60 +27,57 @@ import java.util.Optional;
  *
  * @param trials all trials of the recording
  * @param heldOutFold from 1; 0 if no trials are known to be held out
- * @param poorFit as in {@link Identifiability}, with which it is kept
+ * @param inputs those of the comparison, which name the tested weights
+ * @param poorFit as in {@link CheckpointScore}, with which it is kept
  * @param baseline the couplings of the other folds, if they are estimated already
  */
 record SingleTrialCheck(
-    Path directory, Path recording, SpikeTrains trials, int heldOutFold, boolean poorFit, Optional<CouplingEstimate> baseline) {
+    Path directory, Path recording, SpikeTrains trials, int heldOutFold, ResultInputs inputs, boolean poorFit,
+    Optional<CouplingEstimate> baseline) {
   /**
-   * Scores the tested checkpoint and the newest one, keeps the scores in the data directory, and warns if they are too low.
+   * Scores the tested checkpoint, keeps the score in the data directory beside those of other checkpoints, and warns if it is too low.
    *
-   * @return the score of the tested checkpoint, if one was computed
+   * @return the score, if there is one
    */
-  Optional<SingleTrialScore> run(int testedLoop, Reporter reporter) {
-    boolean scoredBefore = heldOutFold == 0 && !Identifiability.read(directory).scores().isEmpty();
-    if (scoredBefore || !Identifiability.learnedRecording(directory)) {
+  Optional<SingleTrialScore> run(Reporter reporter) {
+    int loop = inputs.checkpointLoop();
+    Identifiability before = Identifiability.read(directory);
+    boolean scoredBefore = heldOutFold == 0 && !before.scores().isEmpty();
+    if (loop == 0 || scoredBefore || !Identifiability.learnedRecording(directory)) {
       return Optional.empty();
     }
-    Identifiability result = reporter.during("estimating couplings from single trials", () -> score(testedLoop));
-    result.write(directory);
-    Identifiability.warning(directory, testedLoop).ifPresent(reporter::warn);
-    return result.scores().stream().filter(each -> each.loop() == testedLoop).map(CheckpointScore::score).findFirst();
+    Identifiability after = reporter.during("estimating couplings from single trials", () -> addScore(before));
+    after.write(directory);
+    Identifiability.warning(directory, loop).ifPresent(reporter::warn);
+    return after.scoreOf(loop);
   }
 
-  private Identifiability score(int testedLoop) {
+  private Identifiability addScore(Identifiability known) {
     if (heldOutFold == 0) {
-      return Identifiability.unknown("no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
+      return known.withReason("no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
     Optional<Session> session = ConvertedRecording.session(recording);
     int controlTasks = session.map(Session::undisturbedTasks).orElse(Integer.MAX_VALUE);
     SpikeTrains recorded = trials.select(trial -> trial.task() < controlTasks);
     HeldOutTrials heldOut = new HeldOutTrials(recorded, heldOutFold);
     return switch (baseline.orElseGet(() -> CouplingEstimator.estimate(recorded.select(trial -> trial.fold() != heldOutFold - 1)))) {
-      case NotDetermined(String reason) -> Identifiability.unknown(reason);
+      case NotDetermined(String reason) -> known.withReason(reason);
       case Determined(Couplings couplings) -> heldOut.exist()
-          ? scores(testedLoop, heldOut, couplings, recorded.neurons())
-          : Identifiability.unknown("no task has both trials that were learned and trials that were held out");
+          ? addScore(known, heldOut, couplings, recorded.neurons())
+          : known.withReason("no task has both trials that were learned and trials that were held out");
     };
   }
 
-  private Identifiability scores(int testedLoop, HeldOutTrials heldOut, Couplings couplings, int neurons) {
+  private Identifiability addScore(Identifiability known, HeldOutTrials heldOut, Couplings couplings, int neurons) {
     try {
       ExperimentDirectory opened = ExperimentDirectory.open(directory);
       Experiment experiment = Experiment.read(opened);
-      LearnedReader reader = new LearnedReader(opened, _ -> {});
-      LearnedReader.Restored newest = reader.restore(experiment, new RestorePoint.Latest());
-      List<LearnedReader.Restored> networks = testedLoop == 0 || testedLoop == newest.loop()
-          ? List.of(newest)
-          : List.of(reader.restore(experiment, new RestorePoint.Loop(testedLoop)), newest);
-      return new Identifiability(
-          networks.stream().map(
-              network -> new CheckpointScore(
-                  network.loop(), heldOut.score(couplings, SynapticWeights.of(experiment.model(), network.synapses(experiment), neurons))))
-              .toList(),
-          "", poorFit);
+      LearnedReader.Restored network =
+          new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop()));
+      SingleTrialScore score = heldOut.score(couplings, SynapticWeights.of(experiment.model(), network.synapses(experiment), neurons));
+      return known.with(new CheckpointScore(inputs, score, poorFit));
     } catch (ConfigException | DataFileException e) {
-      return Identifiability.unknown("its weights cannot be read, because " + e.getMessage());
+      return known.withReason("its weights cannot be read, because " + e.getMessage());
     }
   }
 }

@@ -36,7 +36,9 @@ public record Warning(Kind kind, String message) {
     /** The mean rates of some neurons in the network are far off their recorded ones. */
     WRONG_RATES,
     /** The network explains much less of the held-out responses than their PSTH baseline. */
-    FAILED_FIT
+    FAILED_FIT,
+    /** A stored result describes other weights than the current ones. */
+    NOT_CURRENT
   }
 
   public Warning {

@@ -2,14 +2,20 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.checkpoint.TaskCorrelations;
+import io.entrain.config.loading.ConfigLoader;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.job.Identifiability.CheckpointScore;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.training.LearningCurveFile;
+import io.entrain.training.LoopSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,11 +27,24 @@ final class IdentifiabilityTest {
   @BeforeEach
   void learnRecording() throws IOException {
     Files.createFile(directory.resolve(ExperimentFiles.RATES));
+    Files.createFile(directory.resolve(ConfigLoader.FILE_NAME));
     ExperimentIdentity.create(directory);
+    trainTo(1);
+  }
+
+  /** Lets the directory have weights with this digest in 60 loops. */
+  private void trainTo(long digest) {
+    try (LearningCurveFile curve = LearningCurveFile.open(directory, 0, "")) {
+      IntStream.rangeClosed(1, 60).forEach(loop -> curve.append(new LoopSummary(loop, 0, 1, 5, TaskCorrelations.single(0.5), 0, digest)));
+    }
+  }
+
+  private static CheckpointScore score(int loop, SingleTrialScore score, boolean poorFit) {
+    return new CheckpointScore(new ResultInputs(loop, "0000000000000001", "", 1, 50), score, poorFit);
   }
 
   private void judge(double network) {
-    new Identifiability(List.of(new CheckpointScore(50, new SingleTrialScore(network, 0.001, 0.1))), "", false).write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(network, 0.001, 0.1), false)), "").write(directory);
   }
 
   @Test
@@ -49,8 +68,24 @@ final class IdentifiabilityTest {
   }
 
   @Test
+  void shouldForgetTheScoreOfOtherWeightsOfTheSameLoop() {
+    judge(0.08);
+    trainTo(2);
+    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("not compared");
+  }
+
+  @Test
+  void shouldKeepTheScoreAndTheFitOfEachCheckpoint() {
+    judge(0.08);
+    Identifiability.read(directory).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1), true)).write(directory);
+    Identifiability known = Identifiability.read(directory);
+    assertThat(List.of(known.isDetermined(50), known.isPoorFit(50))).containsExactly(true, false);
+    assertThat(List.of(known.isDetermined(60), known.isPoorFit(60))).containsExactly(false, true);
+  }
+
+  @Test
   void shouldSayWhyThereIsNoScore() {
-    Identifiability.unknown("it is a test").write(directory);
+    new Identifiability(List.of(), "it is a test").write(directory);
     assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).endsWith(": it is a test. Do not rely on such effects.");
   }
 
@@ -78,7 +113,7 @@ final class IdentifiabilityTest {
   /** So it is for independent neurons that share one gain. */
   @Test
   void shouldWarnIfShuffledWeightsPredictAsWell() {
-    new Identifiability(List.of(new CheckpointScore(50, new SingleTrialScore(0.06, 0.055, 0.06))), "", false).write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06), false)), "").write(directory);
     assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("shuffled ones with 0.055", "Do not rely");
   }
 }

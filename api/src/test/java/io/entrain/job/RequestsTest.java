@@ -58,6 +58,7 @@ class RequestsTest {
         new SweepJob.Request(DIRECTORY, List.of(SweptParameter.parse("K = 50, 100", "set")), 10, 4, InitSources.generated(2), false),
         new AnalyseJob.Request(List.of(DIRECTORY), 20, "area", null),
         new ReportJob.Request(DIRECTORY, null, FILE),
+        new ResultsJob.Request(DIRECTORY),
         new ExportJob.Request(DIRECTORY, ExportFormat.parse("brian2"), 1, 0, null, null),
         new ImportJob.Request(FILE, DIRECTORY, "37i", SETTINGS, true));
   }

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
+import io.entrain.provenance.StoredResult;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,8 @@ final class PlotCommand extends BaseCommand {
     if (!whole && !Files.exists(results)) {
       throw missing(results);
     }
+    DirectoryFigures.lastTest(directory, results).map(StoredResult::message).filter(message -> !message.isEmpty())
+        .ifPresent(screen()::notice);
     List<Path> written = DirectoryFigures.draw(directory, results, format, OptionConverters.Neurons.indices(neurons));
     if (written.isEmpty()) {
       throw missing(results);

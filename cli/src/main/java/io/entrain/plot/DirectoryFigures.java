@@ -1,8 +1,11 @@
 package io.entrain.plot;
 
 import io.entrain.Figures;
+import io.entrain.config.loading.ConfigLoader;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import io.entrain.resources.ResourceFile;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +64,21 @@ public final class DirectoryFigures implements Figures {
     return typical;
   }
 
+  /** The state of a file with test results; empty if it is a copy under another name or outside of a data directory. */
+  public static Optional<StoredResult> lastTest(Path directory, Path results) {
+    boolean own = results.endsWith(TestResultsFile.NAME) && Files.exists(directory.resolve(ConfigLoader.FILE_NAME));
+    return own ? StoredResults.in(directory).test() : Optional.empty();
+  }
+
   /**
    * As {@link #draw(Path, String, int[])}, with the test results of any file.
    *
-   * @param results file with test results; need not exist
+   * @param results file with test results; need not exist, and is left out if it is stale
    */
   public static List<Path> draw(Path directory, Path results, Format format, int @Nullable [] neurons) {
     List<Path> files = new ArrayList<>();
-    TestResults tested = Files.exists(results) ? TestResultsFile.read(results) : null;
+    boolean stale = lastTest(directory, results).filter(test -> test.state() == StoredResult.State.STALE).isPresent();
+    TestResults tested = Files.exists(results) && !stale ? TestResultsFile.read(results) : null;
     if (tested != null) {
       files.addAll(TestFigures.write(tested, directory, format, neurons));
       if (tested.recordedRates() && neurons == null) {

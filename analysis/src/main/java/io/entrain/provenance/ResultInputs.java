@@ -1,0 +1,49 @@
+package io.entrain.provenance;
+
+import io.entrain.checkpoint.WeightsId;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.ChecksummedJson;
+import io.entrain.files.Json;
+import io.entrain.files.JsonFields;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The inputs from which a score was computed. Files in JSON have them in the field {@value #FIELD}.
+ *
+ * @param checkpointLoop the loop of the {@link #weights}
+ * @param weightsDigest their digest
+ * @param recordingSha256 checksum of the recording, as in {@link Provenance.Recording}; empty if it is not known
+ * @param fold the fold of the recorded trials that was scored, from 1; 0: all trials
+ * @param simulatedTrials number of simulated trials of each task; 0 if it is not known
+ */
+public record ResultInputs(int checkpointLoop, String weightsDigest, String recordingSha256, int fold, int simulatedTrials) {
+  public static final String FIELD = "inputs";
+
+  /** Name of the file with the inputs of the tables of a comparison, which are beside it. */
+  public static final String COMPARISON_FILE = "comparison.json";
+
+  /** Reads the inputs of the comparison in a folder; empty if there is none, or if an earlier release has written it. */
+  public static Optional<ResultInputs> ofComparison(Path folder) {
+    return ChecksummedJson.read(folder.resolve(COMPARISON_FILE)).map(ResultInputs::in);
+  }
+
+  /** Reads the field {@value #FIELD} of an object. */
+  public static ResultInputs in(JsonFields json) {
+    JsonFields inputs = json.object(FIELD);
+    return new ResultInputs(
+        inputs.integer(WeightsId.LOOP), inputs.text(WeightsId.DIGEST), inputs.text("recording_sha256"), inputs.integer("fold"),
+        inputs.integer("simulated_trials"));
+  }
+
+  /** Stores these inputs as those of the comparison in a folder, and returns the file. */
+  public Path writeForComparison(Path folder) {
+    Path file = folder.resolve(COMPARISON_FILE);
+    AtomicFile.writeText(file, ChecksummedJson.render(ChecksummedJson.object().set(FIELD, Json.of(this))));
+    return file;
+  }
+
+  public WeightsId weights() {
+    return new WeightsId(checkpointLoop, weightsDigest);
+  }
+}

@@ -1,0 +1,193 @@
+package io.entrain.provenance;
+
+import io.entrain.attributes.AttributeCsv;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.Checkpoint;
+import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.checkpoint.WeightsId;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import io.entrain.files.JsonFields;
+import io.entrain.files.SafeText;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.metrics.TestResultsFile;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.StoredResult.State;
+import io.entrain.training.LearningCurveFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the results in a data directory describe its current network, which is the checkpoint that jobs use by default. Whatever
+ * shows or uses a stored result asks this class. It knows the checkpoints that existed when it was created.
+ */
+public final class StoredResults {
+  /** The table that stands for all files of a comparison. */
+  public static final String COMPARISON = "comparison-variance.csv";
+
+  private static final String SPIKES = SpikeFormat.SONATA.fileName();
+
+  private final Path directory;
+  private final String parametersDigest;
+  private final Optional<Provenance.Selection> selection;
+  private final List<WeightsId> existing;
+  private final WeightsId current;
+  /** The arguments of the commands in messages. */
+  private final String directoryWord;
+  private final String recordingWord;
+
+  private StoredResults(Path directory, String parametersDigest, String directoryWord, String recordingWord) {
+    this.directory = directory;
+    this.parametersDigest = parametersDigest;
+    this.directoryWord = directoryWord;
+    this.recordingWord = recordingWord;
+    selection = ProvenanceFile.stored(directory).map(Provenance::selection);
+    List<Checkpoint> checkpoints = checkpoints(directory, parametersDigest);
+    existing = checkpoints.stream().map(WeightsId::of).toList();
+    Optional<Integer> selected = selection.filter(fit -> fit.appliesTo(checkpoints)).map(Provenance.Selection::loop);
+    current = existing.stream().filter(weights -> weights.loop() == selected.orElse(weights.loop())).findFirst()
+        .orElse(WeightsId.UNTRAINED);
+  }
+
+  /** The results in a directory. Messages have commands that can be run as they are. */
+  public static StoredResults in(Path directory) {
+    String recording = ProvenanceFile.stored(directory).map(Provenance::recording)
+        .map(learned -> SafeText.shellWord(directory.resolve(learned.file()).normalize())).orElse("RECORDING");
+    String path = directory.toString().isEmpty() ? "." : SafeText.shellWord(directory);
+    return new StoredResults(directory, ConfigLoader.inspect(directory).experiment().digest(), path, recording);
+  }
+
+  /** The results in a directory, for a page that is read elsewhere. Commands have placeholders instead of paths. */
+  public static StoredResults withoutPaths(Path directory, String parametersDigest) {
+    return new StoredResults(directory, parametersDigest, "DIR", "RECORDING");
+  }
+
+  /** Newest first. If all checkpoints were deleted to save space, the learning curve still says which weights the training had. */
+  private static List<Checkpoint> checkpoints(Path directory, String parametersDigest) {
+    List<Checkpoint> saved = new CheckpointStore(directory, parametersDigest).list();
+    return saved.isEmpty()
+        ? LearningCurveFile.read(directory).reversed().stream().map(loop -> new Checkpoint(loop.loop(), loop.correlations(), loop.digest()))
+            .toList()
+        : saved;
+  }
+
+  /** The state of any result that was computed from these weights. */
+  public State stateOf(WeightsId weights) {
+    if (weights.matches(current)) {
+      return State.CURRENT;
+    }
+    return weights.loop() == 0 || existing.stream().anyMatch(weights::matches) ? State.OTHER_CHECKPOINT : State.STALE;
+  }
+
+  /** All results that the directory has. */
+  public List<StoredResult> all() {
+    Stream<StoredResult> ofNetwork = Stream.of(test(), spikes(), comparison(), fit()).flatMap(Optional::stream);
+    return Stream.concat(ofNetwork, verdicts().stream()).toList();
+  }
+
+  /** The last test. */
+  public Optional<StoredResult> test() {
+    return find(TestResultsFile.NAME).map(file -> simulation(file, "'entrain test " + directoryWord + "'"));
+  }
+
+  /** The spikes of the last test that saved them. */
+  public Optional<StoredResult> spikes() {
+    return find(SPIKES).map(file -> simulation(file, testWithSpikes()));
+  }
+
+  /** A file in HDF5 with the results or the spikes of a perturbation. */
+  public StoredResult perturbation(Path file) {
+    return simulation(file, perturbAgain());
+  }
+
+  /** The last comparison of a test with a recording. */
+  public Optional<StoredResult> comparison() {
+    String commands = "%s, and then 'entrain compare %s %s'".formatted(testWithSpikes(), directoryWord, recordingWord);
+    return find(COMPARISON).map(file -> {
+      WeightsId weights = ResultInputs.ofComparison(directory).map(ResultInputs::weights).orElseGet(this::comparedByEarlierRelease);
+      return result(file, weights, stateOf(weights), commands);
+    });
+  }
+
+  /** Such a comparison does not name its weights. They are taken to be those that the fit has scored, or else those of the spikes. */
+  private WeightsId comparedByEarlierRelease() {
+    int loop = selection.map(Provenance.Selection::loop).or(() -> spikes().or(this::test).map(StoredResult::checkpointLoop))
+        .orElse(current.loop());
+    return new WeightsId(loop, "");
+  }
+
+  /** The verdict and the warnings of the last fit. */
+  public Optional<StoredResult> fit() {
+    return find(ProvenanceFile.FIT_SUMMARY).map(file -> {
+      JsonFields json = JsonFields.parse(file, text(file));
+      WeightsId weights = json.has(ResultInputs.FIELD) ? ResultInputs.in(json).weights() : new WeightsId(json.integer(WeightsId.LOOP), "");
+      return result(file, weights, stateOf(weights), "'entrain fit %s %s'".formatted(directoryWord, recordingWord));
+    });
+  }
+
+  /** The tables with the verdicts of perturbations, in alphabetical order. */
+  public List<StoredResult> verdicts() {
+    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
+    return Directories.names(folder).stream().filter(name -> name.endsWith(PerturbationResultsFile.VERDICTS_SUFFIX)).sorted()
+        .map(folder::resolve).flatMap(file -> verdicts(file).stream()).toList();
+  }
+
+  private Optional<StoredResult> verdicts(Path file) {
+    AttributeTable table = AttributeCsv.read(file);
+    if (table.rows() == 0 || !table.has(WeightsId.LOOP)) {
+      return Optional.empty();
+    }
+    WeightsId weights = new WeightsId((int) table.numbers(WeightsId.LOOP)[0], table.textOr(WeightsId.DIGEST, 0, ""));
+    return Optional.of(result(file, weights, stateOf(weights), perturbAgain()));
+  }
+
+  private String testWithSpikes() {
+    return "'entrain test " + directoryWord + " -n 100 --spikes all'";
+  }
+
+  private String perturbAgain() {
+    return "'entrain perturb " + directoryWord + "' with the same options";
+  }
+
+  /** Without a digest of the weights, that of the parameters shows whether the directory has another network by now. */
+  private StoredResult simulation(Path path, String commands) {
+    try (Hdf5File file = Hdf5File.open(path)) {
+      WeightsId weights = WeightsId.read(file);
+      boolean otherNetwork = weights.digest().isEmpty() && !file.header().parametersDigest().equals(parametersDigest);
+      return result(path, weights, otherNetwork ? State.STALE : stateOf(weights), commands);
+    }
+  }
+
+  private StoredResult result(Path file, WeightsId weights, State state, String commands) {
+    Path name = directory.relativize(file);
+    String why = switch (state) {
+      case CURRENT -> "";
+      case OTHER_CHECKPOINT -> "describes %s, but the current one is %s".formatted(network(weights), network(current));
+      case STALE -> "is stale: it describes %s, whose weights were replaced".formatted(network(weights));
+    };
+    String message = "%s %s. To renew it, run %s.".formatted(SafeText.printable(name.toString()), why, commands);
+    return new StoredResult(name, weights.loop(), state, state == State.CURRENT ? "" : message);
+  }
+
+  private static String network(WeightsId weights) {
+    return weights.loop() == 0 ? "the untrained network" : "the network of loop " + weights.loop();
+  }
+
+  private Optional<Path> find(String name) {
+    return Optional.of(directory.resolve(name)).filter(Files::exists);
+  }
+
+  private static String text(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+}
