@@ -1,5 +1,7 @@
 """How the times, tasks and neurons of a network correspond to those of the recording that it has learned."""
 
+import functools
+import hashlib
 import json
 from pathlib import Path
 from typing import List, NamedTuple, Optional
@@ -7,6 +9,7 @@ from typing import List, NamedTuple, Optional
 import h5py
 import numpy as np
 
+from . import command
 from .record import Record
 from .tables import read_table
 
@@ -42,12 +45,34 @@ def read_json(file: Path) -> Record:
 
 
 def recording_files(directory: Path) -> List[Path]:
-    """The converted recording of a network, and the copy of its rates in the directory, as far as they exist."""
+    """The converted recording of a network, and the copy of its rates in the directory, as far as they exist.
+
+    A recording that was replaced by another file is left out, with a warning.
+    """
     provenance = read_json(directory / "provenance.json")
     if not provenance.get("recording"):
         return []
-    names = [provenance.recording.file, *(provenance.get("sources") or {}).get("rates", [])]
-    return [directory / name for name in names if (directory / name).is_file()]
+    recording = directory / provenance.recording.file
+    files = [recording, *(directory / name for name in (provenance.get("sources") or {}).get("rates", []))]
+    if recording.is_file() and _checksum(recording.resolve(), _version(recording)) != provenance.recording.sha256:
+        command.warn(f"{recording}: has changed since the network in {directory} learned it, so it is not used")
+        files = [file for file in files if file != recording]
+    return [file for file in files if file.is_file()]
+
+
+def _version(file: Path) -> object:
+    found = file.stat()
+    return found.st_ino, found.st_size, found.st_mtime_ns
+
+
+@functools.lru_cache(maxsize=64)
+def _checksum(file: Path, _version: object) -> str:
+    """The first 16 digits of the SHA-256, as in the provenance. Each version of a file is read once."""
+    digest = hashlib.sha256()
+    with file.open("rb") as source:
+        while block := source.read(1 << 20):
+            digest.update(block)
+    return digest.hexdigest()[:16]
 
 
 def of(directory: Path) -> Alignment:
@@ -56,8 +81,19 @@ def of(directory: Path) -> Alignment:
     ids = read_table(table, whole_numbers=True).get("id") if table.is_file() else None
     files = recording_files(directory)
     if not files:
-        return Alignment(ids=ids)
+        return _without_recording(directory, ids)
     first_row = int((read_json(directory / "provenance.json").get("sources") or {}).get("rows", "0:").split(":")[0])
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
         return Alignment(start_s, "the event", [str(task) for task in source["tasks"].asstr()[:]], ids)
+
+
+def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:
+    """If the recording is gone or was replaced, the rates in the directory still have its conditions and its time 0."""
+    if read_json(directory / "provenance.json").get("recording") and (directory / "rates.h5").is_file():
+        with h5py.File(directory / "rates.h5", "r") as source:
+            if "recorded/conditions" in source:
+                conditions = source["recorded/conditions"]
+                names = [str(task) for task in conditions.asstr()[:]]
+                return Alignment(float(conditions.attrs["start_ms"]) / 1000, "the event", names, ids)
+    return Alignment(ids=ids)

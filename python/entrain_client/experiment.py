@@ -12,7 +12,7 @@ from typing import Any, Iterable, List, Mapping, Optional, Sequence, Tuple, Unio
 import h5py
 import numpy as np
 
-from . import alignment, arguments, checkpoints, command
+from . import alignment, arguments, checkpoints, command, stored
 from .arguments import Neurons, Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
@@ -178,7 +178,7 @@ class Experiment:
         chosen = self._neurons("neurons", neurons)
         words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
         command.run("test", self._ready(), *words)
-        return self.results()
+        return TestResults(self.directory / "test.h5", alignment.of(self.directory))
 
     def perturb(
         self,
@@ -281,8 +281,10 @@ class Experiment:
     # --- files ---
 
     def results(self) -> TestResults:
-        """Results of the last test."""
-        return TestResults(self._file("test.h5", "run test() first"), alignment.of(self.directory))
+        """Results of the last test. Warns if it was not one of the default checkpoint, and fails if its weights were replaced since."""
+        file = self._file("test.h5", "run test() first")
+        stored.check(self.directory, file.name)
+        return TestResults(file, alignment.of(self.directory))
 
     def learning_curve(self) -> Record:
         """The learning curve: a record with an array for each column of ``learning-curve.csv``."""
@@ -333,10 +335,10 @@ class Experiment:
 
     def _synapses(self, index: str, weights: str) -> Synapses:
         advice = "it does not exist for this network, or init() has not run"
-        with h5py.File(self._file(index + ".h5", advice), "r") as partners, h5py.File(self._file(weights + ".h5", advice), "r") as stored:
+        with h5py.File(self._file(index + ".h5", advice), "r") as partners, h5py.File(self._file(weights + ".h5", advice), "r") as values:
             offsets, indices = partners[index + "/offsets"][:], partners[index + "/values"][:]
             neurons = len(offsets) - 1
-            return Synapses(offsets, indices, stored[weights + "/values"][:], max(neurons, int(indices.max(initial=-1)) + 1))
+            return Synapses(offsets, indices, values[weights + "/values"][:], max(neurons, int(indices.max(initial=-1)) + 1))
 
     def _file(self, name: str, advice: str) -> Path:
         file = self._ready() / name

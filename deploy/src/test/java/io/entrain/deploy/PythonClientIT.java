@@ -69,6 +69,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldOpenOnlyResultsAndRecordingsOfTheNetwork() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_stored.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   @Tag("slow")
   void shouldGoFromARecordingToANetwork() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");

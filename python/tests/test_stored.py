@@ -1,0 +1,55 @@
+"""Tests that results and recordings belong to the network with which they are opened. They need the entrain command."""
+
+import shutil
+import tempfile
+import unittest
+from pathlib import Path
+
+import numpy as np
+from test_recordings import TABLE, session
+
+import entrain_client as entrain
+from entrain_client import alignment
+
+
+class StoredResultsTest(unittest.TestCase):
+    fitted: Path
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        temporary = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(temporary.cleanup)
+        cls.fitted = Path(temporary.name)
+        recording = entrain.convert(session(), cls.fitted / "session.h5", trials=TABLE, window=(0.1, 0.5), folds=5)
+        entrain.fit(cls.fitted / "network", recording, nloops=3, seed=1, no_couplings=True, threads=1)
+
+    def setUp(self) -> None:
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.folder = Path(shutil.copytree(self.fitted, Path(temporary.name) / "copy"))
+
+    def open_network(self) -> entrain.FittedNetwork:
+        network = entrain.open(self.folder / "network")
+        assert isinstance(network, entrain.FittedNetwork)
+        return network
+
+    def test_withdraws_results_of_replaced_weights(self) -> None:
+        network = self.open_network()
+        self.assertEqual(network.results().checkpoint_loop, 3)
+        with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
+            list(network.train(1, threads=1))
+        with self.assertRaisesRegex(entrain.EntrainError, "test.h5 is stale.*entrain test"):
+            network.results()
+
+    def test_does_not_use_a_replaced_recording(self) -> None:
+        expected = alignment.of(self.folder / "network")
+        (self.folder / "session.h5").write_bytes(b"another recording")
+        with self.assertWarnsRegex(entrain.EntrainWarning, "session.h5: has changed"):
+            self.assertEqual(self.open_network().recording.rates_hz.shape[2], 10)
+        (self.folder / "network" / "estimated-rates.h5").unlink()
+        with self.assertWarns(entrain.EntrainWarning):
+            np.testing.assert_equal(alignment.of(self.folder / "network"), expected)
+
+
+if __name__ == "__main__":
+    unittest.main()
