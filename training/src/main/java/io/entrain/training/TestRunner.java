@@ -42,10 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs trials without learning, several in parallel, and records the chosen neurons and the correlations of all. */
 public final class TestRunner {
-  /** One more trial helps to choose neurons for figures for each so many trials of the test. */
-  private static final int TRIALS_PER_CHOICE = 10;
-
-  private static final int MOST_CHOICE_TRIALS = 10;
+  /** Neurons for figures are chosen in the first trials of each task, which are simulated in advance. Shorter tests choose none. */
+  private static final int CHOICE_TRIALS = 10;
 
   private final Backend backend;
   private final Path directory;
@@ -150,18 +148,18 @@ public final class TestRunner {
         weights.digest());
   }
 
-  /** Chooses neurons for figures by how well they follow their targets in some more trials. Empty if there are few trials. */
+  /** Chooses neurons for figures by how well they follow their targets in the first trials of the test. Empty if there are few trials. */
   private int[] shown(ParallelTrials parallel, AttributeTable attributes) {
     int tasks = experiment.tasks().size();
-    int trials = Math.min(options.trials() / TRIALS_PER_CHOICE, MOST_CHOICE_TRIALS) * tasks;
-    if (trials == 0) {
+    int trials = CHOICE_TRIALS * tasks;
+    if (options.trials() < CHOICE_TRIALS) {
       return new int[0];
     }
     List<TestCorrelations.Sums> sums = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     AtomicInteger finished = new AtomicInteger();
     parallel.run(trials, (network, trial) -> {
       TrialRecorder recorder = recorder(new int[0], sums.get(trial % tasks));
-      network.run(TrialKind.TEST, inputs("choice", trial), recorder);
+      network.run(TrialKind.TEST, inputs(trial), recorder);
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
     }, _ -> {});
@@ -181,9 +179,9 @@ public final class TestRunner {
     return neuron -> experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
   }
 
-  private RandomTrialInputs inputs(String kind, int trial) {
+  private RandomTrialInputs inputs(int trial) {
     TaskTables tables = experiment.tasks().get(trial % experiment.tasks().size());
-    return new RandomTrialInputs(config, experiment.model().constants(), kind, trial, tables);
+    return new RandomTrialInputs(config, experiment.model().constants(), "test", trial, tables);
   }
 
   private TrialRecorder recorder(int[] neurons, TestCorrelations.Sums sums) {
@@ -246,7 +244,7 @@ public final class TestRunner {
 
   private TimedTrial runOne(LocalNetworkPart network, int trial, int task) {
     long start = System.nanoTime();
-    RandomTrialInputs inputs = inputs("test", trial).keepingSpikes();
+    RandomTrialInputs inputs = inputs(trial).keepingSpikes();
     TrialRecorder recorder = recorder(chosen, correlations.get(task));
     List<TrialObserver> observers = new ArrayList<>(List.of(recorder, spikeTotals.get(task).trial(inputs), overview.trial(task)));
     SpikeLog log = spikes;

@@ -71,6 +71,16 @@ class OverviewRecorderTest {
   }
 
   @Test
+  void shouldRankTheShownNeuronsByTheTrialsOfTheTest() throws IOException {
+    new SmallExperiment(directory, "").init();
+    TestResults results = test(10);
+    double[] correlations = results.correlations().getFirst().meanOfTrials();
+    double[] shown = Arrays.stream(results.overview().shown()).mapToDouble(neuron -> correlations[neuron]).toArray();
+    assertThat(shown[0]).isEqualTo(Arrays.stream(correlations).filter(Double::isFinite).max().orElseThrow());
+    assertThat(Arrays.stream(shown).boxed().toList().reversed()).isSorted();
+  }
+
+  @Test
   void shouldCompareWithRecordedRatesEvenIfOthersAreLearned() throws IOException {
     Path recording = directory.resolve("session.h5");
     new ConvertedRecording(
