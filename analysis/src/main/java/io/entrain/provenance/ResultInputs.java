@@ -5,6 +5,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
+import io.entrain.hdf5.Hdf5File;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -22,6 +23,13 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
 
   /** Name of the file with the inputs of the tables of a comparison, which are beside it. */
   public static final String COMPARISON_FILE = "comparison.json";
+
+  /** The inputs of a score of the trials in a file of a test or of spikes. Reads the recording to compute its checksum. */
+  public static ResultInputs of(Hdf5File simulated, Path recording, int fold) {
+    WeightsId weights = WeightsId.read(simulated);
+    int trials = Math.toIntExact(simulated.integer("/", "trials"));
+    return new ResultInputs(weights.loop(), weights.digest(), Provenance.Recording.of(recording).sha256(), fold, trials);
+  }
 
   /** Reads the inputs of the comparison in a folder; empty if there is none, or if an earlier release has written it. */
   public static Optional<ResultInputs> ofComparison(Path folder) {

@@ -1,7 +1,6 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.Baseline;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.Comparison;
@@ -227,9 +226,7 @@ public final class CompareJob {
 
   private ResultInputs inputs(Path spikes, int fold) {
     try (Hdf5File file = Hdf5File.open(spikes)) {
-      WeightsId weights = WeightsId.read(file);
-      int trials = Math.toIntExact(file.integer("/", "trials"));
-      return new ResultInputs(weights.loop(), weights.digest(), Provenance.Recording.of(recording).sha256(), fold, trials);
+      return ResultInputs.of(file, recording, fold);
     }
   }
 

@@ -2,7 +2,7 @@ package io.entrain.job;
 
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.WeightsId;
+import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
 record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTrials trials, Reporter reporter) {
-  private static final int TEST_TRIALS = 50;
-
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
@@ -51,7 +49,7 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
   private ResultInputs inputs(FitJob.Evaluation scored) {
     return scored.comparison().flatMap(_ -> ResultInputs.ofComparison(directory.path())).orElseGet(() -> {
       try (Hdf5File test = Hdf5File.open(directory.path().resolve(TestResultsFile.NAME))) {
-        return new ResultInputs(scored.loop(), WeightsId.read(test).digest(), Provenance.Recording.of(recording).sha256(), 0, TEST_TRIALS);
+        return ResultInputs.of(test, recording, 0);
       }
     });
   }
@@ -60,7 +58,8 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
     OptionalInt heldOutFold = prepared.heldOutFold();
     Provenance provenance = selectCheckpoint(heldOutFold, maxLoops);
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), TEST_TRIALS, null, null, spikes), reporter.context());
+    int simulated = ScoringTrials.of(ConversionAdvice.session(recording), prepared.scoredFold());
+    TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), reporter.context());
     reporter.report(test);
     Optional<CompareJob.Result> comparison = compare(prepared.scoredFold(), prepared.couplings());
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
