@@ -8,7 +8,7 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command
+from . import alignment, arguments, command, stored
 from .arguments import Time
 from .command import EntrainError
 from .experiment import Experiment
@@ -18,6 +18,7 @@ from .sessions import Session, Trials, session_file, trials_file
 from .tables import Tables, read_ids, read_table
 
 _COMPARED_RATES = "comparison-rates.h5"
+_COMPARISON = "comparison-variance.csv"
 
 
 class Recording:
@@ -86,10 +87,8 @@ class Comparison(Tables):
 class FittedNetwork(Experiment):
     """A network that :func:`fit` has trained on a recording, with everything that an :class:`Experiment` offers.
 
-    ``comparison``: how well it explains the recording; see :class:`Comparison`. ``verdict``: what limits this, with a ``limit`` and a
-    ``text``; None if that is not known. ``checkpoint_loop``: the checkpoint that was scored, and that other calls use by default.
-    ``held_out_fold``: the fold in which it was scored, from 1; None if no trials are known to be held out. ``warnings``: each with a
-    ``kind`` and a ``message``. ``notes``: their messages.
+    ``held_out_fold``: the fold in which it was scored, from 1; None if no trials are known to be held out. ``warnings``: those of the fit,
+    each with a ``kind`` and a ``message``. ``notes``: their messages.
     """
 
     def __init__(
@@ -99,12 +98,33 @@ class FittedNetwork(Experiment):
         self.recording = recording
         self.notes = list(notes)
         fields = result or Record()
-        self.verdict: Optional[Record] = fields.get("verdict")
-        self.checkpoint_loop: Optional[int] = fields.get("checkpoint_loop")
+        self._fit = fields
         self.held_out_fold: Optional[int] = fields.get("held_out_fold")
         self.warnings: List[Record] = fields.get("warnings", [])
-        compared = (self.directory / "comparison-variance.csv").exists()
-        self.comparison = _comparison(self.directory, self.warnings) if compared else None
+
+    @property
+    def comparison(self) -> Optional[Comparison]:
+        """How well it explains the recording. None if it was not compared, or if the compared weights were replaced since."""
+        if not (self._ready() / _COMPARISON).exists() or self._state(_COMPARISON) == "stale":
+            return None
+        return _comparison(self.directory, self.warnings)
+
+    @property
+    def verdict(self) -> Optional[Record]:
+        """What limits the score, with a ``limit`` and a ``text``. None if that is not known, or if the network was trained since."""
+        return self._fit.get("verdict") if self._state("fit.json") == "current" else None
+
+    @property
+    def checkpoint_loop(self) -> Optional[int]:
+        """The checkpoint that was scored, and that other calls use by default. None if the network was trained since."""
+        return self._fit.get("checkpoint_loop") if self._state("fit.json") == "current" else None
+
+    def _state(self, file: str) -> str:
+        """The state of a result. Warns unless it is current."""
+        found = stored.state(self._ready(), file)
+        if found.message:
+            command.warn(f"{self.directory}: {found.message}")
+        return str(found.state)
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"]) -> "FittedNetwork":  # noqa: A003
@@ -115,17 +135,19 @@ class FittedNetwork(Experiment):
         if not provenance.get("selection") or not files:
             raise EntrainError(f"{directory}: has no complete fit, or its recording is missing")
         result = Record(checkpoint_loop=provenance.selection.loop, held_out_fold=provenance.get("held_out_fold") or None, warnings=[])
-        stored = alignment.read_json(directory / "fit.json")
-        if stored.get("checkpoint_loop") == result.checkpoint_loop:
-            result.update(stored)
+        summary = alignment.read_json(directory / "fit.json")
+        if summary.get("checkpoint_loop") == result.checkpoint_loop:
+            result.update(summary)
         return cls(directory, Recording(files[0]), [warning.message for warning in result.warnings], result)
 
     def __repr__(self) -> str:
-        return f"{super().__repr__()}: {self.comparison or 'not compared, because the recording has mean rates only'}"
+        score = stored.state(self._ready(), _COMPARISON).message or self.comparison
+        return f"{super().__repr__()}: {score or 'not compared, because the recording has mean rates only'}"
 
     def predict(self) -> Prediction:
         """The PSTHs of all neurons in the network and in the held-out trials, as ``fit`` or the last :func:`compare` has scored them."""
         file = self._file(_COMPARED_RATES, "test the network with spikes='all', and compare() it with its recording")
+        stored.check(self.directory, _COMPARISON)
         return Prediction(file, alignment.of(self.directory), self.results().learn_every_ms)
 
     def plot(self, task: int = 0, ax: Any = None) -> Any:
@@ -136,7 +158,9 @@ class FittedNetwork(Experiment):
         results = self.results()
         order = results.neurons[np.argsort(-np.nan_to_num(results.correlation_mean[task][results.neurons]))]
         chosen = order[np.linspace(0, len(order) - 1, min(4, len(order))).astype(int)]
-        if not (self.directory / _COMPARED_RATES).exists():
+        compared = stored.state(self.directory, _COMPARISON)
+        same_weights = compared.state != "stale" and compared.get("checkpoint_loop") in (None, results.checkpoint_loop)
+        if not (same_weights and (self.directory / _COMPARED_RATES).exists()):
             return results.plot(chosen, task, ax)
         rates = self.predict()
         label = "held-out trials" if rates.held_out else "recorded"
@@ -246,7 +270,7 @@ def fit(
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    noise-corrected R² 90.6 % (baseline 91.9 %)
+    noise-corrected R² 90.9 % (baseline 91.9 %)
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
@@ -282,7 +306,7 @@ def compare(
 
 
 def _comparison(directory: Path, warnings: List[Record]) -> Comparison:
-    files = {"variance": "comparison-variance.csv", "neurons": "comparison.csv", "areas": "comparison-areas.csv"}
+    files = {"variance": _COMPARISON, "neurons": "comparison.csv", "areas": "comparison-areas.csv"}
     tables = {name: read_table(directory / file) for name, file in files.items() if (directory / file).exists()}
     return Comparison(tables, warnings=warnings)
 

@@ -40,6 +40,12 @@ class StoredResultsTest(unittest.TestCase):
             list(network.train(1, threads=1))
         with self.assertRaisesRegex(entrain.EntrainError, "test.h5 is stale.*entrain test"):
             network.results()
+        with self.assertRaisesRegex(entrain.EntrainError, "is stale.*entrain compare"):
+            network.predict()
+        for same in (network, self.open_network()):
+            with self.assertWarnsRegex(entrain.EntrainWarning, "is stale"):
+                self.assertEqual((same.comparison, same.verdict, same.checkpoint_loop), (None, None, None))
+            self.assertNotIn("R²", repr(same))
 
     def test_does_not_use_a_replaced_recording(self) -> None:
         expected = alignment.of(self.folder / "network")
