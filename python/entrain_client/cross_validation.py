@@ -7,29 +7,39 @@ from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
 import h5py
 import numpy as np
 
-from . import arguments, command
+from . import alignment, arguments, command, stored
 from .arguments import Neurons
+from .command import EntrainError
 from .record import Record
 from .recordings import FittedNetwork
 from .tables import Tables
 
 
 class CrossValidation:
-    """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate`.
+    """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`open`.
 
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
-    ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the ``baseline`` has, and whether
-    the weights are ``determined``. The attributes ``explained``, ``baseline`` and ``difference`` each have the ``mean`` over folds and its
-    standard ``error``. ``warnings`` is a list of texts.
+    ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the ``baseline`` has, and
+    whether the weights are ``determined``. The attributes ``explained``, ``baseline`` and ``difference`` each have the ``mean`` over folds
+    and its standard ``error``. Each of the ``warnings`` has a ``kind`` and a ``message``.
     """
 
     def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
         self.directory = Path(directory)
-        self.scores = _table(result.fits)
+        self.scores = _table([{**fit, "directory": str(self.directory / Path(fit.directory).name)} for fit in result.fits])
         self.explained = _estimate(result.explained)
         self.baseline = _estimate(result.baseline)
         self.difference = _estimate(result.difference)
-        self.warnings = [warning.message for warning in result.warnings]
+        self.warnings = list(result.warnings)
+
+    @classmethod
+    def open(cls, directory: Union[str, "os.PathLike[str]"]) -> "CrossValidation":  # noqa: A003
+        """Opens a complete cross-validation. Fails if the weights of one of its fits were replaced since."""
+        result = alignment.read_json(Path(directory) / "cross-validation.json")
+        if not result:
+            raise EntrainError(f"{directory}: has no complete cross-validation; cross_validate() continues it")
+        stored.check(Path(directory), "cross-validation.csv")
+        return cls(directory, result)
 
     def __repr__(self) -> str:
         network, baseline = (f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline))
@@ -86,8 +96,8 @@ def cross_validate(
 ) -> CrossValidation:
     """Fits a network for each fold of a recording from :func:`convert`, and scores each in its held-out fold.
 
-    If it is interrupted, the same call continues it. ``seeds``: the number of consecutive seeds for each fold; the first one is ``seed``, or
-    1. Other options are those of :func:`fit`, except ``fold``.
+    If it is interrupted, the same call continues it. ``seeds``: the number of consecutive seeds for each fold; the first one is ``seed``,
+    or 1. Other options are those of :func:`fit`, except ``fold``.
 
     >>> study = entrain.cross_validate("study", "two-areas.h5")
     >>> study.scores.to_pandas()

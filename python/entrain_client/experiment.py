@@ -38,6 +38,8 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> "Ex
     creates one with default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
     """
     directory = Path(directory)
+    if (directory / "cross-validation-plan.json").exists():
+        raise EntrainError(f"{directory}: has the fits of a cross-validation; open it with CrossValidation.open(), or open one of them")
     if parameters:
         _write_parameters(directory / _PARAMETERS, parameters)
     elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):

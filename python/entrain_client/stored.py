@@ -26,7 +26,7 @@ def check(directory: Path, file: str) -> None:
 def _changes(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever a file was written. Entrain replaces files, or appends to the learning curve."""
     names = ("ckpt*.json", "provenance.json", "entrain.conf", "learning-curve.csv", "test.h5", "spikes.h5", "comparison*", "fit.json")
-    files = sorted(file for name in names for file in directory.glob(name))
+    files = sorted(file for name in (*names, "cross-validation.csv", "fold*/ckpt*.json") for file in directory.glob(name))
     return tuple((found.st_ino, found.st_mtime_ns) for found in (file.stat() for file in files if file.exists()))
 
 

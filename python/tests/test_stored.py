@@ -33,6 +33,20 @@ class StoredResultsTest(unittest.TestCase):
         assert isinstance(network, entrain.FittedNetwork)
         return network
 
+    def test_cross_validates_and_withdraws_the_scores_if_a_fit_is_trained_again(self) -> None:
+        recording = entrain.convert(session(), self.folder / "halves.h5", trials=TABLE, window=(0.1, 0.5), folds=2)
+        study = entrain.cross_validate(self.folder / "study", recording, nloops=3, no_couplings=True)
+        self.assertEqual(list(study.scores.fold), [1, 2])
+        self.assertAlmostEqual(study.explained.mean, study.scores.explained.mean())
+        self.assertEqual(entrain.CrossValidation.open(study.directory).explained, study.explained)
+        effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))
+        self.assertEqual(list(effects.folds.fold), [1, 2])
+        self.assertAlmostEqual(effects.mean.change_hz[0], effects.folds.change_hz.mean())
+        with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
+            list(study.networks[1].train(1, threads=1))
+        with self.assertRaisesRegex(entrain.EntrainError, "fold2-seed1, which is not the current one"):
+            entrain.CrossValidation.open(study.directory)
+
     def test_withdraws_results_of_replaced_weights(self) -> None:
         network = self.open_network()
         self.assertEqual(network.results().checkpoint_loop, 3)

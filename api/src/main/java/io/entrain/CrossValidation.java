@@ -10,7 +10,7 @@ import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The fits of a recording with each fold held out in turn, and their scores. {@code Entrain.crossValidate} returns it. */
+/** The fits of a recording with each fold held out in turn, and their scores. {@link Entrain#crossValidate} returns it. */
 public final class CrossValidation {
   private final Path directory;
   private final CrossValidationJob.Result result;

@@ -143,6 +143,23 @@ public final class Entrain {
     return FitResult.of(open(directory), result);
   }
 
+  /**
+   * Fits a network for each fold of a converted recording, as {@link #fit} would, and scores each in its held-out fold. The same call
+   * continues a cross-validation that was interrupted.
+   *
+   * @param directory gets a data directory for each fit
+   * @param options those of all fits, without a fold; the seed is 1 by default
+   * @throws ConfigException if an option is invalid, or contradicts what the directory has recorded
+   */
+  public static CrossValidation crossValidate(Path directory, Path recording, FitOptions options) {
+    return options.crossValidate(directory, recording, null);
+  }
+
+  /** As the other method, with this number of consecutive seeds for each fold. */
+  public static CrossValidation crossValidate(Path directory, Path recording, FitOptions options, int seeds) {
+    return options.crossValidate(directory, recording, seeds);
+  }
+
   /** The same experiment, computed by this number of threads. By default, there are as many as its size makes useful. */
   public Entrain withThreads(int number) {
     ConfigException.requireAtLeast(1, "threads", number);

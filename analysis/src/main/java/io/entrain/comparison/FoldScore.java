@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @param fold the fold that was held out, from 1
  * @param directory the data directory of the fit
  * @param checkpointLoop the checkpoint that was scored
+ * @param weightsDigest the digest of its weights
  * @param trials the number of held-out trials
  * @param explained the share that the network explains
  * @param error its standard error, over neurons
@@ -22,8 +23,8 @@ import java.util.stream.Collectors;
  * @param determined whether the weights have passed the connectivity check
  */
 public record FoldScore(
-    int fold, long seed, Path directory, int checkpointLoop, int trials, double explained, double error, double baseline,
-    boolean determined) {
+    int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
+    double baseline, boolean determined) {
   /**
    * The mean over folds and its standard error. The seeds of a fold are averaged first, because they are no independent samples of the
    * recording. Values that are not known are left out.

@@ -19,6 +19,7 @@ import io.entrain.training.LearningCurveFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,6 +67,28 @@ public final class StoredResults {
   /** The results in a directory, for a page that is read elsewhere. Commands have placeholders instead of paths. */
   public static StoredResults withoutPaths(Path directory, String parametersDigest) {
     return new StoredResults(directory, parametersDigest, "DIR", "RECORDING");
+  }
+
+  /**
+   * A table of a cross-validation, each of whose rows names a data directory and its weights. It is current only if all rows are.
+   *
+   * @param command what renews it
+   */
+  public static StoredResult ofFits(Path study, Path file, String command) {
+    AttributeTable table = AttributeCsv.read(file);
+    double[] loops = table.numbers(WeightsId.LOOP);
+    Path name = study.relativize(file);
+    for (int row = 0; row < table.rows(); row++) {
+      Path fit = study.resolve(table.textOr("directory", row, ""));
+      WeightsId weights = new WeightsId((int) loops[row], table.textOr(WeightsId.DIGEST, row, ""));
+      State state = Files.isDirectory(fit) ? in(fit).stateOf(weights) : State.STALE;
+      if (state != State.CURRENT) {
+        String message = "%s describes %s in %s, which is not the current one there. To renew it, run %s."
+            .formatted(SafeText.printable(name.toString()), network(weights), SafeText.printable(fit.toString()), command);
+        return new StoredResult(name, weights.loop(), state, message);
+      }
+    }
+    return new StoredResult(name, (int) Arrays.stream(loops).max().orElse(0), State.CURRENT, "");
   }
 
   /** Newest first. If all checkpoints were deleted to save space, the learning curve still says which weights the training had. */

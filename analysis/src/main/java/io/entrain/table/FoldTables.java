@@ -1,5 +1,6 @@
 package io.entrain.table;
 
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.Directories;
 import io.entrain.perturbation.PerturbationChoice;
@@ -15,16 +16,20 @@ public final class FoldTables {
   /** Name of the table of the scores. */
   public static final String SCORES = "cross-validation.csv";
 
+  /** End of the names of the tables of effects, in the folder of the perturbations. */
+  public static final String EFFECTS_SUFFIX = "-folds.csv";
+
   private FoldTables() {}
 
   /** Writes the scores into the directory of a cross-validation, and returns the file. {@code recording}: its checksum. */
   public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
     CsvTable table = new CsvTable(
-        "fold", "seed", "directory", "checkpoint_loop", "recording", "trials", "explained", "error", "baseline", "determined");
+        "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "baseline",
+        "determined");
     for (FoldScore each : scores) {
       table.add(
-          each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), recording, each.trials(),
-          each.explained(), each.error(), each.baseline(), each.determined());
+          each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), each.weightsDigest(), recording,
+          each.trials(), each.explained(), each.error(), each.baseline(), each.determined());
     }
     return table.write(directory.resolve(SCORES));
   }
@@ -32,18 +37,21 @@ public final class FoldTables {
   /** Writes the effects of one perturbation into the directory of a cross-validation, and returns the file. */
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
-        "perturbation", "group", "fold", "seed", "checkpoint_loop", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
-        "reason");
+        "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
+        "high_hz",
+        "verdict", "reason");
     for (FoldEffects group : groups) {
       for (FoldEffects.InFit fit : group.fits()) {
         EffectVerdict effect = fit.effect();
         table.add(
-            group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.checkpointLoop(), effect.neurons(),
-            effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(), effect.verdict().name().toLowerCase(Locale.ROOT),
+            group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
+            fit.checkpointLoop(), fit.weightsDigest(),
+            effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(),
+            effect.verdict().name().toLowerCase(Locale.ROOT),
             effect.reason().name().toLowerCase(Locale.ROOT));
       }
     }
-    Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + "-folds.csv");
+    Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + EFFECTS_SUFFIX);
     Directories.create(Directories.of(file));
     return table.write(file);
   }

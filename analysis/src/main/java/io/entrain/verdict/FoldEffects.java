@@ -2,6 +2,7 @@ package io.entrain.verdict;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.perturbation.Estimate;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record FoldEffects(String perturbation, String group, Estimate changeHz, List<InFit> fits) {
   /** The effect in the network that has not learned this fold, from 1. */
-  public record InFit(int fold, long seed, int checkpointLoop, EffectVerdict effect) {}
+  public record InFit(int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, EffectVerdict effect) {}
 
   /** Collects the effects of one perturbation by their groups. */
   public static List<FoldEffects> byGroup(String perturbation, List<InFit> effects) {

@@ -11,6 +11,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.files.RunLock;
@@ -20,6 +21,7 @@ import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;
 import io.entrain.perturbation.Estimate;
 import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ResultInputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
@@ -39,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 public final class CrossValidationJob {
   /** The seed of the first fit of each fold, unless the options or the parameters have one. */
   public static final long DEFAULT_SEED = 1;
+
+  /** File with the {@link Result}, for programs that open the directory later. */
+  private static final String SUMMARY = "cross-validation.json";
 
   private static final int MAX_FITS = 10_000;
 
@@ -127,7 +133,7 @@ public final class CrossValidationJob {
       Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
       CrossValidationPlan plan = plan(earlier, LearnedRecording.folds(session));
       plan.write(directory);
-      Directories.remove(directory.resolve(FoldTables.SCORES));
+      Stream.of(SUMMARY, FoldTables.SCORES).map(directory::resolve).forEach(Directories::remove);
       reporter.report(
           new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
       try {
@@ -138,7 +144,11 @@ public final class CrossValidationJob {
         }
         throw e;
       }
-      return result(plan);
+      Result result = result(plan);
+      if (result.complete()) {
+        AtomicFile.writeText(directory.resolve(SUMMARY), Json.of(result).put("format_version", 1).toPrettyString() + "\n");
+      }
+      return result;
     }
   }
 
@@ -256,9 +266,11 @@ public final class CrossValidationJob {
     FitJob.Evaluation evaluation = result.evaluation().orElseThrow();
     VarianceShare share = evaluation.comparison().orElseThrow().results().score();
     boolean known = share.hasSignal() && (share.explained().isKnown() || share.isPoor());
+    String digest = ResultInputs.ofComparison(fit.directory()).orElseThrow().weightsDigest();
     return new FoldScore(
-        fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), share.trialCount(), known ? share.explained().value() : Double.NaN,
-        known ? share.explained().error() : Double.NaN, known ? share.explainedByMean().value() : Double.NaN, evaluation.determined());
+        fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),
+        known ? share.explained().value() : Double.NaN, known ? share.explained().error() : Double.NaN,
+        known ? share.explainedByMean().value() : Double.NaN, evaluation.determined());
   }
 
   private Result result(CrossValidationPlan plan) {

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording) {
-  static final String FILE = "cross-validation.json";
+  static final String FILE = "cross-validation-plan.json";
 
   /** One of the fits. {@code fold}: from 1. */
   record Fit(int fold, long seed, Path directory) {}

@@ -1,9 +1,11 @@
 package io.entrain.job;
 
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ConfigException;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.table.FoldTables;
+import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,8 +52,10 @@ public final class PerturbFoldsJob {
       for (int i = 0; i < fits.size(); i++) {
         Fit fit = fits.get(i);
         PerturbJob.Effect effect = results.get(i).effects().get(index);
-        effect.verdicts()
-            .forEach(each -> inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), effect.results().checkpointLoop(), each)));
+        WeightsId weights = effect.results().weights();
+        for (EffectVerdict each : effect.verdicts()) {
+          inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), fit.directory(), weights.loop(), weights.digest(), each));
+        }
       }
       PerturbationChoice choice = results.getFirst().effects().get(index).results().choice();
       List<FoldEffects> groups = FoldEffects.byGroup(choice.change().text(), inFits);

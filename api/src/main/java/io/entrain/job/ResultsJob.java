@@ -1,9 +1,15 @@
 package io.entrain.job;
 
+import io.entrain.files.Directories;
+import io.entrain.files.SafeText;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.table.FoldTables;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lists the results in a data directory, and says whether each describes the current network. Writes no files. */
 public final class ResultsJob {
@@ -16,6 +22,17 @@ public final class ResultsJob {
   private ResultsJob() {}
 
   public static Result run(Request request, JobContext context) {
-    return context.run(_ -> new Result(StoredResults.in(request.directory()).all()));
+    Path directory = request.directory();
+    return context.run(_ -> new Result(CrossValidationJob.isIn(directory) ? ofFolds(directory) : StoredResults.in(directory).all()));
+  }
+
+  private static List<StoredResult> ofFolds(Path directory) {
+    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
+    Stream<Path> effects = Directories.names(folder).stream().filter(name -> name.endsWith(FoldTables.EFFECTS_SUFFIX)).map(folder::resolve);
+    String word = SafeText.shellWord(directory);
+    return Stream.concat(
+        Stream.of(directory.resolve(FoldTables.SCORES)).filter(Files::exists)
+            .map(file -> StoredResults.ofFits(directory, file, "'entrain cross-validate " + word + " RECORDING'")),
+        effects.map(file -> StoredResults.ofFits(directory, file, "'entrain perturb " + word + "' with the same options"))).toList();
   }
 }

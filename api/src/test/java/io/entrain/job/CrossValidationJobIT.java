@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.CrossValidation;
 import io.entrain.Entrain;
+import io.entrain.FitOptions;
 import io.entrain.LearningCurve;
+import io.entrain.Perturbation;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.fit.FitSpec;
@@ -112,6 +115,14 @@ class CrossValidationJobIT {
     Path last = run(temporary, FitSpec.DEFAULT.withLoops(1), null, JobListener.NONE).fits().getLast().directory();
     assertThat(last).hasFileName("fold3-seed4");
     assertThat(Entrain.open(last).config().dynamics().learning().penlamFF()).isEqualTo(0.5);
+  }
+
+  @Test
+  void shouldGiveTheSameScoresAndEffectsInJava() {
+    CrossValidation java = Entrain.crossValidate(temporary, recording, FitOptions.defaults().loops(6).seed(8));
+    assertThat(java.fits().getLast().weightsDigest()).isEqualTo(result.fits().getLast().weightsDigest());
+    assertThat(java.difference().mean()).isCloseTo(java.explained().mean() - java.baseline().mean(), within(1e-12));
+    assertThat(java.perturb(Perturbation.silence("1:5").trials(2)).groups().getFirst().fits()).hasSize(CoupledRecording.FOLDS);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,21 @@ class SubmittedJobsIT {
     laptop.run(Laptop.TEST, "local");
     assertThat(verdicts).contains(laptop.run(Laptop.PERTURB, "local").lines().filter(line -> !line.startsWith("... ")).toList());
     laptop.assertSameResults("by-command", "local");
+  }
+
+  @Test
+  void shouldCrossValidateAsOnTheLaptopAfterTheLossOfTheNode(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    String connect = "import entrain_client as entrain; cluster = entrain.connect(); ";
+    String run = laptop.python(connect + "print(cluster.submit_cross_validation('study', 'session.h5', nloops=10).name)").strip();
+    Patience.await("the first fit to be calibrated").until(() -> Files.exists(cluster.root().resolve("study/fold1-seed1/param.json")));
+    killHolderOf(cluster, run);
+    laptop.run(Laptop.PERTURB, "study", "--submit", "--wait");
+    laptop.entrain("fetch", "study");
+    laptop.entrain("cross-validate", "local", Laptop.RECORDING, "-n", "10");
+    laptop.run(Laptop.PERTURB, "local");
+    laptop.assertSameResults("study/fold4-seed1", "local/fold4-seed1");
+    assertThat(folder.resolve("study/cross-validation.csv")).hasSameBinaryContentAs(folder.resolve("local/cross-validation.csv"));
   }
 
   @Test
@@ -87,6 +103,10 @@ class SubmittedJobsIT {
   /** Kills the node that trains a fit, and waits until another one has completed it. */
   private static void killNodeOf(ProcessCluster cluster, String run) {
     cluster.awaitLoop(run, INTERRUPTED_LOOP);
+    killHolderOf(cluster, run);
+  }
+
+  private static void killHolderOf(ProcessCluster cluster, String run) {
     JsonNode holder = cluster.api().get("/api/v1/nodes").body().path("nodes").valueStream()
         .filter(node -> node.path("run").asText().equals(run)).findFirst().orElseThrow();
     cluster.nodes().stream().filter(node -> node.name().equals(holder.path("name").asText())).forEach(NodeProcess::kill);
