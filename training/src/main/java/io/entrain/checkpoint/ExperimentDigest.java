@@ -1,6 +1,7 @@
 package io.entrain.checkpoint;
 
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
@@ -68,6 +69,17 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
   /** The digest of a table; {@code firstRow} is the number of rows of earlier tasks. */
   public static long of(long firstRow, NeuronTable table) {
     return Parallel.sum(table.rows().length, row -> ofRow(firstRow + row, table.neurons().from(), table.rows()[row]));
+  }
+
+  /** The digest of the stored elements of a matrix. If it is dense, this is the digest of a table with its rows. */
+  public static long of(long firstRow, SparseMatrix matrix) {
+    return Parallel.sum(matrix.size(), row -> {
+      long sum = 0;
+      for (int i = 0; i < matrix.columns()[row].length; i++) {
+        sum += hash((firstRow + row) << Integer.SIZE | matrix.columns()[row][i], bits(matrix.values()[row][i]));
+      }
+      return sum;
+    });
   }
 
   /**

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,22 +215,24 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * changes of weights and the stimulated neurons; the first part counts them, as a stimulus.
    */
   public ExperimentDigest digest() {
-    List<TaskStimulus> inputs = new ArrayList<>(tasks.stream().map(TaskTables::stimulus).toList());
+    List<LongUnaryOperator> inputs = new ArrayList<>();
+    tasks.forEach(task -> inputs.add(task.stimulus()::digest));
     if (model.plasticSynapses().rows().from() == 0) {
-      tasks.stream().map(TaskTables::feedForwardRates).distinct().map(TaskStimulus.Stored::new).forEach(inputs::add);
-      if (model.changePenalty() != null) {
-        inputs.add(new TaskStimulus.Stored(ExperimentFiles.table(model.changePenalty())));
+      tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(row -> ExperimentDigest.of(row, rates)));
+      ChangePenalty penalty = model.changePenalty();
+      if (penalty != null) {
+        inputs.add(row -> ExperimentDigest.of(row, penalty.elements()));
       }
       List<Stimulation> stimulations = tasks.stream().flatMap(task -> task.stimulation().stream()).toList();
       if (!stimulations.isEmpty()) {
-        inputs.add(new TaskStimulus.Stored(ExperimentFiles.table(stimulations, config.population().neurons())));
+        inputs.add(row -> ExperimentDigest.of(row, ExperimentFiles.table(stimulations, config.population().neurons())));
       }
     }
     long sum = 0;
     for (int i = 0; i < inputs.size(); i++) {
       long earlierTasks = Math.min(i, tasks.size());
       long rows = earlierTasks * config.time().stimulusRows() + (i - earlierTasks) * config.time().feedForwardRows();
-      sum += inputs.get(i).digest(rows);
+      sum += inputs.get(i).applyAsLong(rows);
     }
     return ExperimentDigest.of(
         sum,

@@ -70,7 +70,6 @@ public final class ExperimentFiles {
   /** Dataset with the group of each neuron, and its attribute. */
   private static final String GROUP = "wpIndexIn/group";
 
-  private static final String PENALTY = "wpPenalty";
   private static final String COVARIANCES = "covariances";
   private static final String DRAWN_TASKS = "drawn_tasks";
 
@@ -200,7 +199,7 @@ public final class ExperimentFiles {
 
   /** Writes the penalty on changes of the plastic weights between neurons of the network. */
   public void writeChangePenalty(ChangePenalty penalty) {
-    new Hdf5Writer(header).array(PENALTY, penalty.matrix()).write(path(CHANGE_PENALTY));
+    ChangePenaltyFile.add(new Hdf5Writer(header), penalty).write(path(CHANGE_PENALTY));
   }
 
   /** Reads the penalty on changes of the plastic weights; null if there is none. */
@@ -209,20 +208,9 @@ public final class ExperimentFiles {
     if (!hasCouplings()) {
       return null;
     }
-    int neurons = config.population().neurons();
     try (Hdf5File file = open(path(CHANGE_PENALTY), config.digest())) {
-      if (!Arrays.equals(file.shape(PENALTY), new long[] {neurons, neurons})) {
-        throw new DataFileException(
-            path(CHANGE_PENALTY), "dataset " + PENALTY, "must have the shape " + neurons + " x " + neurons + "; run init again");
-      }
-      return new ChangePenalty(file.array(double[][].class, PENALTY, neurons, neurons));
+      return ChangePenaltyFile.read(file, config.population().neurons());
     }
-  }
-
-  /** The penalty as a table with a row for each neuron. */
-  static NeuronTable table(ChangePenalty penalty) {
-    RealArray[] rows = Arrays.stream(penalty.matrix()).map(RealArray.Float64::new).toArray(RealArray[]::new);
-    return new NeuronTable(new NeuronRange(0, rows.length), rows);
   }
 
   /** Writes which neurons were stimulated in the recorded trials. */

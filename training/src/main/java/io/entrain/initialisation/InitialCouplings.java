@@ -2,6 +2,7 @@ package io.entrain.initialisation;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
 import java.util.BitSet;
@@ -14,12 +15,17 @@ import java.util.stream.Stream;
 /**
  * Weights that are known before learning, between the neurons of a network.
  *
- * @param weights with a row for each postsynaptic and a column for each presynaptic neuron, ms; not copied
+ * @param incoming weights with a row for each postsynaptic and a column for each presynaptic neuron, ms
  * @param penalty keeps the weights where they are known
  * @param excitatory the neurons that excite others
  * @param inputs the plastic inputs of each neuron; other weights are ignored. Neurons with the same inputs share one covariance P
  */
-public record InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
+public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
+  /** {@code weights}: all of them, {@code [postsynaptic][presynaptic neuron]}; not copied. */
+  public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
+    this(SparseMatrix.dense(weights), penalty, excitatory, inputs);
+  }
+
   /** Every neuron has all neurons as plastic inputs, itself included. */
   public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory) {
     this(
@@ -32,21 +38,29 @@ public record InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet
     ChangePenalty penalty = Objects.requireNonNull(experiment.model().changePenalty());
     SynapseTable synapses = experiment.model().plasticSynapses();
     int neurons = experiment.model().neurons();
-    double[][] weights = new double[neurons][neurons];
+    SparseMatrix weights = new SparseMatrix(new int[neurons][], new double[neurons][]);
     List<BitSet> inputs = Stream.generate(BitSet::new).limit(neurons).toList();
+    double[] row = new double[neurons];
     for (int neuron = 0; neuron < neurons; neuron++) {
       for (int synapse = synapses.begin(neuron); synapse < synapses.end(neuron); synapse++) {
         int presynaptic = synapses.partners()[synapse];
         if (presynaptic < neurons) {
-          weights[neuron][presynaptic] = synapses.weights().get(synapse);
+          row[presynaptic] = synapses.weights().get(synapse);
           inputs.get(neuron).set(presynaptic);
         }
       }
+      weights.columns()[neuron] = inputs.get(neuron).stream().toArray();
+      weights.values()[neuron] = inputs.get(neuron).stream().mapToDouble(presynaptic -> row[presynaptic]).toArray();
     }
     return new InitialCouplings(weights, penalty, experiment.config().population().excitatoryNeurons(), inputs);
   }
 
+  /** All weights, {@code [postsynaptic][presynaptic neuron]}, ms. Sparse rows are copied. */
+  public double[][] weights() {
+    return incoming.toDense();
+  }
+
   void fill(int postsynaptic, SynapseRow row) {
-    inputs.get(postsynaptic).stream().forEach(presynaptic -> row.add(presynaptic, weights[postsynaptic][presynaptic]));
+    inputs.get(postsynaptic).stream().forEach(presynaptic -> row.add(presynaptic, incoming.get(postsynaptic, presynaptic)));
   }
 }
