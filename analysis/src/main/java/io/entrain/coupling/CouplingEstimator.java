@@ -3,8 +3,8 @@ package io.entrain.coupling;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
-import io.entrain.coupling.Lasso.Range;
-import io.entrain.parallel.Parallel;
+import io.entrain.coupling.Regression.Population;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.Stimulation;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,23 +35,10 @@ public final class CouplingEstimator {
   private static final int FOLDS = 5;
   /** Fewest trials that must be left out, to know how much the prediction differs from trial to trial. */
   private static final int FEWEST_LEFT_OUT = 4;
-  /** Two neurons that were observed together in fewer trials get no coupling. */
-  private static final int MIN_JOINT_TRIALS = 10;
   /** With more neurons, the choice is made with the couplings onto so many of them. */
   private static final int MOST_TARGETS = 256;
   /** By how many standard errors the couplings must predict better than nothing. */
   private static final double CERTAINTY = 3;
-  /** Neurons whose counts in the same bins correlate more are taken for one neuron that was sorted twice. */
-  private static final double SAME_NEURON = 0.5;
-  /** Variance of a trace that is a rounding error, 1/ms^2. */
-  private static final double NO_VARIANCE = 1e-15;
-  /** The fraction by which one spike typically changes the rate of a coupled neuron at first. */
-  private static final double TYPICAL_EFFECT = 0.3;
-  /** A current changes a low rate in proportion to the rate. Above about this rate, it adds the same number of spikes to any rate, Hz. */
-  private static final double LINEAR_RATE_HZ = 25;
-  /** The weights of trials with a stimulation that are tried: 1, 4, 16, and so on. */
-  private static final double WEIGHT_STEP = 4;
-  private static final double MAX_STIMULATION_WEIGHT = 256;
 
   private final BinnedTrials trials;
   private final Optional<StimulatedSpikes> stimulated;
@@ -58,13 +46,13 @@ public final class CouplingEstimator {
   private final double[] timeConstantsMs;
   /** The number of all recorded neurons, of which the trials may have only a sample. */
   private final int recorded;
-  private final double[] ratesHz;
+  private final Population population;
 
   private CouplingEstimator(
       BinnedTrials trials, int recorded, Optional<StimulatedSpikes> stimulated, int[] knownSigns, double[] timeConstantsMs) {
     this.trials = trials;
     this.recorded = recorded;
-    ratesHz = trials.ratesHz(IntStream.range(0, trials.trials()).toArray());
+    population = new Population(trials, recorded);
     this.stimulated = stimulated;
     this.knownSigns = knownSigns;
     this.timeConstantsMs = timeConstantsMs;
@@ -76,7 +64,8 @@ public final class CouplingEstimator {
   }
 
   /**
-   * Estimates couplings from trials. The time grows with the number of spikes times the number of neurons.
+   * Estimates couplings from trials. The time grows with the number of spikes times the number of neurons. In large recordings,
+   * covariances are stored only among the candidates of each neuron.
    *
    * @param trials the trials to learn from, in the order of the session
    * @param signs known signs of the neurons: 1 excites, -1 inhibits, 0 not known
@@ -131,60 +120,74 @@ public final class CouplingEstimator {
           "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response; they may be "
               + "uncoupled, but weak couplings show only in some hundred trials");
     }
-    Arrays.fill(fitted, true);
-    ExpectedCounts ofAll = new ExpectedCounts(trials, fitted);
-    Regression regression = new Regression(new FluctuationCovariance(ofAll, trials.bins()), best.tauMs);
-    Optional<Regression> withStimulated = stimulated.map(spikes -> weighted(spikes, best));
-    double[][] couplings = couplings(regression, withStimulated, knownSigns, best.screened);
-    int[] signs = regression.signs(couplings);
-    if (best.oneSign) {
-      couplings = couplings(regression, withStimulated, signs, best.screened);
-    }
-    return new Determined(
-        new Couplings(
-            best.tauMs, couplings, signs, best.oneSign, ratesHz, regression.errors.coincidence(),
-            trials.observation().whileObserved(regression.covariance.atAnyTime()), best.explained.value(),
-            best.explained.error()));
+    return new Determined(couplings(best));
   }
 
-  /**
-   * The regression with the trials in which neurons were stimulated. They are few, but only they tell influence from shared input. So the
-   * mean change by each stimulation gets the least weight with which the couplings explain it within its noise (discrepancy principle).
-   */
-  private Regression weighted(StimulatedSpikes spikes, Choice choice) {
-    FluctuationCovariance fluctuations = spikes.covariance();
-    FluctuationCovariance.OfTraces plain = fluctuations.ofTraces(choice.tauMs);
-    CovarianceErrors errors = fluctuations.errors(plain);
-    List<StimulationResponse> responses = StimulationResponse.of(spikes.trials(), spikes.stimulations());
-    int[] others = IntStream.range(0, trials.neurons()).filter(neuron -> !spikes.isStimulated(neuron)).toArray();
+  /** The couplings in all trials. Those with stimulations tell nothing of the couplings onto the stimulated neurons. */
+  private Couplings couplings(Choice choice) {
+    FluctuationCovariance fluctuations = FluctuationCovariance.ofAll(trials);
+    Optional<StimulatedRegression> withStimulated = stimulated.map(spikes -> new StimulatedRegression(population, spikes, choice.tauMs));
     int[] all = IntStream.range(0, trials.neurons()).toArray();
-    double[] weights = new double[responses.size()];
-    Arrays.fill(weights, 1);
-    while (true) {
-      FluctuationCovariance.OfTraces covariance = plain;
-      for (int i = 0; i < weights.length; i++) {
-        StimulationResponse response = responses.get(i);
-        double share = (weights[i] - 1) * response.samples() / fluctuations.samples();
-        covariance = covariance.plus(response.traces(plain.trace()), response.linearisedRates(), share);
-      }
-      Regression regression = new Regression(fluctuations, covariance, errors);
-      double[][] couplings = regression.couplings(all, knownSigns, choice.screened);
-      int[] unexplained = IntStream.range(0, weights.length)
-          .filter(i -> weights[i] < MAX_STIMULATION_WEIGHT && !responses.get(i).isExplainedBy(couplings, plain.trace(), others)).toArray();
-      if (unexplained.length == 0) {
-        return regression;
-      }
-      Arrays.stream(unexplained).forEach(i -> weights[i] *= WEIGHT_STEP);
-    }
+    int[][] sources = sources(fluctuations, choice.tauMs, withStimulated);
+    Regression undisturbed = Regression.of(population, fluctuations, choice.tauMs, sources);
+    Regression weighted = withStimulated.map(each -> each.weighted(sources, knownSigns, choice.screened)).orElse(undisturbed);
+    IntFunction<Regression> ofTarget = target -> isStimulated(target) ? undisturbed : weighted;
+    SparseMatrix free = Regression.couplings(ofTarget, all, knownSigns, choice.screened);
+    int[] signs = signs(free);
+    SparseMatrix incoming = choice.oneSign ? Regression.couplings(ofTarget, all, signs, choice.screened) : free;
+    SparseMatrix ofTraces = trials.observation().whileObserved(undisturbed.covariance().atAnyTime());
+    return new Couplings(
+        choice.tauMs, incoming, signs, choice.oneSign, population.ratesHz(), undisturbed.errors().coincidence().select(incoming.columns()),
+        Arrays.stream(all).mapToDouble(target -> deviationHz(incoming, target, ofTraces)).toArray(),
+        usesShortlists(all.length) ? computedOnDemand(trials, choice.tauMs) : _ -> ofTraces, choice.explained.value(),
+        choice.explained.error());
   }
 
-  /** Couplings onto all neurons. Trials with stimulations tell nothing of those onto the stimulated neurons. */
-  private double[][] couplings(Regression undisturbed, Optional<Regression> withStimulated, int[] signs, boolean screened) {
-    return Parallel.map(
-        trials.neurons(),
-        target -> withStimulated.filter(_ -> !stimulated.orElseThrow().isStimulated(target)).orElse(undisturbed)
-            .couplings(target, signs, screened))
-        .toArray(double[][]::new);
+  private static TraceCovariance computedOnDemand(BinnedTrials trials, double tauMs) {
+    return sets -> {
+      int[][] pairs = NeuronPairs.within(sets, trials.neurons());
+      return trials.observation().whileObserved(FluctuationCovariance.ofAll(trials).ofTraces(tauMs, pairs).atAnyTime());
+    };
+  }
+
+  private boolean isStimulated(int neuron) {
+    return stimulated.filter(spikes -> spikes.isStimulated(neuron)).isPresent();
+  }
+
+  /** Whether so many neurons are regressed on their {@link Shortlists}, and not on all neurons. */
+  private boolean usesShortlists(int targets) {
+    return recorded >= MIN_ALWAYS_SCREENED && Shortlists.areUseful(trials.neurons(), targets);
+  }
+
+  /** The sources of each neuron in all trials. */
+  private int[][] sources(FluctuationCovariance undisturbed, double tauMs, Optional<StimulatedRegression> withStimulated) {
+    if (!usesShortlists(trials.neurons())) {
+      return SparseMatrix.densePattern(trials.neurons());
+    }
+    int[] targets = IntStream.range(0, trials.neurons()).filter(neuron -> stimulated.isEmpty() || isStimulated(neuron)).toArray();
+    int[][] sources = new Shortlists(population, undisturbed, tauMs).of(targets);
+    withStimulated.map(StimulatedRegression::shortlists)
+        .ifPresent(others -> Arrays.setAll(sources, neuron -> isStimulated(neuron) ? sources[neuron] : others[neuron]));
+    return sources;
+  }
+
+  /** Known signs; for other neurons, the sign of the sum of their couplings. */
+  private int[] signs(SparseMatrix couplings) {
+    double[] sums = couplings.columnSums();
+    return IntStream.range(0, sums.length).map(i -> knownSigns[i] != 0 ? knownSigns[i] : (int) Math.signum(sums[i])).toArray();
+  }
+
+  /** The standard deviation of a rate that couplings predict from the recorded fluctuations. */
+  private static double deviationHz(SparseMatrix incoming, int target, SparseMatrix traceCovariance) {
+    int[] sources = incoming.columns()[target];
+    double[] couplings = incoming.values()[target];
+    double variance = 0;
+    for (int one = 0; one < sources.length; one++) {
+      for (int other = 0; other < sources.length; other++) {
+        variance += couplings[one] * traceCovariance.get(sources[one], sources[other]) * couplings[other];
+      }
+    }
+    return 1000 * Math.sqrt(Math.max(0, variance));
   }
 
   private record Choice(double tauMs, boolean screened, boolean oneSign, Prediction.Estimate explained, Prediction inWindows) {}
@@ -198,11 +201,14 @@ public final class CouplingEstimator {
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
     @Nullable Choice best = null;
     for (double tauMs : timeConstantsMs) {
-      Regression regression = new Regression(covariance, tauMs);
+      int[][] sources = usesShortlists(targets.length)
+          ? new Shortlists(population, covariance, tauMs).of(targets)
+          : SparseMatrix.densePattern(trials.neurons());
+      Regression regression = Regression.of(population, covariance, tauMs, sources);
       for (boolean screened : screenings()) {
-        double[][] free = regression.couplings(targets, knownSigns, screened);
-        double[][] signed = regression.couplings(targets, regression.signs(free), screened);
-        List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(new SynapticWeights(tauMs, each))).toList();
+        SparseMatrix free = Regression.couplings(_ -> regression, targets, knownSigns, screened);
+        SparseMatrix signed = Regression.couplings(_ -> regression, targets, signs(free), screened);
+        List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(SynapticWeights.of(tauMs, each, targets))).toList();
         List<Prediction.Timescales> predictions = Prediction.ofEach(expected, leftOut, targets, both);
         Prediction.Timescales ofFree = predictions.getFirst();
         Prediction.Timescales ofSigned = predictions.getLast();
@@ -247,103 +253,6 @@ public final class CouplingEstimator {
   static int[] targets(int neurons) {
     int count = Math.min(neurons, MOST_TARGETS);
     return IntStream.range(0, count).map(i -> (int) ((long) i * neurons / count)).toArray();
-  }
-
-  /** The regression of all neurons on the traces of all others, at a time constant. */
-  private final class Regression {
-    private final double[][] ofCounts;
-    private final FluctuationCovariance.OfTraces covariance;
-    /** Standard deviations of the traces, 1/ms; 0: the neuron is silent. */
-    private final double[] deviations;
-    private final CovarianceErrors errors;
-    private final Lasso lasso;
-
-    Regression(FluctuationCovariance fluctuations, double tauMs) {
-      this(fluctuations, fluctuations.ofTraces(tauMs));
-    }
-
-    Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance) {
-      this(fluctuations, covariance, fluctuations.errors(covariance));
-    }
-
-    Regression(FluctuationCovariance fluctuations, FluctuationCovariance.OfTraces covariance, CovarianceErrors errors) {
-      ofCounts = fluctuations.ofCounts();
-      this.errors = errors;
-      this.covariance = covariance;
-      int neurons = ofCounts.length;
-      double[][] ofTraces = covariance.ofTraces();
-      deviations = IntStream.range(0, neurons)
-          .mapToDouble(i -> ofTraces[i][i] > NO_VARIANCE ? Math.sqrt(ofTraces[i][i]) : 0)
-          .toArray();
-      double[][] correlations = new double[neurons][neurons];
-      Parallel.forEach(neurons, i -> {
-        for (int j = 0; j < neurons; j++) {
-          double product = deviations[i] * deviations[j];
-          correlations[i][j] = product > 0 ? ofTraces[i][j] / product : 0;
-        }
-      });
-      lasso = new Lasso(correlations);
-    }
-
-    /** Couplings onto some of the neurons. */
-    double[][] couplings(int[] targets, int[] signs, boolean screened) {
-      return Parallel.map(targets.length, i -> couplings(targets[i], signs, screened)).toArray(double[][]::new);
-    }
-
-    private double[] couplings(int target, int[] signs, boolean screened) {
-      Range[] ranges = new Range[signs.length];
-      double[] products = new double[signs.length];
-      double[] standardErrors = errors.onto(target);
-      double[] penalties = penalties(target, standardErrors);
-      JointObservation observation = trials.observation();
-      int least = Math.min(MIN_JOINT_TRIALS, trials.trials());
-      for (int i = 0; i < signs.length; i++) {
-        boolean related = deviations[i] > 0 && deviations[target] > 0 && penalties[i] > 0 && i != target && !isSameNeuron(i, target)
-            && observation.together(i, target) >= least;
-        ranges[i] = related ? Range.ofSign(signs[i]) : Range.ZERO;
-        products[i] = related ? covariance.withRates()[target][i] / deviations[i] : 0;
-      }
-      double[] couplings = screened
-          ? lasso.solve(products, penalties, ranges, candidates(products, standardErrors))
-          : lasso.solve(products, penalties, ranges);
-      Arrays.setAll(couplings, i -> couplings[i] == 0 ? 0 : toCoupling(couplings[i], i, target));
-      return couplings;
-    }
-
-    /**
-     * The penalty of a coupling is one standard error. If this error exceeds a typical coupling, because few spikes support the estimate,
-     * the penalty is larger in proportion: it is then that of a Laplace prior of this scale.
-     */
-    private double[] penalties(int target, double[] standardErrors) {
-      double rateHz = ratesHz[target];
-      double typical = TYPICAL_EFFECT * rateHz / (1 + rateHz / LINEAR_RATE_HZ) / 1000 * covariance.trace().tauMs;
-      double[] penalties = new double[standardErrors.length];
-      Arrays.setAll(penalties, i -> standardErrors[i] * Math.max(1, toCoupling(standardErrors[i], i, target) / typical));
-      return penalties;
-    }
-
-    /** The variance of a trace comes from all trials of its neuron, but its product with the target only from those of both. */
-    private double toCoupling(double coefficient, int source, int target) {
-      JointObservation observation = trials.observation();
-      return coefficient / deviations[source] * ((double) observation.together(source, source) / observation.together(source, target));
-    }
-
-    private int[] candidates(double[] products, double[] standardErrors) {
-      double[] scores = new double[products.length];
-      Arrays.setAll(scores, i -> products[i] == 0 ? 0 : products[i] / standardErrors[i]);
-      return Screening.candidates(scores, recorded);
-    }
-
-    private boolean isSameNeuron(int one, int other) {
-      return ofCounts[one][other] > SAME_NEURON * Math.sqrt(ofCounts[one][one] * ofCounts[other][other]);
-    }
-
-    /** Known signs; for other neurons, the sign of the sum of their couplings. */
-    int[] signs(double[][] couplings) {
-      return IntStream.range(0, knownSigns.length)
-          .map(i -> knownSigns[i] != 0 ? knownSigns[i] : (int) Math.signum(Arrays.stream(couplings).mapToDouble(row -> row[i]).sum()))
-          .toArray();
-    }
   }
 
   /** Why the activity does not show when neurons fire: a clause; empty if it does. Parts of spikes were spread over narrower bins. */

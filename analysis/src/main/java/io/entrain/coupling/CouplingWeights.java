@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Locale;
@@ -37,33 +38,30 @@ public final class CouplingWeights {
   private CouplingWeights() {}
 
   /**
-   * Returns the weights {@code [postsynaptic][presynaptic neuron]}, in units of the threshold times ms.
+   * Returns a weight for each coupling, in units of the threshold times ms.
    *
    * @param transfers rate of each cell of the network against its current
    * @param warnings receives a sentence if loops are weakened
    */
-  public static double[][] of(Couplings couplings, RicciardiTransfer[] transfers, Consumer<String> warnings) {
+  public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, Consumer<String> warnings) {
     int neurons = transfers.length;
-    int[][] sources = new int[neurons][];
-    double[][] weights = new double[neurons][neurons];
+    int[][] sources = couplings.incoming().columns();
+    double[][] weights = new double[neurons][];
     double[][] gains = new double[neurons][];
     Parallel.forEach(neurons, to -> {
-      double[] incoming = couplings.incoming()[to];
       double rateHz = couplings.ratesHz()[to];
-      sources[to] = IntStream.range(0, neurons).filter(from -> incoming[from] != 0).toArray();
-      double deviationHz = 1000 * deviation(incoming, sources[to], couplings.traceCovariance());
-      double scale = Math.min(1, MAX_VARIATION * rateHz / deviationHz) / slope(rateHz, transfers[to]);
-      Arrays.stream(sources[to]).forEach(from -> weights[to][from] = scale * incoming[from]);
+      double scale = Math.min(1, MAX_VARIATION * rateHz / couplings.deviationsHz()[to]) / slope(rateHz, transfers[to]);
+      weights[to] = Arrays.stream(couplings.incoming().values()[to]).map(coupling -> scale * coupling).toArray();
       // A loop is strongest when its neurons fire together, as in a response or a burst.
-      gains[to] = Arrays.stream(sources[to])
-          .mapToDouble(from -> weights[to][from] * slope(rateHz * couplings.coincidence()[to][from], transfers[to])).toArray();
+      gains[to] = IntStream.range(0, sources[to].length)
+          .mapToDouble(i -> weights[to][i] * slope(rateHz * couplings.coincidence().get(to, sources[to][i]), transfers[to])).toArray();
     });
     LoopGain loops = new LoopGain(sources, gains);
     double estimated = loops.value();
     loops.limitTo(MAX_LOOP_GAIN);
     for (int to = 0; to < neurons; to++) {
       for (int i = 0; i < sources[to].length; i++) {
-        weights[to][sources[to][i]] *= loops.factors()[to][i];
+        weights[to][i] *= loops.factors()[to][i];
       }
     }
     if (loops.weakenedNeurons() > 0) {
@@ -74,18 +72,7 @@ public final class CouplingWeights {
                   + "effects of perturbations that these loops amplify will tend to be too small",
               loops.weakenedNeurons(), neurons, estimated, loops.value()));
     }
-    return weights;
-  }
-
-  /** The standard deviation of the rate that couplings predict from the recorded fluctuations, 1/ms. */
-  private static double deviation(double[] incoming, int[] sources, double[][] traceCovariance) {
-    double variance = 0;
-    for (int one : sources) {
-      for (int other : sources) {
-        variance += incoming[one] * traceCovariance[one][other] * incoming[other];
-      }
-    }
-    return Math.sqrt(Math.max(0, variance));
+    return new SparseMatrix(sources, weights);
   }
 
   /** The slope of the rate (1/ms) of a cell against its current (in units of the threshold). */

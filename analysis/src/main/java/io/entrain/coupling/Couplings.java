@@ -1,31 +1,34 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.SparseMatrix;
+
 /**
  * Couplings between recorded neurons: by how much the rate of a neuron changes with the earlier spikes of another, while the others are
  * given.
  *
  * @param tauMs time constant of the spike traces, ms
- * @param incoming couplings {@code [postsynaptic][presynaptic neuron]}: change of the rate (1/ms) for each unit of the spike trace (1/ms)
- *     of a plastic synapse
+ * @param incoming the couplings that are not 0, with a row for each postsynaptic neuron: change of the rate (1/ms) for each unit of the
+ *     spike trace (1/ms) of a plastic synapse
  * @param signs of each presynaptic neuron: 1 excites, -1 inhibits, 0 not known. The sum of its couplings decides, or what the user knows
  * @param oneSign whether all couplings of a neuron have its sign; otherwise couplings of both signs predict better
  * @param coincidence for each coupling, the factor by which the postsynaptic neuron fires more than on average while the trace is large
- * @param traceCovariance covariance of the fluctuations of the spike traces, 1/ms^2
+ * @param deviationsHz the standard deviation of each rate that the couplings predict from the recorded fluctuations
  * @param predicted share of the variance of single trials that the couplings predict in trials that were left out
  * @param error standard error of this share
  */
 public record Couplings(
     double tauMs,
-    double[][] incoming,
+    SparseMatrix incoming,
     int[] signs,
     boolean oneSign,
     double[] ratesHz,
-    double[][] coincidence,
-    double[][] traceCovariance,
+    SparseMatrix coincidence,
+    double[] deviationsHz,
+    TraceCovariance traceCovariance,
     double predicted,
     double error) {
   /** Coupling from one neuron onto another. */
   public double coupling(int from, int to) {
-    return incoming[to][from];
+    return incoming.get(to, from);
   }
 }

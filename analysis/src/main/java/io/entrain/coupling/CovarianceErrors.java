@@ -1,5 +1,6 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.SparseMatrix;
 import java.util.Arrays;
 
 /**
@@ -13,9 +14,9 @@ import java.util.Arrays;
  *     by chance; at least 1. A regression weights the bins with this square, so the factor also says how much more than on average the
  *     neuron fires in the bins that determine the coupling
  */
-record CovarianceErrors(double[] ofIndependent, double[][] coincidence) {
-  /** The errors of the covariances of a neuron with all traces. */
+record CovarianceErrors(double[] ofIndependent, SparseMatrix coincidence) {
+  /** The errors of the covariances of a neuron with the traces for which it has a coincidence, in their order. */
   double[] onto(int target) {
-    return Arrays.stream(coincidence[target]).map(factor -> ofIndependent[target] * Math.sqrt(factor)).toArray();
+    return Arrays.stream(coincidence.values()[target]).map(factor -> ofIndependent[target] * Math.sqrt(factor)).toArray();
   }
 }

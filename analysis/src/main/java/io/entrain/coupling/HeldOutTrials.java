@@ -46,8 +46,8 @@ public final class HeldOutTrials {
    */
   public SingleTrialScore score(Couplings couplings, List<SynapticWeights> network) {
     List<List<SynapticWeights>> alternatives = new ArrayList<>();
-    alternatives.add(network.stream().map(weights -> weights.onto(targets)).toList());
-    alternatives.add(List.of(new SynapticWeights(couplings.tauMs(), couplings.incoming()).onto(targets)));
+    alternatives.add(network);
+    alternatives.add(List.of(SynapticWeights.of(couplings.tauMs(), couplings.incoming(), targets)));
     IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
         .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
     double[] scores =

@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.SparseMatrix;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -130,11 +131,10 @@ final class JointObservation {
     return count;
   }
 
-  /** Rescales a covariance over all bins, in place, to those in which the neurons were observed. It stays positive semidefinite. */
-  double[][] whileObserved(double[][] covariance) {
+  /** Rescales a covariance over all bins to those in which the neurons were observed. It stays positive semidefinite. */
+  SparseMatrix whileObserved(SparseMatrix covariance) {
     double all = (double) strata.length * endBin / (endBin - firstBin);
     double[] scales = IntStream.range(0, ofNeuron.length).mapToDouble(i -> Math.sqrt(all / Math.max(1, together(i, i)))).toArray();
-    IntStream.range(0, scales.length).forEach(i -> Arrays.setAll(covariance[i], j -> covariance[i][j] * scales[i] * scales[j]));
-    return covariance;
+    return covariance.map((i, j, value) -> value * scales[i] * scales[j]);
   }
 }

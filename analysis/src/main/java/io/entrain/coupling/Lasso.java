@@ -1,8 +1,6 @@
 package io.entrain.coupling;
 
 import io.entrain.linalg.Vectors;
-import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * Least squares with a penalty on the size of each coefficient (lasso), by coordinate descent: the coefficients b that minimise b'Gb/2 -
@@ -62,20 +60,6 @@ final class Lasso {
       }
     }
     return coefficients;
-  }
-
-  /** The same if only some coefficients may differ from 0. The time depends on their number, not on that of all coefficients. */
-  double[] solve(double[] products, double[] penalties, Range[] ranges, int[] free) {
-    double[][] among = Arrays.stream(free).mapToObj(i -> select(correlations[i], free)).toArray(double[][]::new);
-    double[] solved = new Lasso(among)
-        .solve(select(products, free), select(penalties, free), Arrays.stream(free).mapToObj(i -> ranges[i]).toArray(Range[]::new));
-    double[] coefficients = new double[products.length];
-    IntStream.range(0, free.length).forEach(i -> coefficients[free[i]] = solved[i]);
-    return coefficients;
-  }
-
-  private static double[] select(double[] values, int[] indices) {
-    return Arrays.stream(indices).mapToDouble(i -> values[i]).toArray();
   }
 
   /** Minimises along one coefficient after the other: along all, or along those that are not 0. Returns the largest relative change. */

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import org.ejml.interfaces.linsol.LinearSolverDense;
 /**
  * A second opinion on a recording, independent of any network: ridge regression of the fluctuations of each neuron on the earlier spike
  * traces of all, its own included. Unlike the couplings, it is not sparse, so that what it says of groups of neurons has a standard error.
+ * Its memory therefore grows with the square of the number of neurons.
  */
 public final class LinearModel {
   /** Standard deviation of the Gaussian that smooths mean responses, in bins. */
@@ -51,18 +53,19 @@ public final class LinearModel {
     boolean[] all = new boolean[trials.trials()];
     Arrays.fill(all, true);
     expected = new ExpectedCounts(trials, all);
-    FluctuationCovariance.OfTraces covariances = new FluctuationCovariance(expected, trials.bins()).ofTraces(tauMs);
-    trace = covariances.trace();
     int neurons = trials.neurons();
+    FluctuationCovariance.OfTraces covariances =
+        new FluctuationCovariance(expected, trials.bins()).ofTraces(tauMs, SparseMatrix.densePattern(neurons));
+    trace = covariances.trace();
     // The square of the spectral radius that noise alone would give the weights.
     double penalty = neurons * 2 * tauMs / SpikeCounts.BIN_MS / expected.fluctuatingBins();
-    DMatrixRMaj matrix = new DMatrixRMaj(covariances.ofTraces());
+    DMatrixRMaj matrix = new DMatrixRMaj(covariances.ofTraces().toDense());
     IntStream.range(0, neurons).forEach(i -> matrix.add(i, i, penalty * matrix.get(i, i) + MIN_VARIANCE));
     covariance = LinearSolverFactory_DDRM.chol(neurons);
     if (!covariance.setA(matrix)) {
       throw new IllegalStateException("the covariance of the spike traces is not positive definite");
     }
-    weights = solve(CommonOps_DDRM.transpose(new DMatrixRMaj(covariances.withRates()), null));
+    weights = solve(CommonOps_DDRM.transpose(new DMatrixRMaj(covariances.withRates().toDense()), null));
   }
 
   private DMatrixRMaj solve(DMatrixRMaj right) {

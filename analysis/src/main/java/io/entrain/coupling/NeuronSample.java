@@ -1,12 +1,13 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
  * The neurons with which couplings are judged in a large recording: some targets, and all candidates for their inputs. Covariances at each
- * time constant are then needed only among these, whose number hardly grows with the recording.
+ * time constant are then needed only among these.
  */
 final class NeuronSample {
   /** Traces of half and four times this time constant correlate with this one by 0.8 or more, so it finds their couplings, too. */
@@ -17,11 +18,12 @@ final class NeuronSample {
   /** Returns the targets and their candidates, in ascending order. Only the trials to which the responses were fitted are used. */
   static int[] of(BinnedTrials trials, ExpectedCounts expected, int[] targets) {
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
-    double[][] withTraces = covariance.ofCountsWithTraces(targets, TAU_MS);
+    SparseMatrix withTraces = covariance.ofCountsWithTraces(TAU_MS, NeuronPairs.rows(targets, trials.neurons()));
     double[] ratesHz = trials.ratesHz(expected.fittedTrials());
     IntStream candidates = Parallel.map(targets.length, i -> {
+      double[] row = withTraces.row(targets[i]);
       double[] scores = new double[ratesHz.length];
-      Arrays.setAll(scores, source -> score(withTraces[i][source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
+      Arrays.setAll(scores, source -> score(row[source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
       scores[targets[i]] = 0;
       return Screening.candidates(scores, scores.length);
     }).stream().flatMapToInt(Arrays::stream);

@@ -15,6 +15,9 @@ final class Screening {
   /** Limits the time of a regression if shared input makes all neurons correlate. */
   private static final int MAX_CANDIDATES = 200;
 
+  /** A shortlist has room for so many further neurons, which may turn out to be copies of its neuron. */
+  private static final int MAX_COPIES = 10;
+
   /** The resolution of the threshold below which scores need not be ranked, in standard errors. */
   private static final double THRESHOLD_STEP = 0.125;
 
@@ -27,10 +30,19 @@ final class Screening {
    * @param tests the number of all neurons; those without a score are no candidates
    */
   static int[] candidates(double[] scores, int tests) {
-    double tooLow = DoubleStream.iterate(0, score -> !isDiscovery(score, MAX_CANDIDATES, tests), score -> score + THRESHOLD_STEP)
+    return discoveries(scores, tests, MAX_CANDIDATES);
+  }
+
+  /** The same with a reserve: it contains all candidates, even if some of the highest scores are then set to 0. */
+  static int[] shortlist(double[] scores, int tests) {
+    return discoveries(scores, tests, MAX_CANDIDATES + MAX_COPIES);
+  }
+
+  private static int[] discoveries(double[] scores, int tests, int maxCount) {
+    double tooLow = DoubleStream.iterate(0, score -> !isDiscovery(score, maxCount, tests), score -> score + THRESHOLD_STEP)
         .max().orElse(0);
     int[] ranked = IntStream.range(0, scores.length).filter(i -> Math.abs(scores[i]) > tooLow).boxed()
-        .sorted(Comparator.comparingDouble(i -> -Math.abs(scores[i]))).limit(MAX_CANDIDATES).mapToInt(Integer::intValue).toArray();
+        .sorted(Comparator.comparingDouble(i -> -Math.abs(scores[i]))).limit(maxCount).mapToInt(Integer::intValue).toArray();
     int count = ranked.length;
     while (count > 0 && !isDiscovery(scores[ranked[count - 1]], count, tests)) {
       count--;

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import io.entrain.recording.Stimulation;
@@ -121,10 +122,10 @@ public final class StimulationResponse {
   }
 
   /** Whether couplings account for the changes of other neurons within a standard error, both neuron by neuron and in their mean. */
-  boolean isExplainedBy(double[][] couplings, SpikeTrace trace, int[] others) {
+  boolean isExplainedBy(SparseMatrix couplings, SpikeTrace trace, int[] others) {
     double[] traces = traces(trace);
     double[] rates = linearisedRates();
-    double[] residualsHz = Arrays.stream(others).mapToDouble(i -> 1000 * (rates[i] - Vectors.dot(couplings[i], traces))).toArray();
+    double[] residualsHz = Arrays.stream(others).mapToDouble(i -> 1000 * (rates[i] - Vectors.dot(couplings.row(i), traces))).toArray();
     double[] errorsHz = Arrays.stream(others).mapToDouble(i -> changeHz(i).error()).toArray();
     return Vectors.dot(residualsHz, residualsHz) <= Vectors.dot(errorsHz, errorsHz)
         && Math.abs(Arrays.stream(residualsHz).average().orElse(0)) <= changeHz(others).error();

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.config.PopulationConfig;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.synapse.SynapseConstants;
@@ -8,16 +9,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
- * Weights between neurons, of synapses whose current decays with the same time constant.
+ * Weights onto the neurons that are predicted to judge them, of synapses whose current decays with the same time constant.
  *
  * @param tauMs this time constant, ms
- * @param incoming weights {@code [postsynaptic][presynaptic neuron]}; rows may be shared and must not be modified
+ * @param incoming weights {@code [target][presynaptic neuron]}, for the {@link CouplingEstimator#targets}; rows may be shared and must not
+ *     be modified
  */
 public record SynapticWeights(double tauMs, double[][] incoming) {
   /**
-   * All weights between the first neurons of a network, without those of a neuron onto itself.
+   * The weights between the first neurons of a network, without those of a neuron onto itself.
    *
    * @param plastic plastic weights of this network
    * @param neurons number of neurons that count: those that were recorded
@@ -26,19 +29,25 @@ public record SynapticWeights(double tauMs, double[][] incoming) {
     List<SynapticWeights> all = new ArrayList<>();
     SynapseConstants constants = model.constants().synapses();
     double[] tausMs = Arrays.copyOf(constants.tauPlasMs(), neurons);
+    int[] targets = CouplingEstimator.targets(neurons);
     double[] none = new double[neurons];
     for (double tauMs : Arrays.stream(tausMs).distinct().toArray()) {
-      double[][] incoming = new double[neurons][];
-      Arrays.setAll(incoming, neuron -> tausMs[neuron] == tauMs ? onto(neuron, plastic, neurons) : none);
+      double[][] incoming = new double[targets.length][];
+      Arrays.setAll(incoming, i -> tausMs[targets[i]] == tauMs ? onto(targets[i], plastic, neurons) : none);
       all.add(new SynapticWeights(tauMs, incoming));
     }
     SynapseTable fixed = model.staticSynapses();
     if (fixed != null) {
       PopulationConfig population = model.population();
-      all.add(new SynapticWeights(constants.tauBaleMs(), from(population::isExcitatory, fixed, neurons)));
-      all.add(new SynapticWeights(constants.tauBaliMs(), from(neuron -> !population.isExcitatory(neuron), fixed, neurons)));
+      all.add(new SynapticWeights(constants.tauBaleMs(), from(population::isExcitatory, fixed, targets, neurons)));
+      all.add(new SynapticWeights(constants.tauBaliMs(), from(neuron -> !population.isExcitatory(neuron), fixed, targets, neurons)));
     }
     return all;
+  }
+
+  /** The rows of the targets in a matrix with a row for each postsynaptic neuron. */
+  static SynapticWeights of(double tauMs, SparseMatrix incoming, int[] targets) {
+    return new SynapticWeights(tauMs, Arrays.stream(targets).mapToObj(incoming::row).toArray(double[][]::new));
   }
 
   private static double[] onto(int neuron, SynapseTable plastic, int neurons) {
@@ -53,30 +62,26 @@ public record SynapticWeights(double tauMs, double[][] incoming) {
   }
 
   /** The static synapses of some presynaptic neurons. */
-  private static double[][] from(IntPredicate chosen, SynapseTable fixed, int neurons) {
-    double[][] incoming = new double[neurons][neurons];
+  private static double[][] from(IntPredicate chosen, SynapseTable fixed, int[] targets, int neurons) {
+    double[][] incoming = new double[targets.length][neurons];
+    int[] rows = IntStream.range(0, neurons).map(neuron -> Arrays.binarySearch(targets, neuron)).toArray();
     for (int source = 0; source < neurons; source++) {
       for (int synapse = fixed.begin(source); chosen.test(source) && synapse < fixed.end(source); synapse++) {
         int target = fixed.partners()[synapse];
-        if (target < neurons && target != source) {
-          incoming[target][source] += fixed.weights().get(synapse);
+        if (target < neurons && target != source && rows[target] >= 0) {
+          incoming[rows[target]][source] += fixed.weights().get(synapse);
         }
       }
     }
     return incoming;
   }
 
-  /** Only the rows of some postsynaptic neurons, in this order. */
-  SynapticWeights onto(int[] targets) {
-    return new SynapticWeights(tauMs, Arrays.stream(targets).mapToObj(target -> incoming[target]).toArray(double[][]::new));
-  }
-
-  /** The rows of some neurons, with each synapse from another neuron: {@code sources[i]} takes the place of neuron {@code i}. */
+  /** The same weights, with each synapse from another neuron: {@code sources[i]} takes the place of neuron {@code i}. */
   SynapticWeights exchanged(int[] sources, int[] targets) {
     double[][] changed = new double[targets.length][sources.length];
     for (int i = 0; i < targets.length; i++) {
       for (int source = 0; source < sources.length; source++) {
-        changed[i][sources[source]] = sources[source] == targets[i] ? 0 : incoming[targets[i]][source];
+        changed[i][sources[source]] = sources[source] == targets[i] ? 0 : incoming[i][source];
       }
     }
     return new SynapticWeights(tauMs, changed);

@@ -12,12 +12,15 @@ import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SharedPlasticWiring;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -73,37 +76,52 @@ public final class CouplingStart {
    */
   public static InitialCouplings of(
       Couplings couplings, ExperimentConfig config, int loops, List<BitSet> groups, Consumer<String> warnings) {
-    double[][] weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), warnings);
+    SparseMatrix weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), warnings);
     List<BitSet> inputs =
         RecordedNetwork.isToldTheTask(config)
             ? InputGroups.of(weights, config.population().feedForward())
-            : InputGroups.all(weights.length);
+            : InputGroups.all(weights.size());
+    List<double[]> held = groups.stream().map(group -> meanTraces(group, couplings.ratesHz())).toList();
+    Map<BitSet, int[]> shared = new HashMap<>();
+    SparseMatrix initial =
+        weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new));
+    for (int neuron = 0; neuron < initial.size(); neuron++) {
+      addSurplus(initial.values()[neuron], initial.columns()[neuron], held);
+    }
     double updates = (double) loops * config.time().targetRows();
-    double[][] penalty = scaled(couplings.traceCovariance(), STRENGTH * updates);
-    double[][] surplus = scaled(weights, 1 / STRENGTH);
-    for (BitSet group : groups) {
-      double[] traces = IntStream.range(0, weights.length).mapToDouble(i -> group.get(i) ? couplings.ratesHz()[i] / 1000 : 0).toArray();
-      hold(traces, STRENGTH * updates, penalty, surplus, inputs);
-    }
-    for (int neuron = 0; neuron < weights.length; neuron++) {
-      Vectors.addScaled(weights[neuron], surplus[neuron], 1);
-    }
-    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
+    SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
+    return new InitialCouplings(
+        initial, penalty(covariance, held, STRENGTH * updates), excitatory(couplings, config.population().excitatory()), inputs);
   }
 
-  /** Adds a penalty on changes of the current from these mean traces. Learning cannot remove a surplus there, so none is given. */
-  private static void hold(double[] traces, double strength, double[][] penalty, double[][] surplus, List<BitSet> inputs) {
-    for (int i = 0; i < traces.length; i++) {
-      for (int j = 0; j < traces.length; j++) {
-        penalty[i][j] += strength * (traces[i] * traces[j]);
+  /** The mean spike traces of a group, 1/ms, and 0 for the other neurons. */
+  private static double[] meanTraces(BitSet group, double[] ratesHz) {
+    return IntStream.range(0, ratesHz.length).mapToDouble(i -> group.get(i) ? ratesHz[i] / 1000 : 0).toArray();
+  }
+
+  /** The penalty along the fluctuations, and on changes of the currents from the mean traces that are held. */
+  private static ChangePenalty penalty(SparseMatrix covariance, List<double[]> held, double strength) {
+    double[][] means = held.toArray(double[][]::new);
+    return new ChangePenalty((covariance.isDense() ? covariance : covariance.upperTriangle()).map((i, j, value) -> {
+      double penalty = strength * value;
+      for (double[] traces : means) {
+        penalty += strength * (traces[i] * traces[j]);
       }
-      double[] received = new double[traces.length];
-      inputs.get(i).stream().forEach(source -> received[source] = traces[source]);
+      return penalty;
+    }));
+  }
+
+  /** Increases the weights onto a neuron by what learning will remove. It cannot remove anything along mean traces that are held. */
+  private static void addSurplus(double[] weights, int[] inputs, List<double[]> held) {
+    double[] surplus = Arrays.stream(weights).map(weight -> 1 / STRENGTH * weight).toArray();
+    for (double[] traces : held) {
+      double[] received = Arrays.stream(inputs).mapToDouble(source -> traces[source]).toArray();
       double squares = Vectors.dot(received, received);
       if (squares > 0) {
-        Vectors.addScaled(surplus[i], received, -Vectors.dot(surplus[i], received) / squares);
+        Vectors.addScaled(surplus, received, -Vectors.dot(surplus, received) / squares);
       }
     }
+    Vectors.addScaled(weights, surplus, 1);
   }
 
   /**
@@ -112,10 +130,7 @@ public final class CouplingStart {
    */
   private static BitSet excitatory(Couplings couplings, int count) {
     int neurons = couplings.signs().length;
-    double[] sums = new double[neurons];
-    for (double[] incoming : couplings.incoming()) {
-      Vectors.addScaled(sums, incoming, 1);
-    }
+    double[] sums = couplings.incoming().columnSums();
     BitSet excitatory = new BitSet();
     IntStream.range(0, neurons)
         .boxed()
@@ -125,9 +140,5 @@ public final class CouplingStart {
         .limit(count)
         .forEach(excitatory::set);
     return excitatory;
-  }
-
-  private static double[][] scaled(double[][] matrix, double factor) {
-    return Arrays.stream(matrix).map(row -> Arrays.stream(row).map(value -> factor * value).toArray()).toArray(double[][]::new);
   }
 }

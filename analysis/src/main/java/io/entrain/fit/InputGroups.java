@@ -1,6 +1,7 @@
 package io.entrain.fit;
 
 import io.entrain.coupling.CouplingEstimator;
+import io.entrain.linalg.SparseMatrix;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -20,18 +21,20 @@ final class InputGroups {
   /**
    * The inputs of each neuron: those of its group, or all neurons if the network is small or if that costs less.
    *
-   * @param weights {@code [postsynaptic][presynaptic neuron]}
+   * @param weights with a row for each postsynaptic neuron
    * @param feedForward the number of further inputs that every neuron has
    */
-  static List<BitSet> of(double[][] weights, int feedForward) {
-    int neurons = weights.length;
+  static List<BitSet> of(SparseMatrix weights, int feedForward) {
+    int neurons = weights.size();
     List<BitSet> inputs = new ArrayList<>();
     double cost = 0;
     for (int first = 0; first < neurons; first += GROUP_SIZE) {
       int size = Math.min(GROUP_SIZE, neurons - first);
       BitSet shared = new BitSet();
-      for (double[] row : List.of(weights).subList(first, first + size)) {
-        IntStream.range(0, neurons).filter(source -> row[source] != 0).forEach(shared::set);
+      for (int neuron = first; neuron < first + size; neuron++) {
+        int[] sources = weights.columns()[neuron];
+        double[] row = weights.values()[neuron];
+        IntStream.range(0, row.length).filter(i -> row[i] != 0).forEach(i -> shared.set(sources[i]));
       }
       inputs.addAll(Collections.nCopies(size, shared));
       cost += cost(size, shared.cardinality() + feedForward);

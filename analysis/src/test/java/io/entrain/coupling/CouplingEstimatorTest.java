@@ -7,6 +7,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,7 +65,7 @@ final class CouplingEstimatorTest {
     IntStream.range(0, half).forEach(from -> network.couplings[half + from][from] = 0.3);
     Couplings found = determined(CouplingEstimator.estimate(network.trials(half / 10 + 45)));
     double[] existing = IntStream.range(0, half).mapToDouble(from -> found.coupling(from, half + from)).filter(c -> c != 0).toArray();
-    long all = Arrays.stream(found.incoming()).flatMapToDouble(Arrays::stream).filter(coupling -> coupling != 0).count();
+    long all = found.incoming().stored();
     assertThat(existing.length).isGreaterThan(half * 4 / 5);
     assertThat(Arrays.stream(existing).average().orElseThrow()).isCloseTo(0.3, within(0.1));
     assertThat(all - existing.length).as("false couplings").isLessThan(2L * half);
@@ -126,7 +127,7 @@ final class CouplingEstimatorTest {
     network.ratesHz[9] = 0;
     Couplings found = determined(CouplingEstimator.estimate(network.trials(200)));
     assertThat(found.signs()[9]).isZero();
-    assertThat(found.incoming()[9]).containsOnly(0);
+    assertThat(found.incoming().row(9)).containsOnly(0);
     assertThat(IntStream.range(0, NEURONS).mapToDouble(to -> found.coupling(9, to))).containsOnly(0.0);
   }
 
@@ -246,9 +247,10 @@ final class CouplingEstimatorTest {
     Couplings without =
         determined(CouplingEstimator.estimate(trials.select(trial -> trial.task() < 2), signs, List.of(), tauMs));
     Couplings with = determined(CouplingEstimator.estimate(trials, signs, ofNeuron0(), tauMs));
-    assertThat(with.incoming()[0]).isEqualTo(without.incoming()[0]);
-    assertThat(with.incoming()[1]).isNotEqualTo(without.incoming()[1]);
-    assertThat(with.traceCovariance()).isDeepEqualTo(without.traceCovariance());
+    assertThat(with.incoming().row(0)).isEqualTo(without.incoming().row(0));
+    assertThat(with.incoming().row(1)).isNotEqualTo(without.incoming().row(1));
+    int[][] all = SparseMatrix.densePattern(NEURONS);
+    assertThat(with.traceCovariance().within(all).values()).isDeepEqualTo(without.traceCovariance().within(all).values());
   }
 
   @Test
@@ -257,7 +259,7 @@ final class CouplingEstimatorTest {
     double[][][] results = new double[2][][];
     for (int i = 0; i < 2; i++) {
       try (ForkJoinPool pool = new ForkJoinPool(1 + 2 * i)) {
-        results[i] = pool.submit(() -> determined(CouplingEstimator.estimate(spikes)).incoming()).get();
+        results[i] = pool.submit(() -> determined(CouplingEstimator.estimate(spikes)).incoming().toDense()).get();
       }
     }
     assertThat(results[0]).isDeepEqualTo(results[1]);

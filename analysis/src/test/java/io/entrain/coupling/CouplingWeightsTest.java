@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.SparseMatrix;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,11 +18,11 @@ final class CouplingWeightsTest {
   private RicciardiTransfer cell = CELL;
 
   private double[][] weights(double forward, double backward, double secondHz, double coincidence) {
-    double variance = TRACE_DEVIATION * TRACE_DEVIATION;
+    SparseMatrix incoming = new SparseMatrix(new int[][] {{1}, {0}}, new double[][] {{backward}, {forward}});
     Couplings couplings = new Couplings(
-        40, new double[][] {{0, backward}, {forward, 0}}, new int[2], false, new double[] {10, secondHz},
-        new double[][] {{1, coincidence}, {coincidence, 1}}, new double[][] {{variance, 0}, {0, variance}}, 0.01, 0.001);
-    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, warnings::add);
+        40, incoming, new int[2], false, new double[] {10, secondHz}, incoming.map((_, _, _) -> coincidence),
+        new double[] {1000 * TRACE_DEVIATION * backward, 1000 * TRACE_DEVIATION * forward}, _ -> incoming, 0.01, 0.001);
+    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, warnings::add).toDense();
   }
 
   /** By how much the rate of a cell changes with a small current, per Hz of the trace. */
@@ -44,7 +45,7 @@ final class CouplingWeightsTest {
 
   @Test
   void shouldGiveASilentNeuronNoInputs() {
-    assertThat(weights(0, 0.1, 0, 1)[1]).containsOnly(0);
+    assertThat(weights(0.1, 0.1, 0, 1)[1]).containsOnly(0);
   }
 
   /** The loop has a gain of 0.5 at the mean rates, but its neurons fire together at 40 Hz. */

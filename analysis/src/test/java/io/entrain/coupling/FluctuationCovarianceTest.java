@@ -3,6 +3,7 @@ package io.entrain.coupling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.linalg.SparseMatrix;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,10 @@ final class FluctuationCovarianceTest {
     boolean[] all = new boolean[trials.trials()];
     Arrays.fill(all, true);
     return all;
+  }
+
+  private FluctuationCovariance.OfTraces dense() {
+    return covariance.ofTraces(TAU_MS, SparseMatrix.densePattern(NEURONS));
   }
 
   private double[][] fluctuations(int trial) {
@@ -53,19 +58,32 @@ final class FluctuationCovarianceTest {
 
   @Test
   void shouldSumProductsOfTracesOverAllBins() {
-    assertEqual(covariance.ofTraces(TAU_MS).ofTraces(), products(true));
+    assertEqual(dense().ofTraces().toDense(), products(true));
   }
 
   @Test
   void shouldSumProductsOfRatesAndTracesOverAllBins() {
-    assertEqual(covariance.ofTraces(TAU_MS).withRates(), products(false));
+    assertEqual(dense().withRates().toDense(), products(false));
   }
 
   @Test
   void shouldGiveTheRowsOfSomeNeuronsAsThoseOfAll() {
-    double[][] all = covariance.ofTraces(TAU_MS).withRates();
-    double[][] some = covariance.ofCountsWithTraces(new int[] {NEURONS - 1, 1}, TAU_MS);
-    assertThat(Arrays.stream(some[0]).map(value -> value / SpikeCounts.BIN_MS).toArray()).containsExactly(all[NEURONS - 1]);
-    assertThat(Arrays.stream(some[1]).map(value -> value / SpikeCounts.BIN_MS).toArray()).containsExactly(all[1]);
+    double[][] all = dense().withRates().toDense();
+    SparseMatrix some = covariance.ofRatesWithTraces(TAU_MS, NeuronPairs.rows(new int[] {NEURONS - 1, 1}, NEURONS));
+    assertThat(some.stored()).isEqualTo(2 * NEURONS);
+    assertThat(some.row(NEURONS - 1)).containsExactly(all[NEURONS - 1]);
+    assertThat(some.row(1)).containsExactly(all[1]);
+  }
+
+  @Test
+  void shouldGiveSomePairsTheBitsThatTheyHaveAmongAll() {
+    int[][] sets = IntStream.range(1, NEURONS).mapToObj(i -> IntStream.of(i, 1 + i * i % (NEURONS - 1)).distinct().sorted().toArray())
+        .toArray(int[][]::new);
+    int[][] pairs = NeuronPairs.within(sets, NEURONS);
+    FluctuationCovariance.OfTraces some = covariance.ofTraces(TAU_MS, pairs);
+    assertThat(some.ofTraces().stored()).isLessThan(3 * NEURONS);
+    assertThat(some.ofTraces().values()).isDeepEqualTo(dense().ofTraces().select(pairs).values());
+    assertThat(covariance.errors(some, pairs).coincidence().values())
+        .isDeepEqualTo(covariance.errors(dense(), SparseMatrix.densePattern(NEURONS)).coincidence().select(pairs).values());
   }
 }

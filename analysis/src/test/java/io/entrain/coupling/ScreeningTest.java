@@ -25,6 +25,14 @@ class ScreeningTest {
   }
 
   @Test
+  void shouldShortlistTheCandidatesThatReplaceCopiesOfANeuron() {
+    Arrays.setAll(scores, i -> 5 + i);
+    int[] shortlist = Screening.shortlist(scores, scores.length);
+    Arrays.fill(scores, 997, 1000, 0);
+    assertThat(shortlist).contains(Screening.candidates(scores, scores.length));
+  }
+
+  @Test
   void shouldKeepTheStrongestIfAllNeuronsCorrelate() {
     Arrays.setAll(scores, i -> 5 + i);
     assertThat(Screening.candidates(scores, scores.length)).containsExactly(IntStream.range(800, 1000).toArray());

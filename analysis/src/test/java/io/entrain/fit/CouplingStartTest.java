@@ -10,6 +10,8 @@ import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
+import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.SparseMatrix;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -26,8 +28,13 @@ class CouplingStartTest {
   private static final double[][] INCOMING = {{0, 0.2, -0.1, 0}, {0, 0, -0.2, 0.1}, {0, 0.1, 0, 0}, {0, 0, 0, 0}};
   private static final double[][] COINCIDENCE = {{1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}};
   private static final double[][] COVARIANCE = {{2e-5, 0, 0, 0}, {0, 3e-5, 1e-5, 0}, {0, 1e-5, 4e-5, 0}, {0, 0, 0, 5e-5}};
-  private static final Couplings COUPLINGS =
-      new Couplings(40, INCOMING, new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, COINCIDENCE, COVARIANCE, 0.01, 0.001);
+  private static final Couplings COUPLINGS = couplings(SparseMatrix.dense(COVARIANCE));
+
+  private static Couplings couplings(SparseMatrix covariance) {
+    return new Couplings(
+        40, SparseMatrix.dense(INCOMING), new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, SparseMatrix.dense(COINCIDENCE),
+        new double[] {1, 1, 1, 0}, _ -> covariance, 0.01, 0.001);
+  }
 
   private static ExperimentConfig config(String parameters) {
     return ConfigLoader.parse(parameters, Path.of("")).experiment();
@@ -43,8 +50,19 @@ class CouplingStartTest {
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
-    double[][] weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {});
-    assertThat(end).isCloseTo(weights[0][1], within(1e-12)).isPositive();
+    SparseMatrix weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {});
+    assertThat(end).isCloseTo(weights.get(0, 1), within(1e-12)).isPositive();
+  }
+
+  @Test
+  void shouldStoreHalfOfTheElementsOfASparsePenalty() {
+    int[][] pairs = {{0}, {1, 2}, {1, 2}, {3}};
+    List<BitSet> held = List.of(BitSet.valueOf(new long[] {0b0110}));
+    ChangePenalty dense = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, held, _ -> {}).penalty();
+    ChangePenalty sparse =
+        CouplingStart.of(couplings(SparseMatrix.dense(COVARIANCE).select(pairs)), config(ALL_INPUTS), 30, held, _ -> {}).penalty();
+    assertThat(sparse.elements().stored()).isEqualTo(5);
+    assertThat(sparse.matrix()).isDeepEqualTo(dense.matrix());
   }
 
   @Test
@@ -72,7 +90,8 @@ class CouplingStartTest {
     ExperimentConfig config = config(ALL_INPUTS);
     InitialCouplings free = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
     InitialCouplings held = CouplingStart.of(COUPLINGS, config, 30, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
-    double[] estimated = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {})[0];
+    double[] estimated =
+        CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {}).row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));

@@ -2,6 +2,7 @@ package io.entrain.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.linalg.SparseMatrix;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,7 +17,7 @@ class InputGroupsTest {
         weights[neuron][(neuron + 16 * i) % neurons] = -1;
       }
     }
-    return InputGroups.of(weights, 40);
+    return InputGroups.of(SparseMatrix.dense(weights), 40);
   }
 
   @Test

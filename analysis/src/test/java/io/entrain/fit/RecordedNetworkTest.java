@@ -10,6 +10,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.coupling.Couplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.input.EventResponses;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TrialSpikes;
@@ -79,9 +80,8 @@ class RecordedNetworkTest {
     float[] table = new float[100 * 2];
     Arrays.fill(table, 5);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
-    double[][] zeros = new double[2][2];
     Optional<Couplings> couplings =
-        Optional.of(new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {5, 5}, zeros, zeros, 0.01, 0.001));
+        Optional.of(couplings(1, -1));
     assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0003 ");
     assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
   }
@@ -90,8 +90,7 @@ class RecordedNetworkTest {
   private static String parametersOfSine(double amplitudeHz, boolean coupled) {
     float[] table = new float[100 * 2];
     IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
-    double[][] zeros = new double[2][2];
-    Couplings couplings = new Couplings(40, zeros, new int[] {1, -1}, true, new double[] {10, 10}, zeros, zeros, 0.01, 0.001);
+    Couplings couplings = couplings(1, -1);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty());
   }
@@ -123,8 +122,7 @@ class RecordedNetworkTest {
     int many = 2600;
     float[] table = new float[2 * many];
     Arrays.fill(table, 5);
-    double[][] unused = {};
-    Couplings couplings = new Couplings(40, unused, new int[many], true, new double[many], unused, unused, 0.01, 0.001);
+    Couplings couplings = couplings(new int[many]);
     RateTables rates = new RateTables(many, 2, 20, List.of(table));
     String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty());
     assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters))).hasValue(40);
@@ -225,5 +223,11 @@ class RecordedNetworkTest {
   @Test
   void shouldLeaveOutFeedForwardNeuronsOnRequest() {
     assertThat(config(parameters(Inputs.NONE, "")).population().feedForward()).isZero();
+  }
+
+  /** Only the time constant and the signs of couplings matter for parameters. */
+  private static Couplings couplings(int... signs) {
+    SparseMatrix none = SparseMatrix.zeros(new int[signs.length][0]);
+    return new Couplings(40, none, signs, true, new double[signs.length], none, new double[signs.length], _ -> none, 0.01, 0.001);
   }
 }

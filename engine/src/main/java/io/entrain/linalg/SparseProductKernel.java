@@ -10,12 +10,12 @@ public sealed interface SparseProductKernel permits ScalarSparseProductKernel, V
   /**
    * {@code sums += sparse * tile}. The sparse matrix is in the format of compressed sparse rows.
    *
-   * @param rows so many of its first rows are multiplied
+   * @param rows those of its rows that are multiplied
    * @param offsets the entries of row i are those from {@code offsets[i]} to {@code offsets[i + 1]}
    * @param indices the column of each entry, which is a row of the tile
-   * @param sums a tile with a row for each row of the sparse matrix; modified
+   * @param sums a tile with a row for each of {@code rows}; modified
    */
-  void add(int rows, int[] offsets, int[] indices, double[] values, double[] tile, double[] sums);
+  void add(int[] rows, int[] offsets, int[] indices, double[] values, double[] tile, double[] sums);
 
   /** Returns the fastest implementation that is available. */
   static SparseProductKernel create() {

@@ -11,16 +11,16 @@ final class VectorSparseProductKernel implements SparseProductKernel {
   private static final boolean EIGHT = 4 * LENGTH < COLUMNS;
 
   @Override
-  public void add(int rows, int[] offsets, int[] indices, double[] values, double[] tile, double[] sums) {
-    for (int row = 0; row < rows; row++) {
+  public void add(int[] rows, int[] offsets, int[] indices, double[] values, double[] tile, double[] sums) {
+    for (int row = 0; row < rows.length; row++) {
       for (int column = 0; column < COLUMNS; column += (EIGHT ? 8 : 4) * LENGTH) {
-        addEntries(offsets, row, indices, values, tile, sums, column);
+        addEntries(offsets, rows[row], indices, values, tile, sums, row * COLUMNS + column);
       }
     }
   }
 
-  private static void addEntries(int[] offsets, int row, int[] indices, double[] values, double[] tile, double[] sums, int column) {
-    int at = row * COLUMNS + column;
+  private static void addEntries(int[] offsets, int row, int[] indices, double[] values, double[] tile, double[] sums, int at) {
+    int column = at % COLUMNS;
     DoubleVector a = DoubleVector.fromArray(SPECIES, sums, at);
     DoubleVector b = DoubleVector.fromArray(SPECIES, sums, at + LENGTH);
     DoubleVector c = DoubleVector.fromArray(SPECIES, sums, at + 2 * LENGTH);
