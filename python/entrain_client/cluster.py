@@ -16,7 +16,7 @@ from typing import Any, Callable, Dict, Iterable, Iterator, List, Mapping, Optio
 import numpy as np
 
 from . import arguments, transfer
-from .command import EntrainError, warn
+from .command import EntrainError
 from .record import Record
 
 _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
@@ -98,8 +98,6 @@ class Cluster:
         if nodes is not None:
             body["nodes"] = nodes
         run = self.request("POST", "runs", body, key)
-        if run.get("advice"):
-            warn(run["advice"] + "; next time, add nodes=1")
         return Run(self, run["id"])
 
     def submit_fit(

@@ -68,8 +68,8 @@ final class SubmitCommand extends ClientCommand {
       names = "--nodes",
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Train on exactly N nodes (default: on the free nodes, some of which the run gives up when others wait). Small "
-          + "networks are fastest on one.")
+      description = "Train on exactly N nodes (default: on the free nodes that make the run faster, some of which it gives up when "
+          + "others wait).")
   private @Nullable Integer nodes;
 
   @Option(
@@ -101,9 +101,6 @@ final class SubmitCommand extends ClientCommand {
     }
     JsonNode run = client.post("/api/v1/runs", idempotencyKey, body);
     runOutput().printSubmitted(run, wait);
-    if (!run.path("advice").asText().isEmpty()) {
-      screen(json()).notice(run.path("advice").asText() + "; next time, add --nodes 1");
-    }
     return wait ? runOutput().follow(client, run.path("id").asText(), 0) : ExitCode.OK;
   }
 

@@ -177,7 +177,7 @@ public record NodeSettings(
         node.getString("notify"),
         new PlacementSettings(
             atLeast(node, "min-nodes", 1), duration(node, "rebalance-after"), duration(node, "shared-directory-timeout"),
-            slowestFactor(node)),
+            slowestFactor(node), node.getDuration("size-trial")),
         retries(node.getConfig("recovery")));
   }
 

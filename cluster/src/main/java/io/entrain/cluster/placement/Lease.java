@@ -1,5 +1,6 @@
 package io.entrain.cluster.placement;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,9 @@ final class Lease {
   final SlowNodes slowNodes = new SlowNodes();
   /** The nodes about which the run was told that they are slow. */
   final Set<String> reportedSlow = new HashSet<>();
+  final RunSize size;
+  /** The last number of nodes that the run was told to be its best one; 0: none. */
+  int reportedSize;
   Phase phase = Phase.IDLE;
   /** The question of its last request; null: there was none. */
   @Nullable
@@ -42,8 +46,9 @@ final class Lease {
     RELEASING
   }
 
-  Lease(String run) {
+  Lease(String run, Duration sizeTrial) {
     this.run = run;
+    size = new RunSize(sizeTrial);
   }
 
   MembershipProbe requireProbe() {
@@ -67,6 +72,7 @@ final class Lease {
     held.addAll(nodes);
     joined.clear();
     slowNodes.clear();
+    size.beginEpoch();
   }
 
   /** Whether the run has asked for nodes and not got them. */

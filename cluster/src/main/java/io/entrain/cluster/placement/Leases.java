@@ -3,6 +3,7 @@ package io.entrain.cluster.placement;
 import io.entrain.cluster.placement.Lease.Phase;
 import io.entrain.cluster.placement.NodePlan.Need;
 import io.entrain.cluster.protocol.NodeFacts;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,14 +20,19 @@ import java.util.stream.Collectors;
 /** The leases of all runs that have a supervisor. Not thread-safe. */
 final class Leases {
   /** What is known about the nodes while no run uses them. It belongs to no run. */
-  private final Lease root = new Lease("");
+  private final Lease root = new Lease("", Duration.ZERO);
   private final Map<String, Lease> byRun = new LinkedHashMap<>(Map.of(root.run, root));
+  private final Duration sizeTrial;
+
+  Leases(Duration sizeTrial) {
+    this.sizeTrial = sizeTrial;
+  }
 
   /** The lease of a run. A new one knows the nodes that others cannot use, so the run does not wait for them again. */
   Lease open(String run) {
     Lease lease = byRun.get(run);
     if (lease == null) {
-      lease = new Lease(run);
+      lease = new Lease(run, sizeTrial);
       lease.excluded.putAll(excluded());
       byRun.put(run, lease);
     }
@@ -108,7 +114,8 @@ final class Leases {
       Map<String, Integer> room = lease == null
           ? rooms.computeIfAbsent(demand.footprint(), footprint -> room(available, footprint, trusted))
           : room(available, demand.footprint(), lease::canUse);
-      return new Need(demand.run(), demand.nodes(), demand.footprint().neurons(), room);
+      return new Need(
+          demand.run(), demand.nodes(), demand.footprint().neurons(), room, lease == null ? Integer.MAX_VALUE : lease.size.limit());
     }).toList();
   }
 

@@ -34,7 +34,7 @@ final class NodeAllocation<M> {
   private final PlacementSettings settings;
   private final String root;
   private final NodeTable<M> nodes;
-  private final Leases leases = new Leases();
+  private final Leases leases;
   private final List<Effect<M>> effects = new ArrayList<>();
   /** By the ids of runs, in the order of the queue. */
   private final Map<String, Demand> demands = new LinkedHashMap<>();
@@ -46,6 +46,7 @@ final class NodeAllocation<M> {
     this.settings = settings;
     this.root = root;
     nodes = new NodeTable<>(self);
+    leases = new Leases(settings.sizeTrial());
   }
 
   /** The nodes that have described themselves. */
@@ -150,7 +151,10 @@ final class NodeAllocation<M> {
       if (!leases.holdersOf(more).isEmpty()) {
         effects.add(new Effect.RebalanceLater<>(run));
       } else if (!more.isEmpty()) {
-        change(lease, String.join(", ", more) + (lease.joined.containsAll(more) ? " joined" : " became free"), Cause.PROGRESS);
+        String names = String.join(", ", more);
+        String arrival = names + (lease.joined.containsAll(more) ? " joined" : " became free");
+        change(
+            lease, lease.size.limit() == Integer.MAX_VALUE ? arrival : "it takes " + names + ", which may make it faster", Cause.PROGRESS);
       }
     });
     return takeEffects();
@@ -249,8 +253,27 @@ final class NodeAllocation<M> {
     leases.find(run).ifPresent(lease -> {
       lease.slowNodes.add(loop);
       lease.slowNodes.delays().forEach((node, delay) -> onDelay(lease, node, delay));
+      boolean elastic = demands.get(run) instanceof Demand demand && demand.nodes() == 0 && settings.sizeTrial().isPositive();
+      if (elastic && lease.phase == Phase.ALLOCATED && lease.size.add(loop, lease.held.size(), plan.fewestOf(run), plan.mostOf(run))) {
+        resize(lease);
+      }
     });
     return takeEffects();
+  }
+
+  /** Lets a run that was measured give up nodes or grow, or tells it why it leaves free nodes unused. */
+  private void resize(Lease lease) {
+    int held = lease.held.size();
+    int most = plan.mostOf(lease.run);
+    replan();
+    if (plan.nodesOf(lease.run).size() < held) {
+      change(lease, "it gives up nodes, because " + lease.size.reason(held), Cause.PROGRESS);
+    } else if (lease.size.limit() == held && held < most && lease.reportedSize != held) {
+      lease.reportedSize = held;
+      String message = "the run uses %d of the %d nodes that it could get: %s".formatted(held, most, lease.size.reason(held));
+      answer(lease, new NodeProtocol.Noticed(message, Cause.PROGRESS));
+    }
+    adjust();
   }
 
   private void onDelay(Lease lease, String node, double delay) {

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 
 /**
  * Which run should have which node. In the order of the queue, each run gets the fewest nodes with which it can be trained, or none if the
- * runs ahead of it leave too few. The remaining nodes are spread evenly over the runs without a fixed size. So a run never waits for a
- * later one, which may use the nodes only until the earlier one fits. Runs keep the nodes of the previous plan where possible, because each
- * move costs a checkpoint. Immutable.
+ * runs ahead of it leave too few. The remaining nodes are spread evenly over the runs without a fixed size, as far as they make them
+ * faster. So a run never waits for a later one, which may use the nodes only until the earlier one fits. Runs keep the nodes of the
+ * previous plan where possible, because each move costs a checkpoint. Immutable.
  */
 final class NodePlan {
   static final NodePlan EMPTY = new NodePlan(List.of(), Map.of());
@@ -35,8 +35,9 @@ final class NodePlan {
    *
    * @param nodes fixed number of nodes; 0: none
    * @param room for each node that the run can use, the number of its neurons that fit there. Earlier nodes are preferred
+   * @param useful the largest number of nodes that make it faster; it gets more only for its memory or a fixed size
    */
-  record Need(String run, int nodes, int neurons, Map<String, Integer> room) {
+  record Need(String run, int nodes, int neurons, Map<String, Integer> room, int useful) {
     /** A network that fits nowhere needs all nodes, since its memory is only estimated. */
     private boolean isMetBy(Collection<String> chosen) {
       return nodes > 0
@@ -80,7 +81,7 @@ final class NodePlan {
     while (!elastic.isEmpty()) {
       Need smallest = Collections.min(elastic.entrySet(), Map.Entry.comparingByValue()).getKey();
       List<String> free = candidates(smallest, next.keySet(), costs);
-      if (free.isEmpty()) {
+      if (free.isEmpty() || elastic.getOrDefault(smallest, 0) >= smallest.useful()) {
         elastic.remove(smallest);
       } else {
         next.put(free.getFirst(), smallest.run());
@@ -133,6 +134,17 @@ final class NodePlan {
   /** The nodes of a run, in the order of their names; empty if it must wait. */
   Set<String> nodesOf(String run) {
     return owners.keySet().stream().filter(node -> run.equals(owners.get(node))).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The fewest nodes with which a run can be trained. */
+  int fewestOf(String run) {
+    return needs.stream().filter(need -> need.run().equals(run)).mapToInt(need -> fewest(need, need.suitable()).size()).max().orElse(1);
+  }
+
+  /** The number of nodes that a run has, or could get without taking them from another. */
+  int mostOf(String run) {
+    return (int) needs.stream().filter(need -> need.run().equals(run)).flatMap(need -> need.room().keySet().stream())
+        .filter(node -> run.equals(owners.getOrDefault(node, run))).count();
   }
 
   Optional<String> ownerOf(String node) {

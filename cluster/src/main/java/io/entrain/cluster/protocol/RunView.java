@@ -31,19 +31,14 @@ public record RunView(
     this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""));
   }
 
-  public RunView withAdvice(String advice) {
-    Sharing advised = new Sharing(sharing.nodes(), sharing.owner(), sharing.changedBy(), sharing.waitingFor(), advice);
-    return new RunView(id, key, directory, state, priority, settings, progress, times, advised);
-  }
-
   /**
    * How a run shares the cluster with others.
    *
-   * @param nodes fixed number of nodes; 0: it takes the free nodes
+   * @param nodes fixed number of nodes; 0: it takes the free nodes that make it faster
    * @param owner who submitted it; empty: the holder of the cluster's token, or not known
    * @param changedBy who last paused, resumed, stopped or cancelled it, or changed its priority; empty: nobody, or as for {@code owner}
    * @param waitingFor what it waits for; empty: it does not wait
-   * @param advice how it could be trained faster; empty: none. Only the answer to its submission has one
+   * @param advice always empty; clients of release 0.4.0 read it
    */
   public record Sharing(int nodes, String owner, String changedBy, String waitingFor, String advice) {}
 

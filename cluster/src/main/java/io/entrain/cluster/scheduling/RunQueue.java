@@ -150,11 +150,11 @@ final class RunQueue {
   }
 
   /**
-   * Checks that the data directory of a new run is below the root, with valid parameters, and returns the size of its network.
+   * Checks that the data directory of a new run is below the root, with valid parameters.
    *
    * @throws io.entrain.config.ConfigException if the directory, or its parameters cannot be used
    */
-  Footprint check(ControlProtocol.Submit submit) {
+  void check(ControlProtocol.Submit submit) {
     Path resolved = roots.resolve(submit.directory());
     Job job = submit.settings().job();
     if (job != null) {
@@ -162,15 +162,14 @@ final class RunQueue {
         throw new ConfigException("nodes = " + submit.nodes() + ": must be 1 for a job");
       }
       JobInputs.resolve(job, resolved, roots);
-      return Footprint.UNKNOWN;
+      return;
     }
     if (!Files.isDirectory(resolved)) {
       throw new ConfigException(
           "directory = %s: the nodes have no such directory below %s; 'entrain submit' sends one that is on your machine and has an %s"
               .formatted(SafeText.quoted(submit.directory()), roots.roots().getFirst(), ConfigLoader.FILE_NAME));
     }
-    LoadedConfig loaded = submit.settings().initTasks() > 0 ? ConfigLoader.loadOrDrawSeed(resolved) : ConfigLoader.load(resolved);
-    return Footprint.of(loaded.experiment());
+    LoadedConfig _ = submit.settings().initTasks() > 0 ? ConfigLoader.loadOrDrawSeed(resolved) : ConfigLoader.load(resolved);
   }
 
   /**

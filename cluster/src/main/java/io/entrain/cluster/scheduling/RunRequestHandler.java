@@ -1,6 +1,5 @@
 package io.entrain.cluster.scheduling;
 
-import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reason;
 import io.entrain.cluster.protocol.ControlProtocol.Refused;
@@ -55,13 +54,13 @@ final class RunRequestHandler {
     this.operations = operations;
   }
 
-  /** Answers a request. {@code active}: the runs that have a supervisor; {@code nodes}: number of nodes that can hold shards. */
-  void answer(ControlProtocol.Request request, Map<RunId, ActiveRun> active, int nodes) {
+  /** Answers a request. {@code active}: the runs that have a supervisor. */
+  void answer(ControlProtocol.Request request, Map<RunId, ActiveRun> active) {
     try {
       switch (request) {
         case ControlProtocol.GetEvents get -> events.answer(get, get.run() == null ? null : queue.directory(known(get.run())));
         case ControlProtocol.ListRuns list -> sendRuns(list);
-        default -> request.replyTo().tell(reply(request, active, nodes));
+        default -> request.replyTo().tell(reply(request, active));
       }
     } catch (NotFoundException e) {
       request.replyTo().tell(new Refused(Reason.NOT_FOUND, String.valueOf(e.getMessage())));
@@ -79,9 +78,9 @@ final class RunRequestHandler {
     }
   }
 
-  private Reply reply(ControlProtocol.Request request, Map<RunId, ActiveRun> active, int nodes) {
+  private Reply reply(ControlProtocol.Request request, Map<RunId, ActiveRun> active) {
     return switch (request) {
-      case ControlProtocol.Submit submit -> submit(submit, nodes);
+      case ControlProtocol.Submit submit -> submit(submit);
       case ControlProtocol.Prioritise(String run, int priority, Requester requester, var _) ->
           new ControlProtocol.Run(queue.view(queue.prioritise(changeable(run, requester), priority, requester.name())));
       case ControlProtocol.GetRun(String run, var _) -> new ControlProtocol.Run(queue.view(known(run)));
@@ -122,8 +121,8 @@ final class RunRequestHandler {
     return kept.subList(0, Math.min(kept.size(), limit));
   }
 
-  private Reply submit(ControlProtocol.Submit submit, int nodes) {
-    Footprint network = queue.check(submit);
+  private Reply submit(ControlProtocol.Submit submit) {
+    queue.check(submit);
     Submission submission = queue.submit(submit);
     RunEntry entry = submission.entry();
     if (submission.isNew()) {
@@ -131,10 +130,7 @@ final class RunRequestHandler {
       LOG.info("run {} was {}", entry.id(), text);
       events.add(entry, queue.directory(entry), Kind.QUEUED, Cause.USER, RunState.QUEUED, text, null);
     }
-    String advice = submission.isNew() && entry.request().nodes() == 0 && nodes > 1 && network.isSmall()
-        ? "a network of %d neurons is probably faster on one node than on several".formatted(network.neurons())
-        : "";
-    return new ControlProtocol.Submitted(queue.view(entry).withAdvice(advice), submission.isNew());
+    return new ControlProtocol.Submitted(queue.view(entry), submission.isNew());
   }
 
   private Operation operate(ControlProtocol.Operate operate, Map<RunId, ActiveRun> active) {

@@ -149,10 +149,10 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
       case ControlProtocol.Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) ->
           directory.tell(new NodeDirectory.Drain(node, replyTo));
       case ControlProtocol.Submit _, ControlProtocol.Prioritise _, ControlProtocol.Operate _ -> {
-        requests.answer(request, active, schedule.nodes());
+        requests.answer(request, active);
         reschedule();
       }
-      default -> requests.answer(request, active, schedule.nodes());
+      default -> requests.answer(request, active);
     }
   }
 

@@ -293,11 +293,9 @@ final class RunLeader {
     lastLoop = run.loop();
     if (training.epoch().kind() == EpochKind.TRAINING) {
       report(new TrainingEvent.LoopCompleted(summary));
+      effects.add(new Effect.ReportWaits(LoopWaits.of(seconds, completed.waited(), completed.times())));
     }
     warnings.after(run, summary, completed.shards(), config).forEach(warning -> report(new TrainingEvent.Warned(warning, Cause.INPUT)));
-    if (!completed.waited().isEmpty()) {
-      effects.add(new Effect.ReportWaits(new LoopWaits(seconds, completed.waited())));
-    }
     toJournal(new JournalActor.RecordLoop(training.epoch().epoch(), summary, completed.times(), nextStep()));
   }
 

@@ -80,6 +80,7 @@ public final class TestCluster implements AutoCloseable {
     values.put("data-port", 0);
     values.put("threads", 1);
     values.put("rebalance-after", "1h");
+    values.put("size-trial", "0s");
     values.put("recovery.first-wait", "100ms");
     values.put("closing", "1s");
     if (!nodes.isEmpty()) {

@@ -33,7 +33,8 @@ class MembershipProbeTest {
   private Decision decide(boolean timedOut, int minNodes, String... available) {
     return probe
         .decide(
-            Set.of(available), Set.of(), new PlacementSettings(minNodes, Duration.ZERO, Duration.ofDays(1), 0), Duration.ofSeconds(1),
+            Set.of(available), Set.of(), new PlacementSettings(minNodes, Duration.ZERO, Duration.ofDays(1), 0, Duration.ZERO),
+            Duration.ofSeconds(1),
             timedOut);
   }
 
@@ -83,7 +84,7 @@ class MembershipProbeTest {
   }
 
   private Decision decideLate(String... excluded) {
-    PlacementSettings impatient = new PlacementSettings(1, Duration.ZERO, Duration.ZERO, 0);
+    PlacementSettings impatient = new PlacementSettings(1, Duration.ZERO, Duration.ZERO, 0, Duration.ZERO);
     return probe.decide(Set.of("a", "b"), Set.of(excluded), impatient, Duration.ofSeconds(1), false);
   }
 
@@ -99,7 +100,7 @@ class MembershipProbeTest {
   void shouldNotWaitAgainForANodeThatDidNotSeeTheDirectoryBefore() {
     answer("a", FOUND);
     answer("b", MISSING);
-    PlacementSettings patient = new PlacementSettings(1, Duration.ZERO, Duration.ofDays(1), 0);
+    PlacementSettings patient = new PlacementSettings(1, Duration.ZERO, Duration.ofDays(1), 0, Duration.ZERO);
     assertThat(probe.decide(Set.of("a", "b"), Set.of("b"), patient, Duration.ZERO, false)).isInstanceOf(Decision.Granted.class);
   }
 

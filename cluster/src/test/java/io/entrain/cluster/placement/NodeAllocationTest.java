@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +25,8 @@ class NodeAllocationTest {
   private static final Reading FOUND = new Reading("probe", true, "", "");
 
   private final NodeAllocation<String> allocation =
-      new NodeAllocation<>("n0:1", new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofDays(1), 0), "/data");
+      new NodeAllocation<>(
+          "n0:1", new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofDays(1), 0, Duration.ofSeconds(100)), "/data");
   private Duration now = Duration.ZERO;
 
   @BeforeEach
@@ -204,17 +207,46 @@ class NodeAllocationTest {
     grant("n1", "n2", "n3");
     List<NodeProtocol.Answer> answers = new ArrayList<>();
     for (int loop = 0; loop < 2 * SlowNodes.LOOPS; loop++) {
-      answers.addAll(answers(allocation.waited(RUN, new LoopWaits(1, Map.of("n1", 0.1, "n2", 0.85, "n3", 0.1)))));
+      answers.addAll(answers(allocation.waited(RUN, new LoopWaits(1, Map.of("n1", 0.1, "n2", 0.85, "n3", 0.1), 0))));
     }
     assertThat(answers).containsExactly(
         new NodeProtocol.Noticed(
             "the other nodes wait for n2 in 75 % of the time; without it, loops could be 4.0 times as fast", Cause.PROGRESS));
   }
 
+  /** The answers to as many loops as are needed to measure a size. */
+  private List<NodeProtocol.Answer> measure(double seconds, double exchangeShare) {
+    return IntStream.range(0, RunSize.MIN_LOOPS).boxed()
+        .flatMap(_ -> answers(allocation.waited(RUN, new LoopWaits(seconds, Map.of(), exchangeShare))).stream()).toList();
+  }
+
+  @Test
+  void shouldTakeNodesFromARunThatTheyMakeSlowerAndSayWhy() {
+    grant("n1", "n2", "n3");
+    assertThat(measure(50, 0.9)).containsExactly(
+        new NodeProtocol.Changed(
+            "it gives up nodes, because a loop takes 50.0 s on 3 nodes (90 % of it for the exchange of spikes), and may be as fast on 1",
+            Cause.PROGRESS));
+    allocation.release(RUN);
+    allocation.request(RUN, probe("first"));
+    assertThat(Stream.of("n1", "n2", "n3").flatMap(name -> granted(answer(name)).stream())).containsExactly("n1");
+    assertThat(measure(20, 0)).containsExactly(
+        new NodeProtocol.Noticed(
+            "the run uses 1 of the 3 nodes that it could get: a loop takes 20.0 s on 1 node, 50.0 s on 3 nodes", Cause.PROGRESS));
+    assertThat(measure(20, 0)).isEmpty();
+  }
+
+  @Test
+  void shouldLeaveARunOfAFixedSizeItsNodes() {
+    allocation.demand(List.of(new Demand(RUN, 3, Footprint.UNKNOWN)));
+    grant("n1", "n2", "n3");
+    assertThat(measure(50, 0.9)).isEmpty();
+  }
+
   @Test
   void shouldLeaveOutANodeThatStaysTooSlow() {
     NodeAllocation<String> strict =
-        new NodeAllocation<>("n0:1", new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofDays(1), 3), "/data");
+        new NodeAllocation<>("n0:1", new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofDays(1), 3, Duration.ZERO), "/data");
     for (String name : List.of("n1", "n2")) {
       strict.up(name + ":1");
       strict.described(facts(name), name, now);
@@ -227,7 +259,7 @@ class NodeAllocationTest {
     }
     List<NodeProtocol.Answer> answers = new ArrayList<>();
     for (int loop = 0; loop < SlowNodes.LOOPS; loop++) {
-      answers.addAll(answers(strict.waited(RUN, new LoopWaits(1, Map.of("n1", 0.0, "n2", 0.75)))));
+      answers.addAll(answers(strict.waited(RUN, new LoopWaits(1, Map.of("n1", 0.0, "n2", 0.75), 0))));
     }
     assertThat(answers).last().isInstanceOfSatisfying(
         NodeProtocol.Changed.class, changed -> assertThat(changed.reason()).startsWith("n2 is left out: loops take 4.0 times longer"));

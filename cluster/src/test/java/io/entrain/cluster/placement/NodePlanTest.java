@@ -15,7 +15,7 @@ class NodePlanTest {
     for (int neurons : fitting) {
       room.put("n" + (room.size() + 1), neurons);
     }
-    return new Need(run, nodes, 100, room);
+    return new Need(run, nodes, 100, room, Integer.MAX_VALUE);
   }
 
   /** A run that fits on each of four nodes. */

@@ -174,7 +174,7 @@ class SharedNodesTest {
 
   /** The new leading node knows only the queue, and learns of the nodes one by one. */
   private void changeLeader() {
-    allocation = new NodeAllocation<>("leader:1", new PlacementSettings(1, Duration.ZERO, Duration.ZERO, 0), "/root");
+    allocation = new NodeAllocation<>("leader:1", new PlacementSettings(1, Duration.ZERO, Duration.ZERO, 0, Duration.ZERO), "/root");
     pending.clear();
     files.clear();
     draining.clear();

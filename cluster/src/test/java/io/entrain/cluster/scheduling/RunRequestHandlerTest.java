@@ -37,7 +37,6 @@ class RunRequestHandlerTest {
   Path root;
 
   private RunRequestHandler handler;
-  private int nodes = 1;
 
   @BeforeEach
   void createDirectories() throws IOException {
@@ -50,7 +49,7 @@ class RunRequestHandlerTest {
   }
 
   private ControlProtocol.Reply ask(Function<ActorRef<ControlProtocol.Reply>, ControlProtocol.Request> request) {
-    handler.answer(request.apply(client.getRef()), Map.of(), nodes);
+    handler.answer(request.apply(client.getRef()), Map.of());
     return client.receiveMessage();
   }
 
@@ -141,14 +140,6 @@ class RunRequestHandlerTest {
     ControlProtocol.Submitted again = submitAs("bob", 1);
     assertThat(again.created()).isFalse();
     assertThat(again.run().sharing()).extracting("owner", "nodes").containsExactly("ada", 2);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"200, 0, 2, true", "200, 1, 2, false", "200, 0, 1, false", "20000, 0, 2, false"})
-  void shouldAdviseOneNodeForASmallNetwork(int neurons, int asked, int available, boolean advised) throws IOException {
-    Files.writeString(root.resolve("data/entrain.conf"), "seed = 1\nNcells = " + neurons + "\n");
-    nodes = available;
-    assertThat(submitAs("ada", asked).run().sharing().advice().contains("faster on one node")).isEqualTo(advised);
   }
 
   @Test

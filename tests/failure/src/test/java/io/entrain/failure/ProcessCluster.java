@@ -196,6 +196,7 @@ final class ProcessCluster implements AutoCloseable {
             links { opening = 1m, spin = 0s }
             recovery { first-wait = 1s, longest-wait = 4s }
             rebalance-after = 3s
+            size-trial = 0s
             min-nodes = 2
           }
           """);
