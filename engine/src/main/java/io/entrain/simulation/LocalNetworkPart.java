@@ -6,6 +6,8 @@ import io.entrain.parallel.Parallel;
 import io.entrain.synapse.TraceUpdater;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +64,19 @@ public final class LocalNetworkPart implements NetworkPart {
     return new LocalNetworkPart(model, factory, create(ranges, factory::forTraining), remote, true);
   }
 
-  private static <P extends Partition> List<P> create(List<NeuronRange> ranges, BiFunction<NeuronRange, Integer, P> partition) {
-    return Parallel.map(ranges.size(), index -> partition.apply(ranges.get(index), index));
+  /** If one partition cannot be created, the others give back the memory of their devices. */
+  private static <P extends Partition> List<P> create(List<NeuronRange> ranges, BiFunction<NeuronRange, Integer, P> factory) {
+    Queue<P> created = new ConcurrentLinkedQueue<>();
+    try {
+      return Parallel.map(ranges.size(), index -> {
+        P partition = factory.apply(ranges.get(index), index);
+        created.add(partition);
+        return partition;
+      });
+    } catch (DeviceFailedException e) {
+      created.forEach(Partition::release);
+      throw e;
+    }
   }
 
   /** As {@link #forTraining}, for trials without learning. */

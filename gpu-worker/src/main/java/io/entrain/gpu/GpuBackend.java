@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Simulates partitions on NVIDIA GPUs of this machine: on one, unless {@link #using} says how many. All networks of a process share them.
@@ -101,9 +102,11 @@ public final class GpuBackend implements Backend {
     } else if (count > devices.size()) {
       return Optional.of(count + " GPUs are to be used, but this machine has " + devices.size() + ".");
     }
-    return used().isEmpty()
-        ? Optional.of(devices.stream().flatMap(device -> device.failure().stream()).collect(Collectors.joining(" ")))
-        : Optional.empty();
+    return used().isEmpty() ? Optional.of(failures()) : Optional.empty();
+  }
+
+  private String failures() {
+    return devices.stream().flatMap(device -> device.failure().stream()).collect(Collectors.joining(" "));
   }
 
   @Override
@@ -135,8 +138,12 @@ public final class GpuBackend implements Backend {
     } else if (wanted > devices.size()) {
       return Optional.of("This machine has " + (devices.size() == 1 ? "1 GPU." : devices.size() + " GPUs."));
     }
+    List<SharedDevice> used = working().limit(wanted).toList();
+    if (used.size() < wanted) {
+      return Optional.of(failures());
+    }
     try {
-      return MemoryCheck.problem(network, devices.stream().limit(wanted).map(SharedDevice::freeBytes).toList(), facts.getFirst());
+      return MemoryCheck.problem(network, used, facts.getFirst());
     } catch (DeviceFailedException e) {
       return Optional.of(e.getMessage() + ".");
     }
@@ -164,11 +171,14 @@ public final class GpuBackend implements Backend {
     return new DevicePartitionFactory(used.isEmpty() ? devices : used, model);
   }
 
-  /** The first devices that have not failed; none after an error that ends the use of all. */
   private List<SharedDevice> used() {
-    if (devices.stream().anyMatch(SharedDevice::endedCuda)) {
-      return List.of();
-    }
-    return devices.stream().filter(device -> device.failure().isEmpty()).limit(count).toList();
+    return working().limit(count).toList();
+  }
+
+  /** The devices that have not failed; none after an error that ends the use of all. */
+  private Stream<SharedDevice> working() {
+    return devices.stream().anyMatch(SharedDevice::endedCuda)
+        ? Stream.empty()
+        : devices.stream().filter(device -> device.failure().isEmpty());
   }
 }

@@ -5,6 +5,7 @@ import io.entrain.config.CovarianceFormat;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NumericsConfig;
 import io.entrain.gpu.driver.DeviceFacts;
+import io.entrain.gpu.kernel.SharedDevice;
 import io.entrain.gpu.layout.MemoryPlan;
 import io.entrain.simulation.NetworkSize;
 import java.util.ArrayList;
@@ -28,10 +29,12 @@ final class MemoryCheck {
   /**
    * Says what is missing and what would help; empty if the memory suffices.
    *
-   * @param free free bytes of each GPU among which the network would be divided
+   * @param devices the GPUs among which the network would be divided
    * @param facts what these GPUs are
    */
-  static Optional<String> problem(NetworkSize network, List<Long> free, DeviceFacts facts) {
+  static Optional<String> problem(NetworkSize network, List<SharedDevice> devices, DeviceFacts facts) {
+    long needed = needed(network, devices.size(), facts);
+    List<Long> free = devices.stream().map(device -> device.freeBytes(needed)).toList();
     long synapses = MemoryPlan.synapses(network, free.size());
     if (synapses > MOST_SYNAPSES) {
       int enough = (int) Math.ceilDiv(synapses * free.size(), (long) MOST_SYNAPSES);
@@ -40,7 +43,6 @@ final class MemoryCheck {
               + " GPUs would suffice.");
     }
     long least = Collections.min(free);
-    long needed = needed(network, free.size(), facts);
     if (needed <= least) {
       return Optional.empty();
     }
@@ -54,8 +56,8 @@ final class MemoryCheck {
     }
     return Optional.of(
         String.format(
-            Locale.ROOT, "The network needs %s%s, and GPU %d has %s free%s.", gibibytes(needed), free.size() > 1 ? " on each GPU" : "",
-            free.indexOf(least), gibibytes(least),
+            Locale.ROOT, "The network needs %s%s, and %s has %s free%s.", gibibytes(needed), free.size() > 1 ? " on each GPU" : "",
+            devices.get(free.indexOf(least)).name(), gibibytes(least),
             help.isEmpty() ? "" : "; " + String.join(", or ", help) + (help.size() > 1 ? "," : "") + " would suffice"));
   }
 

@@ -43,7 +43,7 @@ class NetworksOnGpusTest {
   void shouldSayWhatHelpsIfTheMemoryDoesNotSuffice() {
     assertThat(gpus(1, 1024).unsupported(network(LARGE), 1)).isEmpty();
     assertThat(gpus(1, 400).unsupported(network(LARGE), 1))
-        .hasValue("The network needs 0.5 GiB, and GPU 0 has 0.4 GiB free; 2 GPUs, or PPrecision = float16, would suffice.");
+        .hasValue("The network needs 0.5 GiB, and GPU 0 (test) has 0.4 GiB free; 2 GPUs, or PPrecision = float16, would suffice.");
     assertThat(gpus(2, 400).unsupported(network(LARGE), 2)).isEmpty();
     assertThat(gpus(1, 400).unsupported(network(LARGE).withoutLearning(), 1)).isEmpty();
   }

@@ -81,7 +81,7 @@ final class DeviceMemory extends CheckedMemory {
       return 0;
     }
     if (bytes > free()) {
-      throw new GpuException("the device has no " + bytes + " bytes of memory left, but " + free());
+      throw GpuException.outOfMemory(bytes + " bytes are needed, " + free() + " are free");
     }
     used += bytes;
     if (count == allocations.length) {

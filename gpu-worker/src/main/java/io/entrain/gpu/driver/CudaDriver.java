@@ -64,7 +64,7 @@ final class CudaDriver implements GpuDriver {
     if (bytes > 0) {
       int result = library.allocate(address, bytes);
       if (result == DriverLibrary.OUT_OF_MEMORY) {
-        throw new GpuException("too little memory: " + bytes + " bytes are needed, " + freeBytes() + " are free");
+        throw GpuException.outOfMemory(bytes + " bytes are needed, " + freeBytes() + " are free");
       }
       check(result, "the GPU gives no memory");
     }
@@ -217,7 +217,9 @@ final class CudaDriver implements GpuDriver {
 
   /** Throws the error that a function of CUDA has returned. */
   static void check(DriverLibrary library, int result, String message) {
-    if (result != DriverLibrary.SUCCESS) {
+    if (result == DriverLibrary.OUT_OF_MEMORY) {
+      throw GpuException.outOfMemory(message + ": " + library.error(result));
+    } else if (result != DriverLibrary.SUCCESS) {
       throw new GpuException(message + ": " + library.error(result), ENDING_CUDA.contains(result));
     }
   }

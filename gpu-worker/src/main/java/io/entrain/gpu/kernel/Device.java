@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 
@@ -25,16 +26,12 @@ import java.util.function.Supplier;
  * A device with the kernels for networks in one precision. Arrays that it allocates have numbers of this precision, or integers.
  *
  * <p>Arrays live until {@link #release}, or as long as somebody refers to them, as arrays of the heap do. If the memory does not suffice,
- * the garbage collector runs first. All other methods are for work that {@link #run} or {@link #call} runs.
+ * the garbage collector runs first. If it still does not, the arrays are released and all later work fails, so that other networks can use
+ * the device. All other methods are for work that {@link #run} or {@link #call} runs.
  */
 public final class Device {
   private static final String PTX = "entrain.ptx";
   private static final Cleaner CLEANER = Cleaner.create();
-
-  /** How often an allocation is repeated after the garbage collector has run, and how long each waits for memory to be released. */
-  private static final int REPETITIONS = 5;
-
-  private static final int WAIT_MS = 200;
 
   private final SharedDevice shared;
   private final Precision precision;
@@ -42,15 +39,19 @@ public final class Device {
   /** Memory of the arrays that exist. */
   private final Set<DeviceBuffer> arrays;
 
+  /** Why the arrays were released; empty as long as the memory has sufficed. */
+  private final AtomicReference<DeviceFailedException> shortage;
+
   /** @param precision precision of the state of the network */
   public Device(SharedDevice shared, Precision precision) {
-    this(shared, precision, new HashSet<>());
+    this(shared, precision, new HashSet<>(), new AtomicReference<>());
   }
 
-  private Device(SharedDevice shared, Precision precision, Set<DeviceBuffer> arrays) {
+  private Device(SharedDevice shared, Precision precision, Set<DeviceBuffer> arrays, AtomicReference<DeviceFailedException> shortage) {
     this.shared = shared;
     this.precision = precision;
     this.arrays = arrays;
+    this.shortage = shortage;
   }
 
   /** All kernels as text, for {@link GpuDriver#load}. */
@@ -72,12 +73,34 @@ public final class Device {
 
   /** Runs work on the device, see {@link SharedDevice#call}. */
   public void run(Runnable work) {
-    shared.run(work);
+    call(() -> {
+      work.run();
+      return true;
+    });
   }
 
   /** Runs work on the device, see {@link SharedDevice#call}. */
   public <T> T call(Supplier<T> work) {
-    return shared.call(work);
+    synchronized (shared) {
+      requireArrays();
+      try {
+        return shared.call(work);
+      } catch (DeviceFailedException e) {
+        if (e.isOutOfMemory()) {
+          shortage.set(e);
+          release();
+        }
+        throw e;
+      }
+    }
+  }
+
+  /** Replicas of a network share its arrays, and their kernels must not use memory that was released. */
+  private void requireArrays() {
+    DeviceFailedException before = shortage.get();
+    if (before != null) {
+      throw before;
+    }
   }
 
   public DeviceFacts facts() {
@@ -95,7 +118,7 @@ public final class Device {
 
   /** The same device for numbers in another precision. */
   public Device in(Precision other) {
-    return other == precision ? this : new Device(shared, other, arrays);
+    return other == precision ? this : new Device(shared, other, arrays, shortage);
   }
 
   public int realBytes() {
@@ -180,7 +203,9 @@ public final class Device {
 
   private DeviceBuffer allocate(long bytes) {
     GpuDriver driver = shared.driver();
-    DeviceBuffer memory = allocateAfterCollection(bytes);
+    shared.collectGarbage(bytes);
+    requireArrays();
+    DeviceBuffer memory = driver.allocate(bytes);
     DeviceBuffer handle = new DeviceBuffer(driver, memory.address(), memory.bytes());
     arrays.add(memory);
     CLEANER.register(handle, release(shared, arrays, memory));
@@ -210,22 +235,6 @@ public final class Device {
       arrays.clear();
       shared.notifyAll();
     }
-  }
-
-  private DeviceBuffer allocateAfterCollection(long bytes) {
-    for (int repetition = 0; repetition < REPETITIONS; repetition++) {
-      if (hasRoomFor(bytes)) {
-        break;
-      }
-      System.gc();
-      try {
-        shared.wait(WAIT_MS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        break;
-      }
-    }
-    return shared.driver().allocate(bytes);
   }
 
   /**

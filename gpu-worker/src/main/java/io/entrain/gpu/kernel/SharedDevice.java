@@ -12,13 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A device that all networks of this process share, one thread at a time. It is opened when it is first used. Once it has failed, every
- * later use fails too; what is in its memory stays there until the process ends.
+ * later use fails too; what is in its memory stays there until the process ends. Lack of memory fails only the call that needs it.
  */
 public final class SharedDevice {
   /** Bytes that are copied to measure the speed, and how often. */
   private static final long MOST_COPIED = 2L << 30;
 
   private static final int COPIES = 10;
+
+  /** How often the garbage collector runs if memory is short, and how long each run waits for memory to be released. */
+  private static final int MAX_COLLECTIONS = 5;
+
+  private static final int WAIT_MS = 200;
 
   private final String name;
   private final Supplier<GpuDriver> opener;
@@ -51,7 +56,7 @@ public final class SharedDevice {
   /**
    * Uses the device while no other thread does.
    *
-   * @throws DeviceFailedException if the device fails, or has failed before
+   * @throws DeviceFailedException if the device fails, has failed before, or has too little memory for the work
    */
   public <T> T call(Supplier<T> work) {
     synchronized (this) {
@@ -62,7 +67,7 @@ public final class SharedDevice {
       try {
         return work.get();
       } catch (GpuException e) {
-        throw failed(e);
+        throw e.isOutOfMemory() ? DeviceFailedException.outOfMemory(name, String.valueOf(e.getMessage()), e) : failed(e);
       }
     }
   }
@@ -78,13 +83,28 @@ public final class SharedDevice {
   /**
    * Bytes of its memory that can be allocated now. Also compiles the kernels, so that a device that refuses them is known early.
    *
+   * @param wanted if fewer bytes are free, this waits for up to a second for the arrays of networks to which nobody refers any more
    * @throws DeviceFailedException as {@link #call}
    */
-  public long freeBytes() {
+  public long freeBytes(long wanted) {
     return call(() -> {
       kernels();
+      collectGarbage(wanted);
       return driver().freeBytes();
     });
+  }
+
+  /** Collects garbage until so many bytes are free. Only for work that {@link #call} runs; other threads may run theirs meanwhile. */
+  synchronized void collectGarbage(long bytes) {
+    for (int run = 0; run < MAX_COLLECTIONS && bytes > driver().freeBytes() && bytes <= driver().facts().memoryBytes(); run++) {
+      System.gc();
+      try {
+        wait(WAIT_MS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+    }
   }
 
   /** Measures how many bytes a second the device reads and writes when it copies an array; both count. */

@@ -73,7 +73,7 @@ final class DriverCheck {
     try {
       action.run();
     } catch (GpuException e) {
-      System.out.println(e.getMessage());
+      System.out.println((e.isOutOfMemory() ? "out of memory: " : "") + e.getMessage());
     }
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SmallTraining {
   private static final String PARAMETERS =
       """
-      seed = 5, Ncells = 64, pree = 0.2, L = 6, synaptic_delay = 2 ms, penlambda = 0.5, sig = 0.2, guided_loops = 5
+      seed = 5, Ncells = %d, pree = 0.2, L = 6, synaptic_delay = 2 ms, penlambda = 0.5, sig = 0.2, guided_loops = 5
       train_duration = 40 ms, stim_on = 5 ms, stim_off = 10 ms, u0_skip_time = 10 ms
       """;
 
@@ -29,8 +29,13 @@ final class SmallTraining {
 
   /** Initialises a new data directory. */
   static Path init(Path directory) throws IOException {
+    return init(directory, 64);
+  }
+
+  /** As the other method, with another number of neurons. */
+  static Path init(Path directory, int neurons) throws IOException {
     Files.createDirectories(directory);
-    Files.writeString(directory.resolve("entrain.conf"), PARAMETERS);
+    Files.writeString(directory.resolve("entrain.conf"), PARAMETERS.formatted(neurons));
     LocalExperiment.open(directory).init(new InitOptions(0, null, 1), ProgressListener.NONE);
     return directory;
   }
