@@ -48,7 +48,7 @@ class HardwareChoiceTest {
   }
 
   private static HardwareChoice choose(int count, int needed, int wanted) {
-    return HardwareChoice.ofGpus(new Gpus(count, needed), () -> new NetworkSize(null, 0, 0, true), wanted);
+    return HardwareChoice.ofGpus(new Gpus(count, needed), () -> new NetworkSize(null, 0, 0, true, 0), wanted);
   }
 
   @Test

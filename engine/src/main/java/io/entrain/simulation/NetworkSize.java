@@ -14,8 +14,15 @@ import java.util.stream.IntStream;
  * @param plasticInputs largest number of plastic inputs of a neuron
  * @param inputLists number of different lists of plastic inputs. Neurons with the same list share a P
  * @param learns whether weights are trained
+ * @param neurons number of neurons that this process simulates
  */
-public record NetworkSize(ExperimentConfig config, int plasticInputs, int inputLists, boolean learns) {
+public record NetworkSize(ExperimentConfig config, int plasticInputs, int inputLists, boolean learns, int neurons) {
+
+  /** A whole network. */
+  public NetworkSize(ExperimentConfig config, int plasticInputs, int inputLists, boolean learns) {
+    this(config, plasticInputs, inputLists, learns, config.population().neurons());
+  }
+
   /**
    * Estimates the size of a network that is trained.
    *
@@ -31,11 +38,16 @@ public record NetworkSize(ExperimentConfig config, int plasticInputs, int inputL
 
   /** The same network for trials without learning. */
   public NetworkSize withoutLearning() {
-    return new NetworkSize(config, plasticInputs, inputLists, false);
+    return new NetworkSize(config, plasticInputs, inputLists, false, neurons);
+  }
+
+  /** A network part with this number of its neurons. */
+  public NetworkSize part(int count) {
+    return new NetworkSize(config, plasticInputs, (int) Math.ceilDiv((long) inputLists * count, neurons), learns, count);
   }
 
   /** The same network with other parameters. */
   public NetworkSize with(ExperimentConfig other) {
-    return new NetworkSize(other, plasticInputs, inputLists, learns);
+    return new NetworkSize(other, plasticInputs, inputLists, learns, neurons);
   }
 }

@@ -49,6 +49,12 @@ class NetworksOnGpusTest {
   }
 
   @Test
+  void shouldCheckOnlyThePartOfANode() {
+    assertThat(gpus(1, 400).unsupported(network(LARGE).part(10_000), 1)).isEmpty();
+    assertThat(gpus(1, 400).unsupported(network(LARGE).part(19_000), 1)).isPresent();
+  }
+
+  @Test
   void shouldSayHowManyGpusTheSynapsesNeed() {
     assertThat(gpus(1, 1024).unsupported(network("seed = 1, Ncells = 1000000, K = 1100, L = 50\n"), 1))
         .hasValue("The network has 2300000000 synapses onto the neurons of a GPU, and 2147483639 are possible; 2 GPUs would suffice.");

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public final class PtxDriver implements GpuDriver {
   private @Nullable GpuException failure;
   private final Map<String, Work> work = new ConcurrentHashMap<>();
   private int copies;
+  private volatile boolean refusing;
+  private final AtomicInteger refusals = new AtomicInteger();
 
   /** A device with 1 GB of memory. */
   public PtxDriver(long seed) {
@@ -68,6 +71,16 @@ public final class PtxDriver implements GpuDriver {
     return Map.copyOf(work);
   }
 
+  /** Whether allocations fail although memory is reported as free, as if another process took it first. */
+  public void refuseAllocations(boolean refuse) {
+    refusing = refuse;
+  }
+
+  /** Number of allocations that have failed for this reason. */
+  public int refusals() {
+    return refusals.get();
+  }
+
   /** How often the host has waited for a copy from or to the device. */
   public int copies() {
     return copies;
@@ -86,6 +99,10 @@ public final class PtxDriver implements GpuDriver {
   @Override
   public DeviceBuffer allocate(long bytes) {
     synchronise();
+    if (refusing) {
+      refusals.incrementAndGet();
+      throw GpuException.outOfMemory(bytes + " bytes are needed");
+    }
     return new DeviceBuffer(this, memory.allocate(bytes), bytes);
   }
 

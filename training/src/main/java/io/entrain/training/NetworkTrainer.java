@@ -69,14 +69,19 @@ public final class NetworkTrainer {
   /** As {@link #open(ExperimentDirectory, List, int, RemoteSpikes)}, on the hardware of {@code backend}. */
   public static NetworkTrainer open(
       Backend backend, ExperimentDirectory directory, List<NeuronRange> ranges, int threads, @Nullable RemoteSpikes remote) {
-    NetworkCut cut = new NetworkCut(ranges, backend.partitions(threads));
-    return new NetworkTrainer(backend, Experiment.read(directory, cut.neurons()), cut, remote);
+    return of(backend, Experiment.read(directory, new NetworkCut(ranges, 1).neurons()), ranges, threads, remote);
+  }
+
+  /** As {@link #open(Backend, ExperimentDirectory, List, int, RemoteSpikes)}, for an experiment that was read for these neurons. */
+  public static NetworkTrainer of(
+      Backend backend, Experiment experiment, List<NeuronRange> ranges, int threads, @Nullable RemoteSpikes remote) {
+    return new NetworkTrainer(backend, experiment, new NetworkCut(ranges, backend.partitions(threads)), remote);
   }
 
   /** Creates a trainer for the whole network as one shard. */
   static NetworkTrainer whole(Backend backend, Experiment experiment, int threads) {
     NeuronRange all = new NeuronRange(0, experiment.config().population().neurons());
-    return new NetworkTrainer(backend, experiment, new NetworkCut(List.of(all), backend.partitions(threads)), null);
+    return of(backend, experiment, List.of(all), threads, null);
   }
 
   /** The number of threads that simulate one network of this size, without noise, fastest on this machine. */

@@ -5,15 +5,18 @@ import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.cluster.link.LinkAcceptor;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.NodeShare;
+import io.entrain.cluster.shard.NodeHardware.Part;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.initialisation.InitialPassRunner;
 import io.entrain.parallel.Parallel;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.simulation.Backend;
+import io.entrain.simulation.NetworkSize;
 import io.entrain.training.NetworkTrainer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -47,14 +50,13 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
     }
     ExperimentDirectory directory =
         acceptor == null ? ExperimentDirectory.local(path, loaded) : ExperimentDirectory.shared(path, loaded, plugins);
-    Backend backend = hardware.backend(config);
     EpochLinks links = EpochLinks.open(order, config, acceptor);
     boolean opened = false;
     try {
       EpochShards shards =
           switch (order.kind()) {
-            case INITIAL_PASS -> initialPassShards(order, directory, backend, links);
-            case TRAINING -> trainingShards(order, directory, backend, links);
+            case INITIAL_PASS -> initialPassShards(order, directory, links);
+            case TRAINING -> trainingShards(order, directory, links);
           };
       opened = true;
       return shards;
@@ -65,21 +67,31 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
     }
   }
 
-  private EpochShards initialPassShards(EpochOrder order, ExperimentDirectory directory, Backend backend, EpochLinks links) {
+  private EpochShards initialPassShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
+    Backend backend = hardware.backend(Part.of(order), () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false));
     InitialPassRunner runner = InitialPassRunner.draw(backend, directory, order.own().shards(), threadsEach(order), links.remote());
     return new InitialPassShards(runner, hardware.isGpus(backend), links);
   }
 
-  private EpochShards trainingShards(EpochOrder order, ExperimentDirectory directory, Backend backend, EpochLinks links) {
+  private EpochShards trainingShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
     NodeShare own = order.own();
     String digest = order.parametersDigest();
     CheckpointStore store =
         acceptor == null ? new CheckpointStore(directory.path(), digest) : CheckpointStore.shared(directory.path(), digest);
-    NetworkTrainer trainer = NetworkTrainer.open(backend, directory, own.shards(), threadsEach(order), links.remote());
+    Placed placed = place(order, Experiment.read(directory, own.range()), links);
     if (order.restore() != null) {
-      store.restore(order.restore(), own.range(), CheckpointContent.EVERYTHING, trainer.state());
+      store.restore(order.restore(), own.range(), CheckpointContent.EVERYTHING, placed.trainer().state());
     }
-    return new TrainingShards(trainer, hardware.isGpus(backend), own.range(), store, links);
+    return new TrainingShards(placed.trainer(), placed.onGpus(), own.range(), store, links);
+  }
+
+  private record Placed(NetworkTrainer trainer, boolean onGpus) {}
+
+  /** A separate method, so that the synapses of the experiment are garbage before a checkpoint is read. */
+  private Placed place(EpochOrder order, Experiment experiment, EpochLinks links) {
+    Backend backend = hardware.backend(Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()));
+    NetworkTrainer trainer = NetworkTrainer.of(backend, experiment, order.own().shards(), threadsEach(order), links.remote());
+    return new Placed(trainer, hardware.isGpus(backend));
   }
 
   private int threadsEach(EpochOrder order) {

@@ -1,17 +1,23 @@
 package io.entrain.cluster.shard;
 
 import io.entrain.cluster.protocol.Capacity;
+import io.entrain.cluster.protocol.EpochOrder;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.config.ConfigException;
-import io.entrain.config.ExperimentConfig;
 import io.entrain.simulation.Backend;
+import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkPartLostException;
+import io.entrain.simulation.NetworkSize;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The hardware with which a node simulates. A node with GPUs uses those that work. If none does any more, it uses its processors, unless
- * GPUs are required.
+ * The hardware with which a node simulates. A node with GPUs uses those that work. It uses its processors for a network that they cannot
+ * simulate, and if none works any more, unless GPUs are required. Thread-safe.
  */
 public final class NodeHardware {
   private static final Logger LOG = LoggerFactory.getLogger(NodeHardware.class);
@@ -20,6 +26,16 @@ public final class NodeHardware {
   private final boolean required;
   private final int threads;
   private final int threadsPerGpu;
+
+  /** Why parts did not fit on the GPUs although the estimate said that they would. */
+  private final Map<Part, String> shortages = new ConcurrentHashMap<>();
+
+  /** The number of neurons of a run that this node simulates. */
+  record Part(String run, int neurons) {
+    static Part of(EpochOrder order) {
+      return new Part(order.run(), order.own().range().size());
+    }
+  }
 
   private NodeHardware(Optional<Backend> gpus, boolean required, int threads, int threadsPerGpu) {
     this.gpus = gpus;
@@ -56,8 +72,11 @@ public final class NodeHardware {
 
   /** What the node offers now. */
   public Capacity capacity() {
-    int working = gpus.filter(backend -> backend.unavailable().isEmpty()).map(backend -> backend.partitions(1)).orElse(0);
-    return new Capacity(threads, working, threadsPerGpu);
+    return new Capacity(threads, working(), threadsPerGpu);
+  }
+
+  private int working() {
+    return gpus.filter(backend -> backend.unavailable().isEmpty()).map(backend -> backend.partitions(1)).orElse(0);
   }
 
   /** Why the node cannot simulate any more; empty if it can. */
@@ -76,20 +95,38 @@ public final class NodeHardware {
   }
 
   /**
-   * Chooses the hardware for a new network.
+   * Chooses the hardware for a new network part. Blocks while the GPUs are opened.
    *
+   * @param network size of the whole network; computed only if there are GPUs
    * @throws NetworkPartLostException if GPUs are required and none works any more; the node ends then
    * @throws ConfigException if GPUs are required and cannot simulate this network
    */
-  Backend backend(ExperimentConfig config) {
+  Backend backend(Part part, Supplier<NetworkSize> network) {
     failure().ifPresent(reason -> {
       throw new NetworkPartLostException(reason);
     });
-    Optional<String> obstacle = gpus.flatMap(backend -> backend.unavailable().or(() -> backend.unsupported(config)));
+    Optional<String> obstacle = gpus.flatMap(backend -> backend.unavailable().or(() -> obstacle(backend, part, network.get())));
     if (obstacle.isPresent() && required) {
+      shortages.remove(part); // The run ends; if it is resumed, other processes may have left the GPUs.
       throw new ConfigException("this node may simulate with GPUs only: " + obstacle.get());
     }
     obstacle.ifPresent(reason -> LOG.warn("the network is simulated by processors: {}", reason));
     return obstacle.isPresent() ? Backend.processors() : gpus.orElseGet(Backend::processors);
+  }
+
+  private Optional<String> obstacle(Backend backend, Part part, NetworkSize network) {
+    int working = working();
+    return Optional.ofNullable(shortages.get(part))
+        // A GPU that fails during the check says nothing about the network: the others take its place, or the epoch reports the failure.
+        .or(() -> backend.unsupported(network.part(part.neurons()), working).filter(_ -> working() == working));
+  }
+
+  /** Notes why a part has failed. If the GPUs had too little memory for it, they do not get it again. */
+  void failed(Part part, Failure failure) {
+    for (Throwable cause = failure.cause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof DeviceFailedException device && device.isOutOfMemory()) {
+        shortages.put(part, device.getMessage() + ".");
+      }
+    }
   }
 }

@@ -86,7 +86,7 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
     switch (order) {
       case ShardProtocol.OpenShards open -> replaceWork(
           "epoch " + open.order().epoch() + " begins",
-          () -> spawnHost(ShardHost.create(open.order(), opener, open.epoch()), ShardHost.End::new));
+          () -> spawnHost(ShardHost.create(open.order(), opener, hardware, open.epoch()), ShardHost.End::new));
       case ShardProtocol.StartJob start -> replaceWork(
           "a job begins", () -> spawnHost(JobHost.create(start, Objects.requireNonNull(jobs), facts.name()), JobHost.End::new));
       case ShardProtocol.Describe(ActorRef<ShardProtocol.Described> replyTo) ->

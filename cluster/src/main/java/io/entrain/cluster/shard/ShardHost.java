@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardHost extends AbstractBehavior<ShardHost.Command> {
   private final EpochOrder order;
+  private final NodeHardware hardware;
   private final ActorRef<ShardProtocol.Report> epoch;
   private final ShardStart opening;
   private final ActorRef<ShardActor.LoopEnded> replies;
@@ -44,9 +45,11 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
   private CompletableFuture<?> work;
   private boolean stopping;
 
-  private ShardHost(ActorContext<Command> context, EpochOrder order, ShardOpener opener, ActorRef<ShardProtocol.Report> epoch) {
+  private ShardHost(
+      ActorContext<Command> context, EpochOrder order, ShardOpener opener, NodeHardware hardware, ActorRef<ShardProtocol.Report> epoch) {
     super(context);
     this.order = order;
+    this.hardware = hardware;
     this.epoch = epoch;
     results = new LoopResults(order.node());
     context.watchWith(epoch, new End("the actor of the epoch has stopped"));
@@ -80,8 +83,8 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
   }
 
   /** Creates the actor, which opens the shards at once and reports to {@code epoch}. */
-  static Behavior<Command> create(EpochOrder order, ShardOpener opener, ActorRef<ShardProtocol.Report> epoch) {
-    return Behaviors.setup(context -> new ShardHost(context, order, opener, epoch));
+  static Behavior<Command> create(EpochOrder order, ShardOpener opener, NodeHardware hardware, ActorRef<ShardProtocol.Report> epoch) {
+    return Behaviors.setup(context -> new ShardHost(context, order, opener, hardware, epoch));
   }
 
   @Override
@@ -174,7 +177,10 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
   private Behavior<Command> report(ShardProtocol.Report report) {
     epoch.tell(report);
     return switch (report) {
-      case ShardProtocol.HostFailed(int _, Failure failure) -> stop(failure.message());
+      case ShardProtocol.HostFailed(int _, Failure failure) -> {
+        hardware.failed(NodeHardware.Part.of(order), failure);
+        yield stop(failure.message());
+      }
       case ShardProtocol.RestoreRefused(int _, String message) -> stop(message);
       default -> this;
     };

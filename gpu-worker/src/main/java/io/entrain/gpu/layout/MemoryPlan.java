@@ -60,7 +60,7 @@ public final class MemoryPlan {
   private MemoryPlan(NetworkSize size, int devices, DeviceFacts facts) {
     this.size = size;
     config = size.config();
-    neurons = new NeuronRange(0, config.population().neurons()).split(devices).stream().mapToInt(NeuronRange::size).max().orElseThrow();
+    neurons = new NeuronRange(0, size.neurons()).split(devices).stream().mapToInt(NeuronRange::size).max().orElseThrow();
     lanes = padded(Math.ceilDiv(size.inputLists(), devices));
     real = config.numerics().state().bytes();
     blocks = Blocks.of((int) neurons, facts.multiprocessors()).count();
@@ -86,7 +86,7 @@ public final class MemoryPlan {
 
   /** Number of synapses onto the neurons of a device. */
   public static long synapses(NetworkSize size, int devices) {
-    long neurons = Math.ceilDiv(size.config().population().neurons(), devices);
+    long neurons = Math.ceilDiv(size.neurons(), devices);
     return neurons * (2L * size.config().dynamics().synapses().k() + size.plasticInputs());
   }
 

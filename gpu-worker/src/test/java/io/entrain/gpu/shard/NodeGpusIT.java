@@ -1,0 +1,127 @@
+package io.entrain.gpu.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.cluster.node.TestCluster;
+import io.entrain.cluster.node.TestCluster.TestNode;
+import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.RunState;
+import io.entrain.gpu.InterpretedGpus;
+import io.entrain.simulation.Backend;
+import io.entrain.simulation.NetworkModel;
+import io.entrain.simulation.PartitionFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Which GPUs a node uses for a run. Other tests must not run at the same time, since the hardware is that of the process. */
+@Isolated
+public class NodeGpusIT {
+  /** Room for the network of 64 neurons, but not for that of 512. */
+  private static final long MEMORY = 256 << 10;
+  private static InterpretedGpus gpus = new InterpretedGpus();
+
+  @TempDir
+  Path folder;
+
+  /** Gives nodes the GPUs of the current test. */
+  public static final class Machine implements Backend {
+    private static final String NAME = "machine";
+
+    @Override
+    public String name() {
+      return NAME;
+    }
+
+    @Override
+    public String description() {
+      return NAME;
+    }
+
+    @Override
+    public Optional<String> unavailable() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Backend using(int count) {
+      return gpus.backend().using(count);
+    }
+
+    @Override
+    public PartitionFactory partitions(NetworkModel model) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @AfterEach
+  void useProcessors() {
+    System.clearProperty(Backend.PROPERTY);
+  }
+
+  /** A cluster with the data directories {@code small} and {@code large}, on a machine with GPUs that have this much memory. */
+  private TestCluster cluster(long... bytes) throws IOException {
+    SmallTraining.init(folder.resolve("root/small"));
+    SmallTraining.init(folder.resolve("root/large"), 512);
+    gpus = new InterpretedGpus(bytes);
+    System.setProperty(Backend.PROPERTY, Machine.NAME);
+    return new TestCluster(folder.resolve("root"), folder.resolve("token"));
+  }
+
+  private static RunView awaitEnd(TestNode node, String run) {
+    return Awaitility.await().atMost(Duration.ofMinutes(5))
+        .until(() -> TestCluster.run(node, run), view -> view.state() == RunState.COMPLETED || view.state() == RunState.FAILED);
+  }
+
+  private static RunView train(TestNode node, String directory) throws Exception {
+    return awaitEnd(node, TestCluster.submit(node, directory, 1));
+  }
+
+  private static void assertTrainsOnGpu(TestNode node, int number) throws Exception {
+    assertThat(gpus.used()).isEmpty();
+    assertThat(train(node, "small").state()).isEqualTo(RunState.COMPLETED);
+    assertThat(gpus.used()).containsExactly(number);
+  }
+
+  @Test
+  void shouldTrainALargeNetworkOnProcessorsAndTheNextOneOnTheGpu() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY)) {
+      TestNode node = cluster.start("node", Map.of("gpus", 1));
+      gpus.driver(0).refuseAllocations(true);
+      assertThat(train(node, "large").state()).isEqualTo(RunState.COMPLETED);
+      assertThat(gpus.driver(0).refusals()).as("attempts to allocate").isZero();
+      gpus.driver(0).refuseAllocations(false);
+      assertTrainsOnGpu(node, 0);
+    }
+  }
+
+  @Test
+  void shouldFailALargeRunButGoOnIfGpusAreRequired() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY)) {
+      TestNode node = cluster.start("node", Map.of("gpus", 1, "gpus-required", true));
+      RunView large = train(node, "large");
+      assertThat(large.state()).isEqualTo(RunState.FAILED);
+      assertThat(large.toString()).contains("this node may simulate with GPUs only: The network needs ");
+      assertTrainsOnGpu(node, 0);
+    }
+  }
+
+  @Test
+  void shouldContinueOnProcessorsIfMemoryRunsOutAfterTheCheck() throws Exception {
+    try (TestCluster cluster = cluster(1 << 30)) {
+      TestNode node = cluster.start("node", Map.of("gpus", 1));
+      gpus.driver(0).refuseAllocations(true);
+      assertThat(train(node, "large").state()).isEqualTo(RunState.COMPLETED);
+      assertThat(gpus.driver(0).refusals()).isEqualTo(1);
+      gpus.driver(0).refuseAllocations(false);
+      assertTrainsOnGpu(node, 0);
+    }
+  }
+}
