@@ -73,6 +73,16 @@ public interface Backend {
     return Optional.empty();
   }
 
+  /** Bytes without which one device cannot simulate a network or a part of it; 0 if this is not known. The device need not exist. */
+  default long minDeviceBytes(NetworkSize network) {
+    return 0;
+  }
+
+  /** Bytes of memory of the smallest device that is used; 0 if this is not known. Does not open a device. */
+  default long deviceBytes() {
+    return 0;
+  }
+
   /**
    * Measures how fast this backend copies arrays in the memory of its networks.
    *

@@ -155,6 +155,16 @@ public final class GpuBackend implements Backend {
   }
 
   @Override
+  public long minDeviceBytes(NetworkSize network) {
+    return MemoryPlan.least(network, 1, facts.isEmpty() ? USUAL : facts.getFirst());
+  }
+
+  @Override
+  public long deviceBytes() {
+    return used().stream().mapToLong(device -> facts.get(devices.indexOf(device)).memoryBytes()).min().orElse(0);
+  }
+
+  @Override
   public double copyRate(int threads) {
     return used().getFirst().copyRate();
   }

@@ -19,12 +19,16 @@ record NeuronMemory(long bytes) {
   /** Ratio of the heap to the data in it with which the JVM still works well. */
   private static final double ROOM = 1.3;
 
-  /** Estimates the memory from the parameters. Plastic inputs are known only if the wiring has the usual arguments. */
+  /** Estimates the memory from the parameters. */
   static NeuronMemory of(ExperimentConfig config) {
-    int neurons = config.population().neurons();
+    return new NeuronMemory(DataSizes.of(size(config), 1).memory().total() / config.population().neurons());
+  }
+
+  /** Estimates the size of a network from its parameters. Plastic inputs are known only if the wiring has the usual arguments. */
+  static NetworkSize size(ExperimentConfig config) {
     PluginConfig wiring = config.generators().plasticWiring();
     int inputs = Stream.of("Lexc", "Linh").filter(wiring.args()::containsKey).mapToInt(wiring::integer).sum();
-    return new NeuronMemory(DataSizes.of(new NetworkSize(config, inputs, neurons, true), 1).memory().total() / neurons);
+    return new NetworkSize(config, inputs, config.population().neurons(), true);
   }
 
   /** Number of neurons that fit into the heap of a node; those of a process without a cluster are not limited. */

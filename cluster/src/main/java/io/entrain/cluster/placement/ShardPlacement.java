@@ -5,11 +5,12 @@ import io.entrain.cluster.protocol.NodeFacts.Membership;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.Backend;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Assigns ranges of neurons to nodes. The result depends only on the number of neurons and on the nodes, not on their order. */
 public final class ShardPlacement {
@@ -25,52 +26,77 @@ public final class ShardPlacement {
 
   /** Divides the neurons of a network among nodes. */
   public static Placement place(ExperimentConfig config, List<NodeFacts> nodes) {
-    return place(config.population().neurons(), nodes, gpusPossible(config), NeuronMemory.of(config));
-  }
-
-  static boolean gpusPossible(ExperimentConfig config) {
-    return Backend.named(Backend.GPU).flatMap(gpus -> gpus.unsupported(config)).isEmpty();
+    return place(Footprint.of(config), nodes);
   }
 
   /**
    * Gives each node a range in proportion to its speed, but not more neurons than fit into its memory if the others have room for them.
    * Splits it into the node's number of shards. All ranges begin at multiples of {@link NeuronRange#LANES}. A small network may leave nodes
-   * without neurons; these are not in the result.
-   *
-   * @param gpusPossible whether GPUs can simulate this network
+   * without neurons; these are not in the result. A node gets more neurons than its GPUs hold if its processors have room for them, and if
+   * that is necessary or faster.
    */
-  static Placement place(int neurons, List<NodeFacts> nodes, boolean gpusPossible, NeuronMemory memory) {
-    List<NodeFacts> ordered =
-        nodes.stream().sorted(Comparator.comparing(NodeFacts::name)).toList();
-    long[] speeds = ordered.stream().mapToLong(node -> node.capacity().speed(gpusPossible)).toArray();
-    long[] limits =
-        ordered.stream()
-            .mapToLong(node -> node.capacity().useGpus(gpusPossible) ? Long.MAX_VALUE : memory.fitting(node) / NeuronRange.LANES)
-            .toArray();
-    int groups = Math.ceilDiv(neurons, NeuronRange.LANES);
-    long[] sizes = Proportions.divide(groups, speeds, limits);
+  public static Placement place(Footprint network, List<NodeFacts> nodes) {
+    List<NodeFacts> ordered = nodes.stream().sorted(Comparator.comparing(NodeFacts::name)).toList();
+    Division onGpus = new Division(network, ordered, node -> node.capacity().useGpus(network.gpusPossible()));
+    Division byMemory = new Division(network, ordered, node -> fitsBestOnGpus(network, node));
+    Division division = onGpus.fits() && onGpus.time() <= byMemory.time() ? onGpus : byMemory;
     List<NodeShare> shares = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     int from = 0;
-    for (int i = 0; i < sizes.length; i++) {
+    for (int i = 0; i < ordered.size(); i++) {
       NodeFacts node = ordered.get(i);
-      int to = (int) Math.min(neurons, from + sizes[i] * NeuronRange.LANES);
+      int to = (int) Math.min(network.neurons(), from + division.sizes[i] * NeuronRange.LANES);
       if (to > from) {
-        List<NeuronRange> shards = new NeuronRange(from, to).split(node.capacity().useGpus(gpusPossible) ? 1 : node.shards());
+        List<NeuronRange> shards = new NeuronRange(from, to).split(node.capacity().useGpus(network.gpusPossible()) ? 1 : node.shards());
         Membership membership = node.membership();
         shares.add(new NodeShare(shares.size(), node.name(), shards, membership == null ? null : membership.links()));
       }
-      if (sizes[i] == limits[i]) {
-        notes.add(note(node, to - from));
+      if (division.sizes[i] == division.limits[i]) {
+        String neurons = to == from ? "no neurons" : "only " + (to - from) + " neurons";
+        notes.add("%s gets %s, because %s".formatted(node.name(), neurons, limit(node, division.onGpus.test(node))));
       }
       from = to;
     }
     return new Placement(shares, notes);
   }
 
-  private static String note(NodeFacts node, int neurons) {
-    long heap = Objects.requireNonNull(node.membership()).process().heapBytes() >> 20;
-    return "%s gets %s, because its heap is limited to %d MiB"
-        .formatted(node.name(), neurons == 0 ? "no neurons" : "only " + neurons + " neurons", heap);
+  private static boolean fitsBestOnGpus(Footprint network, NodeFacts node) {
+    return node.capacity().useGpus(network.gpusPossible())
+        && network.fittingOnGpus(node) >= Math.min(network.neurons(), network.fittingOnProcessors(node));
+  }
+
+  private static String limit(NodeFacts node, boolean onGpus) {
+    if (onGpus) {
+      return "the memory of its GPUs is limited to %d MiB each".formatted(node.capacity().gpuBytes() >> 20);
+    }
+    return node.capacity().gpusRequired()
+        ? "it may simulate with GPUs only"
+        : "its heap is limited to %d MiB".formatted(Objects.requireNonNull(node.membership()).process().heapBytes() >> 20);
+  }
+
+  /** The number of batches of each node, if certain nodes simulate with their GPUs and the others with their processors. */
+  private static final class Division {
+    final Predicate<NodeFacts> onGpus;
+    final long[] speeds;
+    final long[] limits;
+    final long[] sizes;
+
+    Division(Footprint network, List<NodeFacts> nodes, Predicate<NodeFacts> onGpus) {
+      this.onGpus = onGpus;
+      speeds = nodes.stream().mapToLong(node -> node.capacity().speed(onGpus.test(node))).toArray();
+      limits = nodes.stream()
+          .mapToLong(node -> (onGpus.test(node) ? network.fittingOnGpus(node) : network.fittingOnProcessors(node)) / NeuronRange.LANES)
+          .toArray();
+      sizes = Proportions.divide(Math.ceilDiv(network.neurons(), NeuronRange.LANES), speeds, limits);
+    }
+
+    boolean fits() {
+      return IntStream.range(0, sizes.length).allMatch(node -> sizes[node] <= limits[node]);
+    }
+
+    /** Relative time that the slowest node needs for a step. */
+    double time() {
+      return IntStream.range(0, sizes.length).mapToDouble(node -> (double) sizes[node] / speeds[node]).max().orElse(0);
+    }
   }
 }

@@ -72,7 +72,7 @@ public final class NodeHardware {
 
   /** What the node offers now. */
   public Capacity capacity() {
-    return new Capacity(threads, working(), threadsPerGpu);
+    return new Capacity(threads, working(), threadsPerGpu, gpus.map(Backend::deviceBytes).orElse(0L), required);
   }
 
   private int working() {

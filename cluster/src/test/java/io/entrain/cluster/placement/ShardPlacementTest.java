@@ -21,7 +21,7 @@ class ShardPlacementTest {
   }
 
   private static List<NodeShare> place(int neurons, List<NodeFacts> nodes, boolean gpusPossible) {
-    return ShardPlacement.place(neurons, nodes, gpusPossible, new NeuronMemory(1000)).shares();
+    return ShardPlacement.place(new Footprint(neurons, 1000, gpusPossible, count -> 900L * count), nodes).shares();
   }
 
   private static NodeFacts withHeap(String name, long neurons) {
@@ -34,7 +34,7 @@ class ShardPlacementTest {
   @Test
   void shouldGiveANodeNoMoreNeuronsThanFitIntoItsMemory() {
     List<NodeFacts> nodes = List.of(withHeap("a", 100_000), withHeap("b", 40), withHeap("c", 100_000), withHeap("d", 0));
-    ShardPlacement.Placement placement = ShardPlacement.place(1600, nodes, true, new NeuronMemory(1000));
+    ShardPlacement.Placement placement = ShardPlacement.place(new Footprint(1600, 1000, true, count -> 900L * count), nodes);
     assertThat(placement.shares()).extracting(NodeShare::range)
         .containsExactly(new NeuronRange(0, 784), new NeuronRange(784, 816), new NeuronRange(816, 1600));
     assertThat(placement.notes()).containsExactly(
@@ -58,7 +58,7 @@ class ShardPlacementTest {
 
   @Test
   void shouldCountAGpuAsItsNumberOfThreads() {
-    NodeFacts gpus = node("a", 8, 2).with(new Capacity(8, 2, 15));
+    NodeFacts gpus = node("a", 8, 2).with(new Capacity(8, 2, 15, 0, false));
     List<NodeFacts> nodes = List.of(gpus, node("b", 10, 1));
     assertThat(place(1600, nodes, true)).extracting(NodeShare::range)
         .containsExactly(new NeuronRange(0, 1200), new NeuronRange(1200, 1600));
@@ -66,6 +66,46 @@ class ShardPlacementTest {
         .containsExactly(new NeuronRange(0, 704), new NeuronRange(704, 1600));
     assertThat(place(1600, nodes, true).getFirst().shards()).hasSize(1);
     assertThat(place(1600, nodes, false).getFirst().shards()).hasSize(2);
+  }
+
+  /** A node with 8 threads and a large heap, and a GPU that holds this number of neurons. */
+  private static NodeFacts withGpu(String name, long neurons, boolean required) {
+    return withHeap(name, 100_000).with(new Capacity(8, 1, 50, neurons * 1000, required));
+  }
+
+  private static List<Integer> sizes(int neurons, boolean gpusPossible, NodeFacts... nodes) {
+    return place(neurons, List.of(nodes), gpusPossible).stream().map(share -> share.range().size()).toList();
+  }
+
+  @Test
+  void shouldGiveGpusNoMoreNeuronsThanTheyHold() {
+    assertThat(sizes(1600, true, withGpu("a", 320, false), withGpu("b", 100_000, false))).containsExactly(320, 1280);
+    assertThat(
+        ShardPlacement
+            .place(
+                new Footprint(16_000, 1000, true, count -> 900L * count), List.of(withGpu("a", 3200, false), withGpu("b", 99_000, false)))
+            .notes())
+        .containsExactly("a gets only 3200 neurons, because the memory of its GPUs is limited to 3 MiB each");
+  }
+
+  @Test
+  void shouldCountProcessorsIfTheGpusOfANodeAreTooSmallToHelp() {
+    assertThat(sizes(1440, true, withGpu("a", 32, false), withHeap("b", 100_000))).containsExactly(1280, 160);
+    assertThat(sizes(1440, true, withGpu("a", 32, true), withHeap("b", 100_000))).containsExactly(32, 1408);
+  }
+
+  @Test
+  void shouldLeaveOutANodeThatRequiresGpusIfTheyCannotSimulateTheNetwork() {
+    assertThat(place(1600, List.of(withGpu("a", 100_000, true), withHeap("b", 100_000)), false)).extracting(NodeShare::name)
+        .containsExactly("b");
+  }
+
+  @Test
+  void shouldKnowHowManyNeuronsFitOnANodeWithGpus() {
+    Footprint network = new Footprint(1600, 1000, true, count -> 900L * count);
+    assertThat(network.fitting(withGpu("a", 320, true))).isEqualTo(320);
+    assertThat(network.fitting(withGpu("a", 320, false))).isEqualTo(1600);
+    assertThat(Footprint.NEW_FIT.fitting(withHeap("a", 1_000_000).with(new Capacity(8, 1, 50, 1, true)))).isPositive();
   }
 
   @Test

@@ -30,9 +30,9 @@ class NodeHardwareTest {
   @Test
   void shouldOfferTheGpusThatWork() {
     NodeHardware hardware = hardware(false);
-    assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 2, 50));
+    assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 2, 50, 0, false));
     devices.working = 1;
-    assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 1, 50));
+    assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 1, 50, 0, false));
     assertThat(hardware.backend(PART, () -> NETWORK)).isSameAs(devices);
   }
 
@@ -40,7 +40,7 @@ class NodeHardwareTest {
   void shouldOfferProcessorsIfNoGpuWorksAnyMore() {
     NodeHardware hardware = hardware(false);
     devices.working = 0;
-    assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 0, 50));
+    assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 0, 50, 0, false));
     assertThat(hardware.capacity().speed(true)).isEqualTo(8);
     assertThat(hardware.backend(PART, () -> NETWORK).name()).isEqualTo(Backend.processors().name());
     assertThat(hardware.failure()).isEmpty();

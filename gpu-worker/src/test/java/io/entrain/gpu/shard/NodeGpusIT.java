@@ -114,6 +114,15 @@ public class NodeGpusIT {
   }
 
   @Test
+  void shouldPlaceALargeRunOnANodeThatCanSimulateIt() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY)) {
+      TestNode node = cluster.start("node1", Map.of("min-nodes", 2, "gpus", 1, "gpus-required", true));
+      cluster.start("node2", Map.of("min-nodes", 2));
+      assertThat(train(node, "large").state()).isEqualTo(RunState.COMPLETED);
+    }
+  }
+
+  @Test
   void shouldContinueOnProcessorsIfMemoryRunsOutAfterTheCheck() throws Exception {
     try (TestCluster cluster = cluster(1 << 30)) {
       TestNode node = cluster.start("node", Map.of("gpus", 1));
