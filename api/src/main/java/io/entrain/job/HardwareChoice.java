@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
+import io.entrain.experiment.ExperimentFiles;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkSize;
@@ -25,30 +26,22 @@ record HardwareChoice(int gpus, String obstacle) {
    * @param learns whether the network is trained, which needs more memory
    * @throws ConfigException if a number of GPUs was given that cannot be used
    */
-  static Backend backend(@Nullable Integer gpus, Path directory, boolean learns, JobListener listener) {
+  static Backend backend(@Nullable Integer gpus, Path directory, boolean learns, Reporter reporter) {
     if (gpus == null) {
       return Backend.selected();
     }
-    HardwareChoice choice = ofGpus(directory, learns, gpus);
+    Optional<Backend> offered = Backend.named(Backend.GPU).map(all -> all.using(all.devices().size()));
+    // Perturbations leave out the tasks with stimulations, so a number of GPUs is refused for trials only when such a task is to run.
+    boolean holds = (learns || gpus == 0) && !ExperimentFiles.stimulations(directory).isEmpty();
+    HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> size(directory, learns), holds, gpus))
+        .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
     if (choice.gpus() > 0) {
-      return Backend.named(Backend.GPU).orElseThrow().using(choice.gpus());
+      return offered.orElseThrow().using(choice.gpus());
     } else if (gpus > 0) {
       throw new ConfigException("`gpu`=" + gpus + ": " + choice.obstacle());
     }
-    listener.warn("processors are used: " + choice.obstacle());
+    reporter.warn("processors are used: " + choice.obstacle());
     return Backend.processors();
-  }
-
-  /**
-   * Chooses GPUs for the network of a data directory.
-   *
-   * @param learns whether the network is trained
-   * @param wanted number of GPUs; 0: as few as the memory of the network needs
-   */
-  static HardwareChoice ofGpus(Path directory, boolean learns, int wanted) {
-    return Backend.named(Backend.GPU)
-        .map(backend -> ofGpus(backend, () -> size(directory, learns), wanted))
-        .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
   }
 
   private static NetworkSize size(Path directory, boolean learns) {
@@ -56,14 +49,20 @@ record HardwareChoice(int gpus, String obstacle) {
     return learns ? size : size.withoutLearning();
   }
 
-  /** As the other method. {@code network} is computed only if there are GPUs. */
-  static HardwareChoice ofGpus(Backend backend, Supplier<NetworkSize> network, int wanted) {
-    Optional<String> obstacle = backend.unavailable();
+  /**
+   * Chooses among the GPUs that a backend uses.
+   *
+   * @param network computed only if there are GPUs
+   * @param holds whether stimulated neurons must be held at their targets
+   * @param wanted number of GPUs; 0: as few as the memory of the network needs
+   */
+  static HardwareChoice ofGpus(Backend backend, Supplier<NetworkSize> network, boolean holds, int wanted) {
+    Optional<String> obstacle = backend.unavailable().or(() -> holds ? backend.unableToHold() : Optional.empty());
     if (obstacle.isPresent()) {
       return new HardwareChoice(0, obstacle.get());
     }
     NetworkSize size = network.get();
-    int most = wanted > 0 ? wanted : backend.devices().size();
+    int most = wanted > 0 ? wanted : backend.partitions(1);
     for (int gpus = Math.max(1, wanted); gpus <= most; gpus++) {
       obstacle = backend.unsupported(size, gpus);
       if (obstacle.isEmpty()) {

@@ -7,7 +7,6 @@ import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.simulation.PartitionFactory;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +31,13 @@ class HardwareChoiceTest {
     }
 
     @Override
-    public List<Backend> devices() {
-      return Collections.nCopies(count, this);
+    public int partitions(int threads) {
+      return count;
+    }
+
+    @Override
+    public Optional<String> unableToHold() {
+      return Optional.of("No holding.");
     }
 
     @Override
@@ -48,7 +52,7 @@ class HardwareChoiceTest {
   }
 
   private static HardwareChoice choose(int count, int needed, int wanted) {
-    return HardwareChoice.ofGpus(new Gpus(count, needed), () -> new NetworkSize(null, 0, 0, true, 0), wanted);
+    return HardwareChoice.ofGpus(new Gpus(count, needed), () -> new NetworkSize(null, 0, 0, true, 0), false, wanted);
   }
 
   @Test
@@ -76,6 +80,12 @@ class HardwareChoiceTest {
     }, reporter);
     assertThat(done).isEqualTo(Backend.CPU);
     assertThat(reporter.warnings()).extracting(Warning::message).containsExactly("processors are used: GPU 0 has failed: it hangs.");
+  }
+
+  @Test
+  void shouldUseProcessorsForStimulatedNeurons() {
+    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> new NetworkSize(null, 0, 0, true, 0), true, 0))
+        .isEqualTo(new HardwareChoice(0, "No holding."));
   }
 
   @Test

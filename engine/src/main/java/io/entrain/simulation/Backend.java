@@ -48,6 +48,11 @@ public interface Backend {
     return Optional.empty();
   }
 
+  /** As {@link #unsupported(ExperimentConfig)}. {@code stimulated}: whether the network has tasks in which neurons were stimulated. */
+  default Optional<String> unsupported(ExperimentConfig config, boolean stimulated) {
+    return unsupported(config).or(() -> stimulated ? unableToHold() : Optional.empty());
+  }
+
   /** One backend for each device. The processors of a machine count as one device. */
   default List<Backend> devices() {
     return List.of(this);

@@ -187,11 +187,16 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * @throws ConfigException if it cannot
    */
   public void requireSimulated(Backend backend) {
-    if (tasks.stream().anyMatch(task -> task.stimulation().isPresent())) {
+    if (hasStimulations()) {
       backend.unableToHold().ifPresent(reason -> {
         throw new ConfigException(reason + " Train and test this network on processors.");
       });
     }
+  }
+
+  /** Whether neurons were stimulated in some tasks. */
+  public boolean hasStimulations() {
+    return tasks.stream().anyMatch(task -> task.stimulation().isPresent());
   }
 
   /** The same experiment without the tasks in which neurons were stimulated. Its digest is another one. */

@@ -63,16 +63,10 @@ public final class NetworkTrainer {
    * @param remote spikes of the neurons that other processes simulate; null: there are none
    */
   public static NetworkTrainer open(ExperimentDirectory directory, List<NeuronRange> ranges, int threads, @Nullable RemoteSpikes remote) {
-    return open(Backend.processors(), directory, ranges, threads, remote);
+    return of(Backend.processors(), Experiment.read(directory, new NetworkCut(ranges, 1).neurons()), ranges, threads, remote);
   }
 
-  /** As {@link #open(ExperimentDirectory, List, int, RemoteSpikes)}, on the hardware of {@code backend}. */
-  public static NetworkTrainer open(
-      Backend backend, ExperimentDirectory directory, List<NeuronRange> ranges, int threads, @Nullable RemoteSpikes remote) {
-    return of(backend, Experiment.read(directory, new NetworkCut(ranges, 1).neurons()), ranges, threads, remote);
-  }
-
-  /** As {@link #open(Backend, ExperimentDirectory, List, int, RemoteSpikes)}, for an experiment that was read for these neurons. */
+  /** As {@link #open}, on the hardware of {@code backend}, for an experiment that was read for these neurons. */
   public static NetworkTrainer of(
       Backend backend, Experiment experiment, List<NeuronRange> ranges, int threads, @Nullable RemoteSpikes remote) {
     return new NetworkTrainer(backend, experiment, new NetworkCut(ranges, backend.partitions(threads)), remote);

@@ -3,9 +3,11 @@ package io.entrain.cluster.placement;
 import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.experiment.ExperimentFiles;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkSize;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 
@@ -30,14 +32,20 @@ public record Footprint(int neurons, long neuronBytes, boolean gpusPossible, Int
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
 
-  /** Estimates the memory from the parameters. */
+  /** Estimates the memory from the parameters, for a network without stimulated neurons. */
   public static Footprint of(ExperimentConfig config) {
-    return of(config, Backend.named(Backend.GPU));
+    return of(config, false);
   }
 
-  static Footprint of(ExperimentConfig config, Optional<Backend> gpus) {
+  /** Estimates the memory of the network in a data directory, which need not be initialised. Reads a file. */
+  public static Footprint of(ExperimentConfig config, Path directory) {
+    return of(config, !ExperimentFiles.stimulations(directory).isEmpty());
+  }
+
+  private static Footprint of(ExperimentConfig config, boolean stimulated) {
+    Optional<Backend> gpus = Backend.named(Backend.GPU);
     NetworkSize size = NeuronMemory.size(config);
-    boolean possible = gpus.flatMap(backend -> backend.unsupported(config)).isEmpty();
+    boolean possible = gpus.flatMap(backend -> backend.unsupported(config, stimulated)).isEmpty();
     return new Footprint(
         size.neurons(), NeuronMemory.of(config).bytes(), possible,
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L));

@@ -68,7 +68,7 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
   }
 
   private EpochShards initialPassShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
-    Backend backend = hardware.backend(Part.of(order), () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false));
+    Backend backend = hardware.backend(Part.of(order), () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false), false);
     InitialPassRunner runner = InitialPassRunner.draw(backend, directory, order.own().shards(), threadsEach(order), links.remote());
     return new InitialPassShards(runner, hardware.isGpus(backend), links);
   }
@@ -89,7 +89,8 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
 
   /** A separate method, so that the synapses of the experiment are garbage before a checkpoint is read. */
   private Placed place(EpochOrder order, Experiment experiment, EpochLinks links) {
-    Backend backend = hardware.backend(Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()));
+    Backend backend = hardware.backend(
+        Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), experiment.hasStimulations());
     NetworkTrainer trainer = NetworkTrainer.of(backend, experiment, order.own().shards(), threadsEach(order), links.remote());
     return new Placed(trainer, hardware.isGpus(backend));
   }
