@@ -30,7 +30,8 @@ record HardwareChoice(int gpus, String obstacle) {
     if (gpus == null) {
       return Backend.selected();
     }
-    Optional<Backend> offered = Backend.named(Backend.GPU).map(all -> all.using(all.devices().size()));
+    Optional<Backend> offered =
+        Optional.ofNullable(reporter.context().devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
     // Perturbations leave out the tasks with stimulations, so a number of GPUs is refused for trials only when such a task is to run.
     boolean holds = (learns || gpus == 0) && !ExperimentFiles.stimulations(directory).isEmpty();
     HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> size(directory, learns), holds, gpus))

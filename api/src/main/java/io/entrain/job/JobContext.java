@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param threads null: one for each processor, or fewer for a small network
  * @param gpus number of GPUs; 0: as few as the network needs, or processors if that is not possible; null: the default hardware
  * @param jobs number of jobs that run side by side on these threads
+ * @param devices the GPUs among which {@code gpus} chooses, as many as this backend uses; null: all of this machine
  */
-public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener, int jobs) {
+public record JobContext(
+    @Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener, int jobs, @Nullable Backend devices) {
   /** For a job that has the threads to itself. */
   public JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener) {
-    this(threads, gpus, trainer, listener, 1);
+    this(threads, gpus, trainer, listener, 1, null);
   }
 
   /** Trains a network and returns a summary of each loop. It calls the listener on the calling thread. */
@@ -41,12 +43,17 @@ public record JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trai
 
   /** The same with another listener. */
   public JobContext with(JobListener other) {
-    return new JobContext(threads, gpus, trainer, other, jobs);
+    return new JobContext(threads, gpus, trainer, other, jobs, devices);
+  }
+
+  /** The same with other GPUs to choose from; null: all of this machine. */
+  public JobContext restrictedTo(@Nullable Backend others) {
+    return new JobContext(threads, gpus, trainer, listener, jobs, others);
   }
 
   /** The context of each of this number of jobs that run side by side. */
   JobContext sharedBy(int number) {
-    return new JobContext(threads, gpus, trainer, listener, jobs * number);
+    return new JobContext(threads, gpus, trainer, listener, jobs * number, devices);
   }
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */

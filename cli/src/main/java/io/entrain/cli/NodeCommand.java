@@ -108,6 +108,14 @@ final class NodeCommand extends BaseCommand {
   private @Nullable Integer gpus;
 
   @Option(
+      names = "--gpu-ids",
+      paramLabel = "ID",
+      split = ",",
+      description = "The GPUs of this node, numbered as by 'entrain devices'. It uses all of them, or as many as --gpus says, and no "
+          + "others.")
+  private @Nullable List<Integer> gpuIds;
+
+  @Option(
       names = "--gpus-required",
       description = "End with an exit code other than 0 if the GPUs do not work or fail.")
   private boolean gpusRequired;
@@ -209,6 +217,7 @@ final class NodeCommand extends BaseCommand {
     put(given, "join", join);
     put(given, "threads", threads);
     put(given, "gpus", gpus);
+    put(given, "gpu-ids", gpuIds);
     put(given, "gpus-required", gpusRequired ? true : null);
     put(given, "shards", shards);
     put(given, "tls", tls);

@@ -34,7 +34,8 @@ final class SubmittedJobs implements JobRunner {
     try {
       Format format = Format.parse(Objects.requireNonNullElse(job.format(), Format.PDF.extension()));
       JobConsole.Contexts contexts =
-          console -> console.context(hardware.threads(), hardware.gpus(), 1).with(new Relay(console, observer));
+          console -> console.context(hardware.threads(), hardware.gpus(), 1).restrictedTo(hardware.devices())
+              .with(new Relay(console, observer));
       switch (job) {
         case Job.Fit fit -> {
           return FitOutput

@@ -58,6 +58,11 @@ public interface Backend {
     return List.of(this);
   }
 
+  /** This backend, as if the machine had only the devices with these numbers in {@link #devices}. */
+  default Backend restrictedTo(List<Integer> numbers) {
+    return this;
+  }
+
   /** This backend, with the first {@code count} devices that work. Processors are always used together. */
   default Backend using(int count) {
     return this;

@@ -82,6 +82,16 @@ public final class GpuBackend implements Backend {
   }
 
   @Override
+  public Backend restrictedTo(List<Integer> numbers) {
+    Optional<String> missing = numbers.stream().filter(number -> number >= devices.size()).findFirst()
+        .map(number -> "There is no GPU " + number + "; 'entrain devices' lists the GPUs of this machine.");
+    if (missing.isPresent()) {
+      return new GpuBackend(List.of(), List.of(), problem.or(() -> missing), count);
+    }
+    return new GpuBackend(numbers.stream().map(devices::get).toList(), numbers.stream().map(facts::get).toList(), problem, count);
+  }
+
+  @Override
   public String name() {
     return GPU;
   }

@@ -2,6 +2,7 @@ package io.entrain.cluster.job;
 
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
+import io.entrain.simulation.Backend;
 import io.entrain.training.LoopView;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,9 @@ public interface JobRunner {
    *
    * @param threads null: as many as are useful
    * @param gpus 0: as few as the network needs, or else processors; null: none
+   * @param devices the GPUs of the node; null: it has none
    */
-  record Hardware(@Nullable Integer threads, @Nullable Integer gpus) {}
+  record Hardware(@Nullable Integer threads, @Nullable Integer gpus, @Nullable Backend devices) {}
 
   /** Receives what happens in a job, and can stop it. Thread-safe. */
   interface Observer {

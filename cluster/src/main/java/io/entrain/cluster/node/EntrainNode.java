@@ -129,7 +129,7 @@ public final class EntrainNode {
             acceptor.address(),
             hardware,
             confined(roots, new DataDirectoryShards(acceptor, hardware, PluginLoader.ofSourcesIn(settings.simulation().plugins()))),
-            new NodeJobs(roots, jobs, forJobs(settings.simulation())),
+            new NodeJobs(roots, jobs, forJobs(settings.simulation(), hardware)),
             (system, scheduler) -> opener.open(new ServerContext(system, scheduler, settings, token, tls, release)),
             tls.isPresent(),
             started,
@@ -148,24 +148,24 @@ public final class EntrainNode {
       return NodeHardware.processors(simulation.threads());
     }
     String name = System.getProperty(Backend.PROPERTY, Backend.GPU);
-    Backend gpus =
-        Backend.named(name)
-            .orElseThrow(() -> new ConfigException("entrain.node.gpus = " + use.count() + ": there is no backend " + name))
-            .using(use.count());
+    String setting = use.ids().isEmpty() ? "entrain.node.gpus = " + use.count() : "entrain.node.gpu-ids = " + use.ids();
+    Backend machine = Backend.named(name).orElseThrow(() -> new ConfigException(setting + ": there is no backend " + name));
+    Backend gpus = (use.ids().isEmpty() ? machine : machine.restrictedTo(use.ids())).using(use.count());
     NodeHardware hardware = NodeHardware.gpus(gpus, use.required(), simulation.threads(), use.threadsEach());
     hardware.failure().ifPresent(reason -> {
-      throw new ConfigException("entrain.node.gpus = " + use.count() + ": " + reason);
+      throw new ConfigException(setting + ": " + reason);
     });
     gpus.unavailable().ifPresent(reason -> notices.accept("this node simulates with its processors: " + reason));
     return hardware;
   }
 
   /** A job that may use all processors chooses its number of threads, because a small network is faster with few. */
-  private static JobRunner.Hardware forJobs(NodeSettings.Simulation simulation) {
+  private static JobRunner.Hardware forJobs(NodeSettings.Simulation simulation, NodeHardware hardware) {
     NodeSettings.GpuUse gpus = simulation.gpus();
     return new JobRunner.Hardware(
         simulation.threads() < Runtime.getRuntime().availableProcessors() ? simulation.threads() : null,
-        gpus.count() == 0 ? null : Integer.valueOf(gpus.required() ? gpus.count() : 0));
+        gpus.count() == 0 ? null : Integer.valueOf(gpus.required() ? gpus.count() : 0),
+        hardware.devices().orElse(null));
   }
 
   private static ActorSystem<NodeGuardian.Command> system(NodeComponents components, Config config) {

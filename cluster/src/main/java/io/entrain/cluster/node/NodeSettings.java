@@ -83,10 +83,11 @@ public record NodeSettings(
    * Whether the node simulates with GPUs.
    *
    * @param count number of GPUs; 0: none
+   * @param ids numbers of the GPUs that the node may use, from 0; empty: all of the machine
    * @param required whether the node ends if they do not work, instead of using its processors
    * @param threadsEach number of threads that are about as fast as one GPU
    */
-  public record GpuUse(int count, boolean required, int threadsEach) {}
+  public record GpuUse(int count, List<Integer> ids, boolean required, int threadsEach) {}
 
   /**
    * Which runs the node leads, and how.
@@ -160,8 +161,20 @@ public record NodeSettings(
     return new Simulation(
         threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
         atLeast(node, "shards", 1),
-        new GpuUse(atLeast(node, "gpus", 0), node.getBoolean("gpus-required"), atLeast(node, "threads-per-gpu", 1)),
+        gpus(node),
         path(node, "plugins"));
+  }
+
+  private static GpuUse gpus(Config node) {
+    List<Integer> ids = List.copyOf(node.getIntList("gpu-ids"));
+    if (ids.stream().filter(id -> id >= 0).distinct().count() < ids.size()) {
+      throw refuse("gpu-ids", ids, "must be different numbers of at least 0");
+    }
+    int count = atLeast(node, "gpus", 0);
+    if (!ids.isEmpty() && count > ids.size()) {
+      throw refuse("gpus", count, "must be at most the number of gpu-ids, " + ids.size());
+    }
+    return new GpuUse(count == 0 ? ids.size() : count, ids, node.getBoolean("gpus-required"), atLeast(node, "threads-per-gpu", 1));
   }
 
   private static Runs runs(Config node) {

@@ -70,6 +70,11 @@ public final class NodeHardware {
     return new NodeHardware(Optional.of(gpus), required, threads, threadsPerGpu);
   }
 
+  /** The GPUs of the node, whether or not they work; empty if it has none. */
+  public Optional<Backend> devices() {
+    return gpus;
+  }
+
   /** What the node offers now. */
   public Capacity capacity() {
     return new Capacity(threads, working(), threadsPerGpu, gpus.map(Backend::deviceBytes).orElse(0L), required);

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.entrain.cluster.job.JobRunner;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.RunView;
@@ -29,6 +30,7 @@ public final class TestCluster implements AutoCloseable {
   private final Path token;
   private final Config actors;
   private final List<TestNode> nodes = new ArrayList<>();
+  private JobRunner jobs = JobRunner.NONE;
 
   public TestCluster(Path root, Path token) {
     this(root, token, "");
@@ -60,6 +62,11 @@ public final class TestCluster implements AutoCloseable {
     ActorRef<ControlProtocol.Request> scheduler() {
       return server.join().scheduler();
     }
+  }
+
+  /** Sets what runs the jobs on the nodes that are started from now on. */
+  public void runJobsWith(JobRunner runner) {
+    jobs = runner;
   }
 
   /** Starts a node and waits until it has joined. */
@@ -96,6 +103,7 @@ public final class TestCluster implements AutoCloseable {
               server.complete(opened);
               return CompletableFuture.completedFuture(new InetSocketAddress(java.net.InetAddress.getLoopbackAddress(), 1));
             },
+            jobs,
             _ -> {});
     TestNode started = new TestNode(node, server);
     nodes.add(started);
@@ -117,7 +125,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   static String submit(TestNode node, String directory, TrainOptions options) throws Exception {
-    RunOptions settings = new RunOptions(options, 0);
+    return submit(node, directory, new RunOptions(options, 0));
+  }
+
+  public static String submit(TestNode node, String directory, RunOptions settings) throws Exception {
     ControlProtocol.Reply reply = ask(node, replyTo -> new ControlProtocol.Submit("key-" + directory, directory, settings, 0, replyTo));
     return ((ControlProtocol.Submitted) reply).run().id();
   }

@@ -1,20 +1,31 @@
 package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.cluster.node.TestCluster;
 import io.entrain.cluster.node.TestCluster.TestNode;
 import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.Job;
+import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.gpu.InterpretedGpus;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.TrainJob;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkModel;
+import io.entrain.simulation.NetworkSize;
 import io.entrain.simulation.PartitionFactory;
+import io.entrain.training.TrainOptions;
+import io.entrain.training.TrainingForecast;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +59,11 @@ public class NodeGpusIT {
     @Override
     public Optional<String> unavailable() {
       return Optional.empty();
+    }
+
+    @Override
+    public Backend restrictedTo(List<Integer> numbers) {
+      return gpus.backend().restrictedTo(numbers);
     }
 
     @Override
@@ -131,6 +147,50 @@ public class NodeGpusIT {
       assertThat(gpus.driver(0).refusals()).isEqualTo(1);
       gpus.driver(0).refuseAllocations(false);
       assertTrainsOnGpu(node, 0);
+    }
+  }
+
+  @Test
+  void shouldTrainOnTheGpuThatItIsGiven() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY, MEMORY)) {
+      assertTrainsOnGpu(cluster.start("node", Map.of("gpu-ids", List.of(1))), 1);
+    }
+  }
+
+  @Test
+  void shouldNotStartWithoutTheGpuThatItRequires() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY, MEMORY)) {
+      assertThatThrownBy(() -> cluster.start("node", Map.of("gpu-ids", List.of(2), "gpus-required", true)))
+          .hasMessageStartingWith("entrain.node.gpu-ids = [2]: There is no GPU 2;");
+    }
+  }
+
+  /** Runs a job that trains, on a node with these settings. */
+  private static void runJob(TestCluster cluster, Map<String, Object> settings, String directory) throws Exception {
+    cluster.runJobsWith((_, path, hardware, _) -> {
+      JobContext context = new JobContext(1, hardware.gpus(), JobContext.Trainer.LOCAL, JobListener.NONE).restrictedTo(hardware.devices());
+      return TrainJob.run(new TrainJob.Request(path, TrainOptions.ofLoops(1), false), context).complete();
+    });
+    TestNode node = cluster.start("node", settings);
+    RunOptions job = RunOptions.of(new Job.Test(null, null, null, null, null, true, null));
+    assertThat(awaitEnd(node, TestCluster.submit(node, directory, job)).state()).isEqualTo(RunState.COMPLETED);
+  }
+
+  @Test
+  void shouldRunJobsOnTheGpuThatItIsGiven() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY, MEMORY)) {
+      runJob(cluster, Map.of("gpu-ids", List.of(1)), "small");
+      assertThat(gpus.used()).containsExactly(1);
+    }
+  }
+
+  @Test
+  void shouldGiveJobsNoMoreGpusThanItHas() throws Exception {
+    try (TestCluster cluster = cluster(LongStream.generate(() -> MEMORY).limit(8).toArray())) {
+      NetworkSize large = new TrainingForecast(folder.resolve("root/large"), 1).network();
+      assertThat(gpus.backend().unsupported(large, 8)).isEmpty();
+      runJob(cluster, Map.of("gpus", 1), "large");
+      assertThat(gpus.used()).isEmpty();
     }
   }
 }
