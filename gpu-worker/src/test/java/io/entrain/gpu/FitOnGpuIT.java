@@ -1,0 +1,130 @@
+package io.entrain.gpu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.ConvertOptions;
+import io.entrain.Entrain;
+import io.entrain.LearningCurve;
+import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.run.RunOptions;
+import io.entrain.cluster.training.ActorTrainer;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.FitJob;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.Warning;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.TimeOrigin;
+import io.entrain.ptx.Work;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fits that ask for GPUs as {@code entrain fit --gpu} does. */
+class FitOnGpuIT {
+  private static final int UNITS = 6;
+  private static final int TRIALS = 300;
+  private static final int DURATION_MS = 160;
+  private static final double TAU_MS = 10;
+  /** Short trials with few time steps, because the interpreter is slow. */
+  private static final FitSpec SPEC = new FitSpec(
+      1, null, List.of(), List.of(), null, false, 2, 7L,
+      List.of("dt = 1 ms", "stim_on = 0 ms", "stim_off = 10 ms", "u0_skip_time = 10 ms"));
+
+  private final InterpretedGpus gpus = new InterpretedGpus(1 << 30);
+
+  @TempDir
+  Path folder;
+
+  /** A converted recording in which each unit responds to a cue and excites the next one. */
+  private Path recording(ConvertOptions options) throws IOException {
+    StringBuilder spikes = new StringBuilder("unit,time\n");
+    StringBuilder trials = new StringBuilder("start_time,stop_time,cue,light\n");
+    SplittableRandom random = new SplittableRandom(1);
+    for (int trial = 0; trial < TRIALS; trial++) {
+      trials.append(trial + "," + (trial + 0.16) + "," + (trial + 0.01) + "," + trial % 2 + "\n");
+      double[] traces = new double[UNITS];
+      for (int ms = 0; ms < DURATION_MS; ms++) {
+        for (int unit = 0; unit < UNITS; unit++) {
+          traces[unit] *= 1 - 1 / TAU_MS;
+          if (random.nextDouble() < (Math.abs(ms - 30 - 8 * unit) < 20 ? 0.03 : 0.01) + 0.6 * traces[unit]) {
+            spikes.append(unit + "," + (trial + (ms + 0.5) / 1000) + "\n");
+            traces[(unit + 1) % UNITS] += 1 / TAU_MS;
+          }
+        }
+      }
+    }
+    options.trials(Files.writeString(folder.resolve("trials.csv"), trials)).window(0, 0.16).folds(3);
+    return Entrain.convert(Files.writeString(folder.resolve("spikes.csv"), spikes), folder.resolve("session.h5"), options).file();
+  }
+
+  private JobContext withGpus(JobListener listener) {
+    JobContext.Trainer actors = (request, backend, threads, events) -> ActorTrainer
+        .train(request.directory(), new RunOptions(request.options(), 0, request.until()), backend, threads, 1, events);
+    return new JobContext(1, 0, actors, listener).restrictedTo(gpus.backend());
+  }
+
+  private static List<Long> digests(Path directory) {
+    return Entrain.open(directory).learningCurve().loops().stream().map(LearningCurve.Loop::digest).toList();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldRunThePilotRunOnTheGpuWithTheBitsOfProcessors() throws IOException {
+    Path recording = recording(ConvertOptions.defaults());
+    Path expected = folder.resolve("processors");
+    FitJob.run(new FitJob.Request(expected, recording, SPEC), JobContext.local(1, JobListener.NONE));
+    assertThat(expected.resolve("wpPenalty.h5")).exists();
+
+    Map<String, Set<Work>> simulated = new ConcurrentHashMap<>();
+    Path network = folder.resolve("gpu");
+    FitJob.run(new FitJob.Request(network, recording, SPEC), withGpus(new JobListener() {
+      @Override
+      public void advanced(String phase, long done, long total) {
+        if (done == 1 || done == total) {
+          Work steps = gpus.driver(0).work().get("steps_lif_f32");
+          simulated.computeIfAbsent(phase, _ -> new HashSet<>()).add(steps);
+        }
+      }
+    }));
+    for (String phase : List.of("pilot run", "trials of the pilot run")) {
+      assertThat(simulated.get(phase)).as("work of the GPU during the " + phase).hasSizeGreaterThan(1);
+    }
+    for (String file : List.of("utarg.h5", "wpWeightIn.h5", "comparison-variance.csv")) {
+      assertThat(network.resolve(file)).hasSameBinaryContentAs(expected.resolve(file));
+    }
+    assertThat(digests(network)).isEqualTo(digests(expected));
+  }
+
+  @Test
+  void shouldUseProcessorsForARecordingWithStimulations() throws IOException {
+    Path table = Files.writeString(folder.resolve("light.csv"), "name,trials,units,from,to\nlight,light == 1,id < 2,cue+20ms,cue+60ms\n");
+    Path recording = recording(ConvertOptions.defaults().stimulations(table));
+    Path network = folder.resolve("network");
+    JobContext context = withGpus(JobListener.NONE);
+    FitJob.Result fit = FitJob.run(new FitJob.Request(network, recording, SPEC), context);
+    assertThat(fit.warnings()).extracting(Warning::message)
+        .contains("processors are used: GPUs cannot hold stimulated neurons at their recorded rates.");
+    assertThat(fit.evaluation()).isPresent();
+    PerturbJob.Request silence = new PerturbJob.Request(
+        network, new Change.Silence("50%"), null, null, TimeOrigin.ALIGNMENT_EVENT, null, 2, 0, null, null, null);
+    assertThat(PerturbJob.run(silence, context).effects()).hasSize(1);
+    assertThat(gpus.used()).isEmpty();
+
+    ExperimentConfig config = ConfigLoader.load(network).experiment();
+    assertThat(Footprint.of(config, network).gpusPossible()).isFalse();
+    assertThat(Footprint.of(config, folder).gpusPossible()).isTrue();
+  }
+}
