@@ -25,10 +25,6 @@ public record Footprint(int neurons, long neuronBytes, boolean gpusPossible, Int
   /** A fit that has not chosen its parameters yet. It needs at least 128 MiB. */
   public static final Footprint NEW_FIT = new Footprint(NeuronRange.LANES, (128L << 20) / NeuronRange.LANES, false, _ -> 0);
 
-  /** A time step of such a network, the default one, takes less time than an exchange of spikes between processes. */
-  private static final int MAX_SMALL_NEURONS = 4096;
-  private static final long MAX_SMALL_BYTES = 64L << 20;
-
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
 
@@ -49,11 +45,6 @@ public record Footprint(int neurons, long neuronBytes, boolean gpusPossible, Int
     return new Footprint(
         size.neurons(), NeuronMemory.of(config).bytes(), possible,
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L));
-  }
-
-  /** Whether the network is so small that further nodes are unlikely to make it faster. */
-  public boolean isSmall() {
-    return neurons <= MAX_SMALL_NEURONS && neurons * neuronBytes <= MAX_SMALL_BYTES;
   }
 
   /** Number of neurons of this network that fit on a node, on its GPUs or its processors. */
