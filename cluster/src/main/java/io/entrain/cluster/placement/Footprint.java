@@ -28,17 +28,9 @@ public record Footprint(int neurons, long neuronBytes, boolean gpusPossible, Int
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
 
-  /** Estimates the memory from the parameters, for a network without stimulated neurons. */
-  public static Footprint of(ExperimentConfig config) {
-    return of(config, false);
-  }
-
   /** Estimates the memory of the network in a data directory, which need not be initialised. Reads a file. */
   public static Footprint of(ExperimentConfig config, Path directory) {
-    return of(config, !ExperimentFiles.stimulations(directory).isEmpty());
-  }
-
-  private static Footprint of(ExperimentConfig config, boolean stimulated) {
+    boolean stimulated = !ExperimentFiles.stimulations(directory).isEmpty();
     Optional<Backend> gpus = Backend.named(Backend.GPU);
     NetworkSize size = NeuronMemory.size(config);
     boolean possible = gpus.flatMap(backend -> backend.unsupported(config, stimulated)).isEmpty();

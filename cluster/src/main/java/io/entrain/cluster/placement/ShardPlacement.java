@@ -3,7 +3,6 @@ package io.entrain.cluster.placement;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeFacts.Membership;
 import io.entrain.cluster.protocol.NodeShare;
-import io.entrain.config.ExperimentConfig;
 import io.entrain.network.NeuronRange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,11 +22,6 @@ public final class ShardPlacement {
    * @param notes messages about nodes that hold fewer because of their memory
    */
   public record Placement(List<NodeShare> shares, List<String> notes) {}
-
-  /** Divides the neurons of a network among nodes. */
-  public static Placement place(ExperimentConfig config, List<NodeFacts> nodes) {
-    return place(Footprint.of(config), nodes);
-  }
 
   /**
    * Gives each node a range in proportion to its speed, but not more neurons than fit into its memory if the others have room for them.

@@ -280,7 +280,7 @@ final class RunQueue {
   /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */
   Footprint footprint(RunEntry entry) {
     try {
-      return Footprint.of(ConfigLoader.load(directory(entry)).experiment());
+      return Footprint.of(ConfigLoader.load(directory(entry)).experiment(), directory(entry));
     } catch (RuntimeException _) {
       return entry.request().options().job() == null ? Footprint.UNKNOWN : Footprint.NEW_FIT;
     }

@@ -234,7 +234,7 @@ final class RunLeader {
   }
 
   private void openEpoch(JournalActor.EpochPrepared epoch, List<Member> members) {
-    ShardPlacement.Placement placement = ShardPlacement.place(config, members.stream().map(Member::facts).toList());
+    ShardPlacement.Placement placement = ShardPlacement.place(setup.footprint(), members.stream().map(Member::facts).toList());
     List<NodeShare> shares = placement.shares();
     List<Member> holders =
         shares.stream()

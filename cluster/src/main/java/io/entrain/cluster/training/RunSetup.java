@@ -1,6 +1,7 @@
 package io.entrain.cluster.training;
 
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.plugin.PluginLoader;
@@ -28,7 +29,15 @@ public record RunSetup(
     RetryPolicy retries,
     RunOpener opener,
     PluginLoader plugins,
-    Supplier<Map<Integer, Long>> earlierDigests) {
+    Supplier<Map<Integer, Long>> earlierDigests,
+    Footprint footprint) {
+  /** Estimates the footprint of the network. Does blocking I/O. */
+  public RunSetup(
+      String run, Path directory, LoadedConfig loaded, CheckpointStore checkpoints, RetryPolicy retries, RunOpener opener,
+      PluginLoader plugins, Supplier<Map<Integer, Long>> earlierDigests) {
+    this(run, directory, loaded, checkpoints, retries, opener, plugins, earlierDigests, Footprint.of(loaded.experiment(), directory));
+  }
+
   /** Opens the record of a run. */
   @FunctionalInterface
   public interface RunOpener {
