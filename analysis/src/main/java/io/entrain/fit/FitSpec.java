@@ -58,6 +58,7 @@ public record FitSpec(
 
   /** Jackson ignores unknown fields if the options are unwrapped in another object, but a mistyped option must not be ignored. */
   @JsonAnySetter
+  @SuppressWarnings("DoNotCallSuggester")
   void refuse(String field, @Nullable Object value) {
     throw new ConfigException(SafeText.printable(field) + ": unknown field; it is no option of a fit");
   }

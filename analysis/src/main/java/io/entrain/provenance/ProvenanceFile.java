@@ -62,7 +62,8 @@ public final class ProvenanceFile {
 
   private static void write(Provenance provenance, Path directory, Path file) {
     ObjectNode json = Json.of(relativeTo(directory, provenance));
-    if (provenance.fit() instanceof FitSpec fit) {
+    FitSpec fit = provenance.fit();
+    if (fit != null) {
       json.withObjectProperty(FIT).retain("inputs", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
           .put(MAX_LOOPS, fit.loops());
     }

@@ -48,7 +48,8 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
   Prepared prepare() {
     Path directory = request.directory();
     int folds = LearnedRecording.folds(session);
-    if (request.spec().fold() instanceof Integer fold && fold > folds) {
+    int fold = Objects.requireNonNullElse(request.spec().fold(), 0);
+    if (fold > folds) {
       throw new ConfigException(
           "`fold` %d: %s has %s"
               .formatted(fold, request.recording(), folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
@@ -131,7 +132,8 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
       return FitSpec.DEFAULT;
     }
     Provenance provenance = ProvenanceFile.read(request.directory());
-    return provenance.fit() instanceof FitSpec fit && LearnedRecording.isSame(request.directory(), provenance, request.recording(), session)
+    FitSpec fit = provenance.fit();
+    return fit != null && LearnedRecording.isSame(request.directory(), provenance, request.recording(), session)
         ? fit.withFold(provenance.heldOutFold())
         : FitSpec.DEFAULT;
   }

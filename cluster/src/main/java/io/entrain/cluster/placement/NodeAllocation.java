@@ -253,7 +253,8 @@ final class NodeAllocation<M> {
     leases.find(run).ifPresent(lease -> {
       lease.slowNodes.add(loop);
       lease.slowNodes.delays().forEach((node, delay) -> onDelay(lease, node, delay));
-      boolean elastic = demands.get(run) instanceof Demand demand && demand.nodes() == 0 && settings.sizeTrial().isPositive();
+      Demand demand = demands.get(run);
+      boolean elastic = demand != null && demand.nodes() == 0 && settings.sizeTrial().isPositive();
       if (elastic && lease.phase == Phase.ALLOCATED && lease.size.add(loop, lease.held.size(), plan.fewestOf(run), plan.mostOf(run))) {
         resize(lease);
       }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the number of nodes on which a run is fastest. The run begins on all that it can get. A loop on n nodes is modelled as the
- * computing time of one node divided by n, plus an exchange of spikes that grows with log n. The model only says which other sizes are worth a trial; measured
- * times decide. Each size is tried once, and only the time of the present size is ever corrected, downwards, so the choice settles. Not
- * thread-safe.
+ * computing time of one node divided by n, plus an exchange of spikes that grows with log n. The model only says which other sizes are
+ * worth a trial; measured times decide. Each size is tried once, and only the time of the present size is ever corrected, downwards, so the
+ * choice settles. Not thread-safe.
  */
 final class RunSize {
   /** A size is measured in at least this number of loops. The earlier half does not count, because code is compiled then. */
