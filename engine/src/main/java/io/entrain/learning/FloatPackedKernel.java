@@ -76,16 +76,6 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
   void applyPendingAndMultiply(float[] p, int n, float[] pending, int at, float[] x, float[] y);
 
   /**
-   * {@code P = P + c x x'}, with a factor c for each lane.
-   *
-   * @param p packed triangle of n inputs; modified
-   * @param n inputs
-   * @param x a vector; not modified
-   * @param factors not modified
-   */
-  void addOuterProduct(float[] p, int n, float[] x, float[] factors);
-
-  /**
    * Computes the next pending vector: {@code q = y / sqrt(1 + x'y)}.
    *
    * @param n inputs

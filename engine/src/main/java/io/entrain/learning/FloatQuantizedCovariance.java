@@ -10,32 +10,27 @@ import java.util.Arrays;
 
 /**
  * Covariances P that are stored in half precision or as integers. Products are computed in the precision of the state; each update is
- * rounded once. An integer stands for P times {@code scale}; what is added to it is rounded to an integer, and the sum saturates. Not
- * thread-safe.
+ * rounded once. An integer stands for P times {@code scale}; what is added to it is rounded to an integer, and the sum saturates. P is
+ * converted in bands of rows, which stay in the fastest cache while they are used. Not thread-safe.
  */
 public final class FloatQuantizedCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
   private static final int BEGIN = FloatPackedKernel.BEGIN;
 
-  /** Added to a small number and subtracted again, it leaves the nearest integer, the even one of two. */
-  private static final float ROUNDING = 1.5f / Math.ulp(1f);
+  /** Number of elements that a band has at most, unless it is a single pair of rows. */
+  private static final int MAX_BAND_SIZE = 16 * 1024 / (LANES * Float.BYTES);
 
-  private final FloatPackedKernel kernel;
+  private final FloatQuantizedKernel kernel;
   private final CovarianceConfig.Stored stored;
   private final CovarianceFormat format;
   private final float scale;
 
-  /** P of each batch, in the order of {@link PackedTriangle}, 16 lanes for each element; 16-bit formats use the first, INT32 the second. */
+  /** P of each batch, in the order of {@link FloatQuantizedKernel}; 16-bit formats use the first, INT32 the second. */
   private final short[][] shorts;
 
   private final int[][] ints;
 
-  /** P of the batch that is updated. */
-  private final float[] wide;
-
-  /** For INT16: new elements of the batch that is updated. */
-  private final int[] sums;
-
+  private final float[] band;
   private final float[] gain = new float[LANES];
 
   private long saturated;
@@ -44,6 +39,10 @@ public final class FloatQuantizedCovariance extends StoredCovariance implements 
    * @param stored format FLOAT16, INT32 or INT16, and the scale
    */
   public FloatQuantizedCovariance(LaneLayout layout, FloatPackedKernel kernel, CovarianceConfig.Stored stored) {
+    this(layout, FloatQuantizedKernel.matching(kernel), stored);
+  }
+
+  private FloatQuantizedCovariance(LaneLayout layout, FloatQuantizedKernel kernel, CovarianceConfig.Stored stored) {
     super(layout);
     this.kernel = kernel;
     this.stored = stored;
@@ -51,41 +50,39 @@ public final class FloatQuantizedCovariance extends StoredCovariance implements 
     scale = (float) stored.scale();
     shorts = new short[layout.batches()][];
     ints = new int[layout.batches()][];
-    int longest = 0;
     for (int batch = 0; batch < layout.batches(); batch++) {
-      int size = PackedTriangle.size(layout.inputs(batch)) * LANES;
-      longest = Math.max(longest, size);
+      int size = FloatQuantizedKernel.index(layout.inputs(batch));
       shorts[batch] = new short[format == CovarianceFormat.INT32 ? 0 : size];
       ints[batch] = new int[format == CovarianceFormat.INT32 ? size : 0];
     }
-    wide = new float[BEGIN + longest];
-    sums = new int[format == CovarianceFormat.INT16 ? longest : 0];
+    band = new float[BEGIN + Math.max(MAX_BAND_SIZE, PackedTriangle.ROWS * layout.maxInputs()) * LANES];
   }
 
   @Override
   public void update(int batch, float[] r, float[] k) {
     int n = layout.inputs(batch);
-    widen(batch);
-    kernel.multiply(wide, n, r, k);
-    for (int i = BEGIN; i < BEGIN + n * LANES; i++) {
-      k[i] /= scale;
+    for (int from = 0; from < n; from = endOfBand(from, n)) {
+      int to = endOfBand(from, n);
+      widen(batch, from, to);
+      kernel.multiply(band, from, to, r, k);
     }
-    for (int lane = 0; lane < LANES; lane++) {
-      float sum = 1;
-      for (int i = BEGIN + lane; i < BEGIN + n * LANES; i += LANES) {
-        sum = Math.fma(r[i], k[i], sum);
-      }
-      gain[lane] = -scale / sum;
+    kernel.findFactors(n, r, k, scale, gain);
+    if (format == CovarianceFormat.INT16) {
+      saturated += kernel.addRoundedOuterProduct(shorts[batch], n, k, gain);
+      return;
     }
-    if (format != CovarianceFormat.FLOAT16) {
-      Arrays.fill(wide, BEGIN, BEGIN + PackedTriangle.size(n) * LANES, 0); // the change is rounded before it is added
+    for (int from = 0; from < n; from = endOfBand(from, n)) {
+      addOuterProduct(batch, from, endOfBand(from, n), k);
     }
-    kernel.addOuterProduct(wide, n, k, gain);
-    switch (format) {
-      case FLOAT16 -> round(shorts[batch]);
-      case INT16 -> addRounded(shorts[batch]);
-      default -> addRounded(ints[batch]);
+  }
+
+  /** Row after the last one of the band that begins at row {@code from}. */
+  private static int endOfBand(int from, int n) {
+    int to = from + PackedTriangle.ROWS;
+    while (PackedTriangle.size(to + PackedTriangle.ROWS) - PackedTriangle.size(from) <= MAX_BAND_SIZE) {
+      to += PackedTriangle.ROWS;
     }
+    return Math.min(to, n);
   }
 
   @Override
@@ -94,77 +91,61 @@ public final class FloatQuantizedCovariance extends StoredCovariance implements 
     for (int i = 0; i < (end - row) * FloatPackedKernel.WIDTH; i++) {
       int a = row + i / FloatPackedKernel.WIDTH;
       int b = first + i % FloatPackedKernel.WIDTH / LANES;
-      int element = b < n ? PackedTriangle.index(n, Math.max(a, b), Math.min(a, b)) * LANES : 0;
-      columns[i] = b < n ? (float) read(batch, element + i % LANES) / scale : 0;
+      columns[i] = b < n ? (float) read(batch, index(Math.max(a, b), Math.min(a, b)) + i % LANES) / scale : 0;
     }
   }
 
-  private void widen(int batch) {
+  /** Converts rows to the band. The Vector API has no half precision, but the compiler vectorises such simple loops. */
+  private void widen(int batch, int from, int to) {
     short[] narrow = shorts[batch];
     int[] whole = ints[batch];
+    int at = index(from, 0);
+    int length = index(to, 0) - at;
     switch (format) {
       case FLOAT16 -> {
-        for (int i = 0; i < narrow.length; i++) {
-          wide[BEGIN + i] = HalfPrecision.value(narrow[i]);
+        for (int i = 0; i < length; i++) {
+          band[BEGIN + i] = HalfPrecision.value(narrow[at + i]);
         }
       }
       case INT16 -> {
-        for (int i = 0; i < narrow.length; i++) {
-          wide[BEGIN + i] = narrow[i];
+        for (int i = 0; i < length; i++) {
+          band[BEGIN + i] = narrow[at + i];
         }
       }
       default -> {
-        for (int i = 0; i < whole.length; i++) {
-          wide[BEGIN + i] = whole[i];
+        for (int i = 0; i < length; i++) {
+          band[BEGIN + i] = whole[at + i];
         }
       }
     }
   }
 
-  private void round(short[] narrow) {
-    for (int i = 0; i < narrow.length; i++) {
-      narrow[i] = HalfPrecision.round(wide[BEGIN + i]);
+  /** Updates a band of FLOAT16 or INT32. */
+  private void addOuterProduct(int batch, int from, int to, float[] k) {
+    int at = index(from, 0);
+    int length = index(to, 0) - at;
+    if (format == CovarianceFormat.FLOAT16) {
+      widen(batch, from, to);
+      kernel.addOuterProduct(band, from, to, k, gain);
+      round(shorts[batch], at, length);
+    } else {
+      Arrays.fill(band, BEGIN, BEGIN + length, 0); // the change is rounded before it is added
+      kernel.addOuterProduct(band, from, to, k, gain);
+      addRounded(ints[batch], at, length);
     }
   }
 
-  /**
-   * Adds the rounded change. Each loop has few operations and few types, so that the compiler uses vector instructions. What is rounded
-   * wrongly by {@link #ROUNDING} exceeds the format anyway.
-   */
-  private void addRounded(short[] narrow) {
-    for (int i = 0; i < narrow.length; i++) {
-      sums[i] = (int) (wide[BEGIN + i] + ROUNDING - ROUNDING);
-    }
-    for (int i = 0; i < narrow.length; i++) {
-      wide[BEGIN + i] = sums[i];
-    }
-    for (int i = 0; i < narrow.length; i++) {
-      sums[i] = (int) (narrow[i] + wide[BEGIN + i]);
-    }
-    int differences = 0;
-    for (int i = 0; i < narrow.length; i++) {
-      differences |= sums[i] ^ clamp(sums[i]);
-    }
-    for (int i = 0; differences != 0 && i < narrow.length; i++) {
-      saturated += sums[i] == clamp(sums[i]) ? 0 : 1;
-    }
-    for (int i = 0; i < narrow.length; i++) {
-      sums[i] = clamp(sums[i]);
-    }
-    for (int i = 0; i < narrow.length; i++) {
-      narrow[i] = (short) sums[i];
+  private void round(short[] narrow, int at, int length) {
+    for (int i = 0; i < length; i++) {
+      narrow[at + i] = HalfPrecision.round(band[BEGIN + i]);
     }
   }
 
-  private static int clamp(int value) {
-    return Math.max(Short.MIN_VALUE, Math.min(Short.MAX_VALUE, value));
-  }
-
-  private void addRounded(int[] whole) {
-    for (int i = 0; i < whole.length; i++) {
-      long sum = whole[i] + (long) Math.rint(wide[BEGIN + i]);
-      whole[i] = Math.clamp(sum, Integer.MIN_VALUE, Integer.MAX_VALUE);
-      saturated += sum == whole[i] ? 0 : 1;
+  private void addRounded(int[] whole, int at, int length) {
+    for (int i = 0; i < length; i++) {
+      long sum = whole[at + i] + (long) Math.rint(band[BEGIN + i]);
+      whole[at + i] = Math.clamp(sum, Integer.MIN_VALUE, Integer.MAX_VALUE);
+      saturated += sum == whole[at + i] ? 0 : 1;
     }
   }
 
@@ -186,27 +167,21 @@ public final class FloatQuantizedCovariance extends StoredCovariance implements 
 
   @Override
   public void copy(int local, RealArray target, int at) {
-    forEach(local, (element, index) -> target.set(at + index, read(layout.batch(local), element)));
+    for (int i = 0; i < PackedTriangle.size(layout.inDegree(local)); i++) {
+      target.set(at + i, read(layout.batch(local), index(0, 0) + i * LANES + layout.lane(local)));
+    }
   }
 
   @Override
   public void set(int local, RealArray source, int at, int length) {
-    forEach(local, (element, index) -> write(layout.batch(local), element, source.get(at + index)));
-  }
-
-  private interface ElementVisitor {
-    void visit(int element, int index);
-  }
-
-  /** Visits the elements of a neuron's lower triangle, row by row, with their position in the batch. */
-  private void forEach(int local, ElementVisitor visitor) {
-    int n = layout.inputs(layout.batch(local));
-    int index = 0;
-    for (int row = 0; row < layout.inDegree(local); row++) {
-      for (int column = 0; column <= row; column++) {
-        visitor.visit(PackedTriangle.index(n, row, column) * LANES + layout.lane(local), index++);
-      }
+    for (int i = 0; i < PackedTriangle.size(layout.inDegree(local)); i++) {
+      write(layout.batch(local), index(0, 0) + i * LANES + layout.lane(local), source.get(at + i));
     }
+  }
+
+  /** Index at which element (row, column) of all lanes begins; column must not exceed row. */
+  private static int index(int row, int column) {
+    return FloatQuantizedKernel.index(row) + column * LANES;
   }
 
   private double read(int batch, int element) {

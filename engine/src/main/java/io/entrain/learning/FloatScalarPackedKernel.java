@@ -21,7 +21,7 @@ final class FloatScalarPackedKernel implements FloatPackedKernel {
     }
   }
 
-  private static void offDiagonal(float[] p, int element, float[] x, float[] y, int a, int b) {
+  static void offDiagonal(float[] p, int element, float[] x, float[] y, int a, int b) {
     for (int lane = 0; lane < LANES; lane++) {
       float value = p[element + lane];
       y[a + lane] = Math.fma(value, x[b + lane], y[a + lane]);
@@ -62,19 +62,6 @@ final class FloatScalarPackedKernel implements FloatPackedKernel {
   private static void apply(float[] p, int element, float[] pending, int a, int b) {
     for (int lane = 0; lane < LANES; lane++) {
       p[element + lane] = Math.fma(-pending[a + lane], pending[b + lane], p[element + lane]);
-    }
-  }
-
-  @Override
-  public void addOuterProduct(float[] p, int n, float[] x, float[] factors) {
-    for (int a = 0; a < n; a++) {
-      for (int b = 0; b <= a; b++) {
-        int element = FloatPackedKernel.index(n, a, b);
-        for (int lane = 0; lane < LANES; lane++) {
-          float factor = factors[lane] * x[BEGIN + a * LANES + lane];
-          p[element + lane] = Math.fma(factor, x[BEGIN + b * LANES + lane], p[element + lane]);
-        }
-      }
     }
   }
 

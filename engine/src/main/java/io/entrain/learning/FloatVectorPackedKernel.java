@@ -220,31 +220,6 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void addOuterProduct(float[] p, int n, float[] x, float[] factors) {
-    for (int row = 0; row < n; row++) {
-      for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
-        addToRow(p, n, x, factors, row, lane);
-      }
-    }
-  }
-
-  private static void addToRow(float[] p, int n, float[] x, float[] factors, int row, int lane) {
-    int a = row * LANES + lane;
-    FloatVector f0 = fromArray(SPECIES, factors, lane).mul(fromArray(SPECIES, x, BEGIN + a));
-    FloatVector f1 = fromArray(SPECIES, factors, lane + NEXT).mul(fromArray(SPECIES, x, BEGIN + NEXT + a));
-    int element = FloatPackedKernel.index(n, row, 0) + lane;
-    int step = PackedTriangle.toOddColumn(n, row) * LANES;
-    for (int b = lane; b < a + LANES; b += LANES) {
-      f0.fma(fromArray(SPECIES, x, BEGIN + b), fromArray(SPECIES, p, element)).intoArray(p, element);
-      if (NEXT > 0) {
-        f1.fma(fromArray(SPECIES, x, BEGIN + NEXT + b), fromArray(SPECIES, p, element + NEXT)).intoArray(p, element + NEXT);
-      }
-      element += step;
-      step = LANES - step;
-    }
-  }
-
-  @Override
   public void columns(float[] p, int n, float[] pending, int at, int first, int row, int end, float[] columns) {
     if (first + COLUMNS > n) {
       Arrays.fill(columns, 0, (end - row) * WIDTH, 0);

@@ -49,7 +49,6 @@ class PackedKernelTest {
       kernels[i].defer(n, x, y, next, 0, scales);
       float[] product = new float[FloatPackedKernel.vectorLength(n)];
       kernels[i].applyPendingAndMultiply(own, n, q, 5, x, product);
-      kernels[i].addOuterProduct(own, n, x, q);
       results[i] = concat(own, y, next, scales, product);
     }
     assertThat(results[1]).isEqualTo(results[0]);
@@ -74,7 +73,6 @@ class PackedKernelTest {
       kernels[i].defer(n, x, y, next, 0, scales);
       double[] product = new double[DoublePackedKernel.vectorLength(n)];
       kernels[i].applyPendingAndMultiply(own, n, q, 0, x, product);
-      kernels[i].addOuterProduct(own, n, x, q);
       results[i] = Stream.of(own, y, next, scales, product).flatMapToDouble(DoubleStream::of).toArray();
     }
     assertThat(results[1]).isEqualTo(results[0]);
