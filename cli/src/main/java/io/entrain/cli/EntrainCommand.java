@@ -57,7 +57,7 @@ final class EntrainCommand implements Runnable {
               OperationCommand.Stop.class, OperationCommand.Cancel.class),
           new Group("Installation", VerifyCommand.class, DevicesCommand.class, Completion.class));
 
-  private static final int NAME_WIDTH = 14;
+  private static final int NAME_WIDTH = 17;
   private static final int INDENT = 2;
 
   private record Group(String title, List<Class<?>> commands) {

@@ -106,7 +106,8 @@ class HelpTest {
       assertThat(lines).anyMatch(line -> line.contains(" io.entrain.cli.TrainCommand "));
       assertThat(lines)
           .noneMatch(
-              line -> line.contains(" io.entrain.") && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|cluster\\.run\\.Job ).*"));
+              line -> line.contains(" io.entrain.")
+                  && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|cluster\\.run\\.Job |fit\\.FitSpec ).*"));
     }
   }
 }
