@@ -12,6 +12,7 @@ import io.entrain.job.TestJob;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.JobExecutor;
 import io.entrain.parallel.Parallel;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
@@ -21,7 +22,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the stages of a fit, then its {@link FitSummary}, its files, and what to do next. */
@@ -51,7 +51,7 @@ final class FitOutput extends TrainOutput {
   private final Format format;
 
   /** Figures of the test are drawn during the comparison, and while its figures are drawn. */
-  private Executor drawing = Runnable::run;
+  private JobExecutor drawing = Parallel.executor();
   private CompletableFuture<Void> warmUp = CompletableFuture.completedFuture(null);
   private CompletableFuture<Void> firstFigures = CompletableFuture.completedFuture(null);
   private CompletableFuture<Path> typicalNeurons = CompletableFuture.completedFuture(Path.of(""));
@@ -169,7 +169,7 @@ final class FitOutput extends TrainOutput {
     if (evaluation.comparison().isEmpty()) {
       drawTest();
     }
-    Path figure = during("drawing figures", typicalNeurons::join);
+    Path figure = during("drawing figures", () -> drawing.await(typicalNeurons));
     screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
     FitSummary.print(evaluation, warnings, screen);
     screen.line("");

@@ -1,11 +1,12 @@
 package io.entrain.parallel;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Limits the number of threads that work for one job at the same time. It has no queue, so no task waits for another. Thread-safe. */
-final class JobExecutor implements Executor {
+public final class JobExecutor implements Executor {
   static final ScopedValue<JobExecutor> CURRENT = ScopedValue.newInstance();
 
   private static final Executor POOL = Executors.newCachedThreadPool(Thread.ofPlatform().name("entrain-worker-", 1).daemon().factory());
@@ -64,11 +65,11 @@ final class JobExecutor implements Executor {
     }
   }
 
-  /** Lets other work take the place of the calling thread while it waits. */
-  void whileIdle(Runnable waiting) {
+  /** Waits for a result. Meanwhile, other work may take the place of the calling thread. */
+  public <T> T await(CompletableFuture<T> result) {
     spare.incrementAndGet();
     try {
-      waiting.run();
+      return result.join();
     } finally {
       spare.decrementAndGet();
     }

@@ -2,7 +2,6 @@ package io.entrain.parallel;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -28,7 +27,7 @@ public final class Parallel {
   }
 
   /** Runs a task on a spare thread of the current job, or at once on the calling thread if there is none. */
-  public static Executor executor() {
+  public static JobExecutor executor() {
     return JobExecutor.current();
   }
 
