@@ -137,6 +137,7 @@ class CrossValidationJobIT {
     assertThatThrownBy(() -> run(study.resolve("fold1-seed7"), SPEC, null, JobListener.NONE)).hasMessageContaining("a single network");
     assertThatThrownBy(() -> FitJob.run(new FitJob.Request(study, recording, SPEC), JobContext.local(1, JobListener.NONE)))
         .hasMessageContaining("is the directory of a cross-validation");
+    assertThatThrownBy(() -> Entrain.open(study)).hasMessageEndingWith("such as " + study.resolve("fold1-seed7"));
   }
 
   private static PerturbFoldsJob.Result perturb(Path directory) {

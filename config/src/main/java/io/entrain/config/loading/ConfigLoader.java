@@ -5,8 +5,10 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.parsing.ParameterFile;
+import io.entrain.files.Directories;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -158,11 +160,20 @@ public final class ConfigLoader {
     return directory.toAbsolutePath().normalize();
   }
 
+  /** The first initialised data directory in a directory, as a cross-validation has them. */
+  private static Optional<Path> inner(Path directory) {
+    return Files.isDirectory(directory) && Files.isReadable(directory)
+        ? Directories.names(directory).stream().filter(name -> !name.startsWith(".")).map(directory::resolve)
+            .filter(each -> Files.exists(each.resolve(ParameterSnapshot.FILE_NAME))).findFirst()
+        : Optional.empty();
+  }
+
   /** The settings in {@code entrain.conf}, and those {@code besides}, which take their place. */
   private static Config read(Path directory, Config besides) {
     Path file = directory.resolve(FILE_NAME);
     if (!Files.isRegularFile(file)) {
-      String advice = "'entrain init %s' creates it with default parameters".formatted(directory);
+      String advice = inner(directory).map(network -> "name one of the data directories in it, such as " + network)
+          .orElse("'entrain init %s' creates it with default parameters".formatted(directory));
       throw new ConfigException(file + ": there is no such file; " + advice);
     }
     Path base = base(directory);
