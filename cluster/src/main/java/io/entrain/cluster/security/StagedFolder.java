@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** A temporary folder with permission 0700 that gets its final name when it is complete. Closing it before that deletes it. */
 final class StagedFolder implements AutoCloseable {
@@ -88,14 +85,8 @@ final class StagedFolder implements AutoCloseable {
 
   @Override
   public void close() {
-    if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-      return;
-    }
-    try (Stream<Path> content = Files.walk(path)) {
-      List<Path> innermostFirst = content.sorted(Comparator.reverseOrder()).toList();
-      for (Path each : innermostFirst) {
-        Files.delete(each);
-      }
+    try {
+      Directories.deleteRecursively(path);
     } catch (IOException e) {
       throw new UncheckedIOException(path + ": cannot be deleted, and may contain keys", e);
     }
