@@ -40,7 +40,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +87,7 @@ public final class CrossValidationJob {
    * @param fits those that are complete, by fold and then by seed
    * @param explained the mean over folds of the share that the networks explain, and its standard error
    * @param baseline the same for the PSTH of the training trials
-   * @param difference the same for the first less the second
+   * @param difference the same for the first minus the second
    * @param warnings those of the fits, each kind of message once
    */
   public record Result(
@@ -103,11 +102,14 @@ public final class CrossValidationJob {
 
   private record Task(Fit fit, Estimates estimates) {}
 
+  /** What is kept of a complete fit. Its whole result would take memory for each neuron. */
+  private record Outcome(FoldScore score, List<Warning> warnings) {}
+
   private final Request request;
   private final Path directory;
   private final Reporter reporter;
   private final AtomicInteger steps = new AtomicInteger();
-  private final Map<Fit, FitJob.Result> results = new ConcurrentHashMap<>();
+  private final Map<Fit, Outcome> outcomes = new ConcurrentHashMap<>();
 
   private CrossValidationJob(Request request, Reporter reporter) {
     this.request = request;
@@ -257,8 +259,9 @@ public final class CrossValidationJob {
     }
     FitJob.Result result = FitJob.run(new FitJob.Request(fit.directory(), request.recording(), spec), context, _ -> task.estimates);
     if (result.evaluation().isPresent()) {
-      results.put(fit, result);
-      reporter.report(new FitEnded(score(fit, result)));
+      FoldScore score = score(fit, result);
+      outcomes.put(fit, new Outcome(score, result.warnings()));
+      reporter.report(new FitEnded(score));
     }
   }
 
@@ -274,10 +277,10 @@ public final class CrossValidationJob {
   }
 
   private Result result(CrossValidationPlan plan) {
-    List<Fit> fits = plan.fits(directory).stream().filter(results::containsKey).toList();
-    List<FitJob.Result> ended = fits.stream().map(results::get).toList();
-    List<FoldScore> scores = IntStream.range(0, fits.size()).mapToObj(i -> score(fits.get(i), ended.get(i))).toList();
-    CrossValidationPlan.merge(fits, ended.stream().map(FitJob.Result::warnings).toList()).forEach(reporter::warn);
+    List<Fit> fits = plan.fits(directory).stream().filter(outcomes::containsKey).toList();
+    List<Outcome> ended = fits.stream().map(outcomes::get).toList();
+    List<FoldScore> scores = ended.stream().map(Outcome::score).toList();
+    CrossValidationPlan.merge(fits, ended.stream().map(Outcome::warnings).toList()).forEach(reporter::warn);
     long unknown = scores.stream().filter(score -> Double.isNaN(score.explained())).count();
     if (unknown > 0) {
       reporter.warn(
