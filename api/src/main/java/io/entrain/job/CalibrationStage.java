@@ -49,14 +49,9 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     return ExperimentDirectory.openForInitialisation(directory, settings);
   }
 
-  private static boolean isInitialised(Path pilot) {
-    return Files.exists(pilot.resolve(ConfigLoader.FILE_NAME))
-        && ExperimentDirectory.local(pilot, ConfigLoader.inspect(pilot)).files().complete();
-  }
-
   /** Whether a draft with the present parameters is stored. */
   boolean hasDraft() {
-    return isInitialised(pilot(1))
+    return ExperimentDirectory.isInitialised(pilot(1))
         && ConfigLoader.inspect(pilot(1)).experiment().digest().equals(target().loaded().experiment().digest());
   }
 
@@ -117,7 +112,7 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
   private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int loopsPerTask) {
     Path pilot = pilot(round.number());
     Experiment network = round.network().get();
-    if (!isInitialised(pilot)) {
+    if (!ExperimentDirectory.isInitialised(pilot)) {
       ExperimentCopy.write(pilot(1), network, ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
     }
     JobContext context = reporter.context();

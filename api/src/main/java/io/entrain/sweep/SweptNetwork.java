@@ -4,7 +4,6 @@ import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ProgressListener;
@@ -30,7 +29,7 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
 
   /** Number of loops that it was trained for. */
   int trained() {
-    return isInitialised() ? trained(ExperimentDirectory.open(directory)) : 0;
+    return ExperimentDirectory.isInitialised(directory) ? trained(ExperimentDirectory.open(directory)) : 0;
   }
 
   private int trained(ExperimentDirectory opened) {
@@ -38,13 +37,8 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
         .orElse(0);
   }
 
-  private boolean isInitialised() {
-    return Files.exists(directory.resolve(ConfigLoader.FILE_NAME))
-        && ExperimentDirectory.local(directory, ConfigLoader.inspect(directory)).files().complete();
-  }
-
   void initialise(BiConsumer<Path, GivenSettings> initialiser) {
-    if (!isInitialised()) {
+    if (!ExperimentDirectory.isInitialised(directory)) {
       files.run();
       initialiser.accept(directory, given);
     }
@@ -82,7 +76,7 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
 
   /** Whether nothing is left to do. */
   boolean isComplete(int loops, int trials) {
-    return isInitialised() && trained() == loops && isTested(LocalExperiment.open(directory), trials);
+    return ExperimentDirectory.isInitialised(directory) && trained() == loops && isTested(LocalExperiment.open(directory), trials);
   }
 
   /**

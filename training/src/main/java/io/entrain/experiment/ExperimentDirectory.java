@@ -5,6 +5,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.plugin.PluginLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -40,6 +41,11 @@ public record ExperimentDirectory(Path path, LoadedConfig loaded, PluginLoader p
   /** A directory that only this process uses. Runs any plugin that the parameters name. */
   public static ExperimentDirectory local(Path path, LoadedConfig loaded) {
     return new ExperimentDirectory(path, loaded, PluginLoader.ofAnySource(), VisibilityTimeout.NONE);
+  }
+
+  /** Whether a directory has a parameter file, and all files that initialisation writes. */
+  public static boolean isInitialised(Path path) {
+    return Files.exists(path.resolve(ConfigLoader.FILE_NAME)) && local(path, ConfigLoader.inspect(path)).files().complete();
   }
 
   /** A directory that several machines use. Waits for files that are not visible yet. */
