@@ -2,13 +2,13 @@ package io.entrain.provenance;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.checkpoint.Checkpoint;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
 import io.entrain.fit.Calibration;
 import io.entrain.fit.FitSpec;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +70,8 @@ public record Provenance(
   public record Selection(int loop, int lastLoop, String lastDigest, @Nullable Integer maxLoops) {
     /** Whether the fit ended with the newest of these checkpoints, which are listed newest first, and the selected one still exists. */
     public boolean appliesTo(List<Checkpoint> checkpoints) {
-      return checkpoints.stream().anyMatch(checkpoint -> checkpoint.loop() == loop) && checkpoints.getFirst().loop() == lastLoop
-          && HexFormat.of().toHexDigits(checkpoints.getFirst().weightsDigest()).equals(lastDigest);
+      return checkpoints.stream().anyMatch(checkpoint -> checkpoint.loop() == loop)
+          && WeightsId.of(checkpoints.getFirst()).equals(new WeightsId(lastLoop, lastDigest));
     }
   }
 

@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
@@ -21,7 +22,6 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
 import io.entrain.training.TestOptions;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -81,8 +81,7 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
     Checkpoint newest = store.list().getFirst();
     Provenance before = ProvenanceFile.read(directory.path());
     Checkpoint selected = before.needsLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
-    Provenance.Selection selection =
-        new Provenance.Selection(selected.loop(), newest.loop(), HexFormat.of().toHexDigits(newest.weightsDigest()), maxLoops);
+    Provenance.Selection selection = new Provenance.Selection(selected.loop(), newest.loop(), WeightsId.of(newest).digest(), maxLoops);
     Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
     ProvenanceFile.replace(provenance, directory.path());
     return provenance;
