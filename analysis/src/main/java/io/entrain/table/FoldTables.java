@@ -9,7 +9,6 @@ import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 
 /** The results of a cross-validation as CSV files, with a row for each fit. */
 public final class FoldTables {
@@ -38,17 +37,14 @@ public final class FoldTables {
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
         "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
-        "high_hz",
-        "verdict", "reason");
+        "high_hz", "verdict", "reason");
     for (FoldEffects group : groups) {
       for (FoldEffects.InFit fit : group.fits()) {
         EffectVerdict effect = fit.effect();
         table.add(
             group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
-            fit.checkpointLoop(), fit.weightsDigest(),
-            effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(),
-            effect.verdict().name().toLowerCase(Locale.ROOT),
-            effect.reason().name().toLowerCase(Locale.ROOT));
+            fit.checkpointLoop(), fit.weightsDigest(), effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(),
+            effect.highHz(), VerdictTable.name(effect.verdict()), VerdictTable.name(effect.reason()));
       }
     }
     Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + EFFECTS_SUFFIX);

@@ -39,7 +39,8 @@ public final class VerdictTable {
     return table.write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(name));
   }
 
-  private static String name(Enum<?> constant) {
+  /** A verdict or a reason as tables spell it. */
+  static String name(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 }
