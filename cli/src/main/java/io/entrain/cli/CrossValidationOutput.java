@@ -69,7 +69,7 @@ final class CrossValidationOutput extends JobConsole {
     table.add("mean", "", "", percent(result.explained()), percent(result.baseline()), "");
     table.lines().forEach(screen::line);
     if (!Double.isNaN(result.difference().mean())) {
-      screen.text("Network less baseline: " + percent(result.difference()) + ". Errors are standard errors over folds.");
+      screen.text("Network minus baseline: " + percent(result.difference()) + ". Errors are standard errors over folds.");
     }
     screen.line("");
     endStep();
