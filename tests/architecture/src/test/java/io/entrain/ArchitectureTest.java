@@ -152,7 +152,7 @@ final class ArchitectureTest {
           JavaAccess.Predicates.target(nameMatching("parallel(Stream|Sort|SetAll|Prefix)?|commonPool"))
               .and(JavaAccess.Predicates.targetOwner(resideInAPackage("java.."))));
 
-  /** Only the lockstep of a network needs threads of its own, which all run at the same time. */
+  /** Parallel loops use the job's thread pool. Only a network's shards have dedicated threads, because they wait for each other. */
   @ArchTest
   static final ArchRule shouldRunParallelWorkOnTheExecutorOfTheJob =
       noClasses().that(resideInAnyPackage(BELOW_JOBS).or(resideInAnyPackage("io.entrain.job", "io.entrain.plot", "io.entrain.gpu..")))
