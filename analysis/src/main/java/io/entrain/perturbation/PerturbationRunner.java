@@ -1,7 +1,7 @@
 package io.entrain.perturbation;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.checkpoint.WeightsId;
+import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
@@ -9,8 +9,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
-import io.entrain.experiment.RandomTrialInputs;
-import io.entrain.experiment.TaskTables;
+import io.entrain.experiment.SynapseCut;
 import io.entrain.files.Directories;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
@@ -18,17 +17,15 @@ import io.entrain.metrics.SpikeFile;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.SpikeLog;
 import io.entrain.metrics.SpikeTotals;
+import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.perturbation.TaskEffects.Members;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.LocalNetworkPart;
-import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.NeuronPerturbation;
-import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.training.LocalExperiment;
-import io.entrain.training.ParallelTrials;
+import io.entrain.training.TestRunner;
 import io.entrain.training.TestedNetwork;
+import io.entrain.training.TrialBatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * noise, stimulus and initial state. The trials without it are those of a test of the network.
  */
 public final class PerturbationRunner {
-  private final Backend backend;
+  private final TestedNetwork intact;
   private final Path directory;
   /** Without the tasks in which neurons were stimulated. */
   private final Experiment experiment;
@@ -59,9 +56,9 @@ public final class PerturbationRunner {
   private int total;
 
   private PerturbationRunner(LocalExperiment opened, PerturbationOptions options, ProgressListener progress) {
-    backend = opened.backend();
+    intact = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
     directory = opened.directory().path();
-    complete = Experiment.read(opened.directory());
+    complete = intact.experiment();
     experiment = complete.undisturbed();
     config = experiment.config();
     neurons = config.population().neurons();
@@ -116,33 +113,33 @@ public final class PerturbationRunner {
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     List<PlannedPerturbation> planned =
         choices.stream().map(choice -> PlannedPerturbation.of(choice, experiment, attributes, recorded, options.controls() > 0)).toList();
-    LocalNetworkPart network = TestedNetwork.create(backend, experiment.model());
-    WeightsId weights = TestedNetwork.load(directory, complete, options.restorePoint(), network, progress::warn);
+    List<Integer> cutSynapses = planned.stream().map(perturbation -> perturbation.cut().map(this::count).orElse(0)).toList();
     int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
     total = trials * (2 * references(planned) + planned.size() * (1 + options.controls()));
-    int parallel = Math.max(1, Math.min(backend.partitions(options.threads()), trials));
-    Tested intact = new Tested(experiment.model(), network, new ParallelTrials(network, parallel));
-    Change alone = new Change(experiment.tasks(), null);
+    Change alone = new Change(List.of(), null);
     Reference reference = null;
-    for (PlannedPerturbation perturbation : planned) {
+    for (int index = 0; index < planned.size(); index++) {
+      PlannedPerturbation perturbation = planned.get(index);
       if (reference == null || !reference.fits(perturbation)) {
         TimeBins bins = TimeBins.of(config.time(), perturbation.first(), perturbation.last());
         reference = new Reference(
-            perturbation.first(), perturbation.last(), bins, respond(intact.trials(), bins, 0, alone, null),
-            respond(intact.trials(), bins, options.trials(), alone, null));
+            perturbation.first(), perturbation.last(), bins, respond(intact, bins, 0, alone, null),
+            respond(intact, bins, options.trials(), alone, null));
       }
-      Tested changed = perturbation.cut().map(cut -> {
-        LocalNetworkPart without = cut.network(backend, network.learned().weights());
-        return new Tested(cut.model(), without, new ParallelTrials(without, parallel));
-      }).orElse(intact);
-      PerturbationResults tested = test(perturbation, reference, changed, attributes, weights);
+      TestedNetwork changed = perturbation.cut().map(intact::without).orElse(intact);
+      PerturbationResults tested = test(perturbation, reference, changed, attributes, cutSynapses.get(index));
       PerturbationResultsFile.write(directory, tested);
       results.accept(tested);
     }
   }
 
-  /** A network, and copies of it that run trials side by side. */
-  private record Tested(NetworkModel model, LocalNetworkPart part, ParallelTrials trials) {}
+  private int count(SynapseCut cut) {
+    int synapses = intact.count(cut);
+    if (synapses == 0) {
+      throw new ConfigException("--cut " + cut.text() + ": selects no synapse");
+    }
+    return synapses;
+  }
 
   /** How often trials without a perturbation are needed with other bins than before. */
   private static int references(List<PlannedPerturbation> planned) {
@@ -153,10 +150,10 @@ public final class PerturbationRunner {
   }
 
   private PerturbationResults test(
-      PlannedPerturbation perturbation, Reference reference, Tested network, AttributeTable attributes, WeightsId weights) {
+      PlannedPerturbation perturbation, Reference reference, TestedNetwork network, AttributeTable attributes, int cutSynapses) {
     TimeBins bins = reference.bins();
     double[] ratesHz = reference.ratesHz(neurons);
-    List<TrialPairs> pairs = reference.pairs(respond(network, bins, perturbation, weights));
+    List<TrialPairs> pairs = reference.pairs(respond(network, bins, perturbation));
     List<NeuronSet> controls = new ArrayList<>();
     List<List<Effect>> controlEffects = new ArrayList<>();
     ControlSets sets = new ControlSets(perturbation.neurons(), ratesHz, config.population(), config.seed());
@@ -164,7 +161,7 @@ public final class PerturbationRunner {
       BitSet set = sets.draw(control);
       controls.add(NeuronSet.of(set, ratesHz));
       List<TrialPairs> responses =
-          reference.pairs(respond(network.trials(), bins, 0, new Change(experiment.tasks(), perturbation.of(set, neurons)), null));
+          reference.pairs(respond(network, bins, 0, new Change(List.of(), perturbation.of(set, neurons)), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, neurons)));
     }
     List<Members> groups = perturbation.groups(attributes);
@@ -179,24 +176,24 @@ public final class PerturbationRunner {
           IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
     }).toList();
     return new PerturbationResults(
-        perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), perturbation.cut().map(SynapseCut::synapses).orElse(0),
-        controls, options.trials(), weights, config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, neurons));
+        perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), cutSynapses, controls, options.trials(), network.weightsId(),
+        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, neurons));
   }
 
   /**
    * What differs from a test of the network.
    *
-   * @param tasks the inputs of each task
+   * @param feedForwardRates those of each task; empty: they are unchanged
    * @param neurons the change to some neurons; null: none
    */
-  private record Change(List<TaskTables> tasks, @Nullable NeuronPerturbation neurons) {}
+  private record Change(List<NeuronTable> feedForwardRates, @Nullable NeuronPerturbation neurons) {}
 
   /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
-  private List<List<TrialResponse>> respond(Tested network, TimeBins bins, PlannedPerturbation perturbation, WeightsId weights) {
-    Change change = new Change(perturbation.tasks(experiment), perturbation.of(perturbation.neurons(), neurons));
+  private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, PlannedPerturbation perturbation) {
+    Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), neurons));
     SpikeFormat format = options.spikes();
     if (format == null) {
-      return respond(network.trials(), bins, 0, change, null);
+      return respond(network, bins, 0, change, null);
     }
     Path folder = PerturbationResultsFile.folder(directory, perturbation.choice());
     Directories.create(folder);
@@ -206,11 +203,9 @@ public final class PerturbationRunner {
     TimeConfig time = config.time();
     try (SpikeLog log = new SpikeLog(file, options.trials() * experiment.tasks().size(), all, time.steps(), time.dtMs())) {
       Spikes spikes = new Spikes(log, experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList());
-      List<List<TrialResponse>> responses = respond(network.trials(), bins, 0, change, spikes);
-      List<InputBalance> balances =
-          spikes.totals().stream()
-              .map(totals -> InputBalance.of(network.model(), network.part().learned().weights(), totals.ratesPerMs())).toList();
-      SpikeFile.Origin origin = new SpikeFile.Origin(config.digest(), weights, options.trials(), time.stimOffMs(), balances);
+      List<List<TrialResponse>> responses = respond(network, bins, 0, change, spikes);
+      List<InputBalance> balances = network.balances(spikes.totals());
+      SpikeFile.Origin origin = new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances);
       SpikeFile.write(file, format, log, origin, () -> NeuronAttributes.labels(directory, neurons));
       return responses;
     }
@@ -221,23 +216,21 @@ public final class PerturbationRunner {
 
   /** Simulates trials of all tasks. Returns the responses, [task][trial]. */
   private List<List<TrialResponse>> respond(
-      ParallelTrials network, TimeBins bins, int firstTrial, Change change, @Nullable Spikes spikes) {
+      TestedNetwork network, TimeBins bins, int firstTrial, Change change, @Nullable Spikes spikes) {
     int tasks = experiment.tasks().size();
-    List<TrialResponse> responses = network.run(options.trials() * tasks, (part, index) -> {
+    List<TrialBatch.Trial> trials = IntStream.range(0, options.trials() * tasks) // numbered as in a test without perturbation
+        .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks))
+        .toList();
+    TrialBatch batch = new TrialBatch(TestRunner.STREAM, trials, change.neurons(), change.feedForwardRates());
+    List<TrialResponse> responses = network.run(batch, (index, inputs, simulation) -> {
       int task = index % tasks;
-      int trial = (firstTrial + index / tasks) * complete.tasks().size() + task; // as in a test without perturbation
-      TaskTables tables = change.tasks().get(task);
-      NeuronPerturbation perturbation = change.neurons();
-      RandomTrialInputs inputs = perturbation == null
-          ? new RandomTrialInputs(config, experiment.model().constants(), "test", trial, tables)
-          : new RandomTrialInputs(config, experiment.model().constants(), "test", trial, tables, perturbation);
       ResponseRecorder recorder =
-          new ResponseRecorder(RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), tables.targets(), bins);
+          new ResponseRecorder(RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), inputs.targets(), bins);
       TrialObserver observer = spikes == null
           ? _ -> recorder
           : range -> recorder.and(spikes.log().observer(task * options.trials() + index / tasks).observe(range))
               .and(spikes.totals().get(task).trial(inputs).observe(range));
-      part.run(TrialKind.TEST, inputs, observer);
+      int[] _ = simulation.apply(observer);
       progress.advanced("trials", done.incrementAndGet(), total);
       return recorder.response();
     }, _ -> {});

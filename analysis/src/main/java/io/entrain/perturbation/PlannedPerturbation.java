@@ -5,7 +5,9 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
+import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.SynapseCut;
 import io.entrain.experiment.TaskTables;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.TestResults;
@@ -56,7 +58,7 @@ record PlannedPerturbation(
       if (controls) {
         throw new ConfigException("--controls: these are sets of neurons, and --cut chooses synapses");
       }
-      SynapseCut cut = new SynapseCut(experiment, choosable.synapses(option, condition), option + " " + condition);
+      SynapseCut cut = new SynapseCut(condition, choosable);
       return new PlannedPerturbation(choice, new BitSet(), Optional.of(cut), Optional.empty(), 1, time.steps());
     }
     BitSet neurons = choosable.matching(option, condition);
@@ -101,14 +103,13 @@ record PlannedPerturbation(
         choice, new BitSet(), Optional.empty(), Optional.of(inputs), time.stimOffStep() + time.steps(inputs.beginMs()) + 1, time.steps());
   }
 
-  /** The tasks with the change of their inputs, if it changes them. */
-  List<TaskTables> tasks(Experiment experiment) {
+  /** The changed rates of the feed-forward neurons in each task; empty if they are not changed. */
+  List<NeuronTable> feedForwardRates(Experiment experiment) {
     return inputs.map(changed -> {
       TimeConfig time = experiment.config().time();
       List<NeuronTable> learned = experiment.tasks().stream().map(TaskTables::feedForwardRates).toList();
-      List<NeuronTable> rates = changed.of(learned, time.feedForwardInterval() * time.dtMs());
-      return IntStream.range(0, rates.size()).mapToObj(task -> experiment.tasks().get(task).with(rates.get(task))).toList();
-    }).orElse(experiment.tasks());
+      return changed.of(learned, time.feedForwardInterval() * time.dtMs());
+    }).orElse(List.of());
   }
 
   /** The same change to other neurons, for the engine. */

@@ -111,9 +111,10 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
 
   private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int loopsPerTask) {
     Path pilot = pilot(round.number());
-    Experiment network = round.network().get();
+
     if (!ExperimentDirectory.isInitialised(pilot)) {
-      ExperimentCopy.write(pilot(1), network, ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
+      ExperimentCopy
+          .write(pilot(1), round.network().get(), ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
     }
     JobContext context = reporter.context();
     int lastLoop = calibration.lastLoop(loopsPerTask);
@@ -125,7 +126,9 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     return calibration.errors(
         HardwareChoice.run(
             training.backend(),
-            backend -> PilotRun.simulate(backend, pilot, network, calibration.trials(), context.parallelism(), reporter), reporter));
+            backend -> PilotRun.simulate(
+                context.experiment(ExperimentDirectory.open(pilot), backend), calibration.trials(), context.parallelism(), reporter),
+            reporter));
   }
 
   /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */

@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
@@ -13,6 +14,7 @@ import io.entrain.conversion.ConversionAdvice;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.RunLock;
 import io.entrain.fit.EstimatedRates;
@@ -26,6 +28,7 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.table.FoldTables;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -54,6 +57,8 @@ public final class CrossValidationJob {
   /** File with the {@link Result}, for programs that open the directory later. */
   private static final String SUMMARY = "cross-validation.json";
 
+  /** In the directory of a fit that another node has made: its {@link Outcome}, until the job has read it. */
+  private static final String OUTCOME = ".outcome";
   private static final int MAX_FITS = 10_000;
 
   /** The heap that a fit is assumed to need: a fixed part, and a multiple of the size of the recording. */
@@ -127,6 +132,19 @@ public final class CrossValidationJob {
     return context.run(reporter -> new CrossValidationJob(request, reporter).run());
   }
 
+  /** Makes a share of the fits of a cross-validation that a process on another node has begun, and leaves their outcomes for it. */
+  public static void runShare(Request request, Share share, JobContext context) {
+    context.run(reporter -> {
+      CrossValidationJob job = new CrossValidationJob(request, reporter);
+      Path directory = request.directory();
+      VisibilityTimeout.SHARED.waitUntil(() -> isIn(directory));
+      CrossValidationPlan plan = CrossValidationPlan.read(directory).orElseThrow();
+      job.fitAll(share.of(plan.fits(directory)), plan);
+      job.outcomes.forEach((fit, outcome) -> AtomicFile.writeText(fit.directory().resolve(OUTCOME), Json.exactText(outcome)));
+      return job;
+    });
+  }
+
   private Result run() {
     Session session = ConversionAdvice.session(request.recording());
     requireUsable(session);
@@ -139,7 +157,7 @@ public final class CrossValidationJob {
       reporter.report(
           new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
       try {
-        fitAll(plan);
+        fitOnAllNodes(plan);
       } catch (ConfigException e) {
         if (!isTrained(plan)) { // otherwise a wrong option would be kept when the user leaves it out
           earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
@@ -213,12 +231,36 @@ public final class CrossValidationJob {
     return options;
   }
 
-  private void fitAll(CrossValidationPlan plan) {
+  private void fitOnAllNodes(CrossValidationPlan plan) {
+    List<Fit> fits = plan.fits(directory);
+    fits.forEach(fit -> Directories.remove(fit.directory().resolve(OUTCOME)));
+    OtherNodes others = reporter.context().otherNodes();
+    Share share = others.divide(fits.size());
+    fitAll(share.of(fits), plan);
+    if (share.count() > 1 && !reporter.stopRequested()) {
+      others.gather();
+      fits.forEach(this::takeOutcome);
+      fitAll(fits.stream().filter(fit -> !outcomes.containsKey(fit)).toList(), plan);
+    }
+  }
+
+  private void takeOutcome(Fit fit) {
+    Path file = fit.directory().resolve(OUTCOME);
+    try {
+      if (Files.exists(file)) {
+        outcomes.put(fit, Json.readExact(Files.readString(file), Outcome.class));
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+
+  private void fitAll(List<Fit> fits, CrossValidationPlan plan) {
     // A task that is taken from the queue releases the estimates of its fold when it ends.
-    Queue<Task> tasks = tasks(plan);
-    int count = tasks.size();
-    int lanes = Math.min(count, sideBySide());
-    JobContext context = reporter.context().sharedBy(lanes).with(new FitListener(count));
+    Queue<Task> tasks = tasks(fits);
+    int lanes = Math.clamp(fits.size(), 1, sideBySide());
+    JobContext context = reporter.context().sharedBy(lanes).with(new FitListener(fits.size()));
     Parallel.forEach(lanes, _ -> {
       for (Task task = tasks.poll(); task != null && !reporter.stopRequested(); task = tasks.poll()) {
         try {
@@ -233,10 +275,10 @@ public final class CrossValidationJob {
     });
   }
 
-  private Queue<Task> tasks(CrossValidationPlan plan) {
+  private Queue<Task> tasks(List<Fit> fits) {
     IntFunction<EstimatedRates> rates = EstimatedRates.ofFolds(request.recording());
     Map<Integer, Estimates> estimates = new HashMap<>();
-    return plan.fits(directory).stream()
+    return fits.stream()
         .map(fit -> new Task(fit, estimates.computeIfAbsent(fit.fold(), fold -> new Estimates(request.recording(), fold, rates))))
         .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
   }

@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.config.ExperimentConfig;
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.parallel.Parallel;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LocalExperiment;
@@ -18,12 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param gpus number of GPUs; 0: as few as the network needs, or processors if that is not possible; null: the default hardware
  * @param jobs number of jobs that run side by side on these threads
  * @param devices the GPUs among which {@code gpus} chooses, as many as this backend uses; null: all of this machine
+ * @param otherNodes those of a cluster that can take a part of the job
  */
 public record JobContext(
-    @Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener, int jobs, @Nullable Backend devices) {
+    @Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener, int jobs, @Nullable Backend devices,
+    OtherNodes otherNodes) {
   /** For a job that has the threads to itself. */
   public JobContext(@Nullable Integer threads, @Nullable Integer gpus, Trainer trainer, JobListener listener) {
-    this(threads, gpus, trainer, listener, 1, null);
+    this(threads, gpus, trainer, listener, 1, null, OtherNodes.NONE);
   }
 
   /** Trains a network and returns a summary of each loop. It calls the listener on the calling thread. */
@@ -43,17 +46,22 @@ public record JobContext(
 
   /** The same with another listener. */
   public JobContext with(JobListener other) {
-    return new JobContext(threads, gpus, trainer, other, jobs, devices);
+    return new JobContext(threads, gpus, trainer, other, jobs, devices, otherNodes);
   }
 
   /** The same with other GPUs to choose from; null: all of this machine. */
   public JobContext restrictedTo(@Nullable Backend others) {
-    return new JobContext(threads, gpus, trainer, listener, jobs, others);
+    return new JobContext(threads, gpus, trainer, listener, jobs, others, otherNodes);
   }
 
   /** The context of each of this number of jobs that run side by side. */
   JobContext sharedBy(int number) {
-    return new JobContext(threads, gpus, trainer, listener, jobs * number, devices);
+    return new JobContext(threads, gpus, trainer, listener, jobs * number, devices, otherNodes);
+  }
+
+  /** A data directory whose trials run on this hardware, or on shards. */
+  LocalExperiment experiment(ExperimentDirectory directory, Backend hardware) {
+    return new LocalExperiment(directory, hardware, otherNodes.shardsFor(directory.path()));
   }
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */

@@ -20,7 +20,6 @@ import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.simulation.Backend;
 import io.entrain.table.VerdictTable;
-import io.entrain.training.LocalExperiment;
 import io.entrain.verdict.EffectVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,7 +97,7 @@ public final class PerturbJob {
     EffectReview review = new EffectReview(path, config, neurons, request.recording(), reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();
-      PerturbationRunner.run(new LocalExperiment(directory, hardware), choices, options, reporter, results -> {
+      PerturbationRunner.run(reporter.context().experiment(directory, hardware), choices, options, reporter, results -> {
         List<EffectVerdict> verdicts = review.verdicts(results);
         List<Path> files = new ArrayList<>();
         files.add(PerturbationResultsFile.file(path, results.choice()));

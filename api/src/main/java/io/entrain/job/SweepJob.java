@@ -71,7 +71,17 @@ public final class SweepJob implements SweepListener {
     return context.run(reporter -> new SweepJob(reporter, loops).run(request, combinations, context.parallelism()));
   }
 
-  private Result run(Request request, List<Combination> combinations, int threads) {
+  /** Trains and tests a share of the networks of a sweep that a process on another node has begun, and that writes the tables. */
+  public static void runShare(Request request, Share share, JobContext context) {
+    context.run(reporter -> {
+      List<Combination> combinations = Combination.of(request.parameters());
+      Sweep sweep = new SweepJob(reporter, Long.MAX_VALUE).plan(request, combinations, context.parallelism());
+      sweep.runQuietly(share.of(combinations));
+      return sweep;
+    });
+  }
+
+  private Sweep plan(Request request, List<Combination> combinations, int threads) {
     Path directory = request.directory();
     Provenance original = ProvenanceFile.read(directory);
     InitSources sources = request.sources();
@@ -80,14 +90,24 @@ public final class SweepJob implements SweepListener {
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     BiConsumer<Path, GivenSettings> initialiser = (network, settings) -> initialise(network, options.with(settings), provenance);
-    Sweep sweep =
-        new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
+    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
+  }
+
+  private Result run(Request request, List<Combination> combinations, int threads) {
+    Sweep sweep = plan(request, combinations, threads);
+    SweepFolder folder = sweep.folder();
     reporter.report(new Started(folder.path(), combinations.size(), sweep.complete()));
     if (request.initialiseOnly()) {
       return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
     }
     trainedLoops.set(sweep.loopsDone());
     reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
+    OtherNodes others = reporter.context().otherNodes();
+    Share share = others.divide(combinations.size());
+    if (share.count() > 1) {
+      sweep.runQuietly(share.of(combinations));
+      others.gather();
+    }
     List<NetworkResult> networks = sweep.run();
     return new Result(folder.path(), networks, SweepTable.write(folder, networks), reporter.warnings());
   }

@@ -5,7 +5,6 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.simulation.Backend;
-import io.entrain.training.LocalExperiment;
 import io.entrain.training.TestOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +43,8 @@ public final class TestJob {
     TestOptions options = new TestOptions(request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes);
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
-        HardwareChoice.run(backend, hardware -> new LocalExperiment(directory, hardware).test(options, reporter, reporter), reporter);
+        HardwareChoice
+            .run(backend, hardware -> reporter.context().experiment(directory, hardware).test(options, reporter, reporter), reporter);
     List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, spikes.format().fileName());
     return new Result(results, names.stream().map(directory.path()::resolve).toList(), reporter.warnings());
   }

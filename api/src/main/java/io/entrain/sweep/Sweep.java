@@ -93,6 +93,16 @@ public final class Sweep {
     return run(this::trained);
   }
 
+  /** Trains and tests some of the networks, but does not report their ends: a later {@link #run} finds them complete. */
+  public void runQuietly(List<Combination> some) {
+    folder.create();
+    Parallel.withThreads(options.threads(), () -> Parallel.map(some, combination -> result(folder.network(combination), this::trained)));
+  }
+
+  public SweepFolder folder() {
+    return folder;
+  }
+
   @FunctionalInterface
   private interface Work {
     NetworkResult on(SweptNetwork network);
@@ -100,7 +110,11 @@ public final class Sweep {
 
   private List<NetworkResult> run(Work work) {
     folder.create();
-    return Parallel.withThreads(options.threads(), () -> Parallel.map(networks, network -> result(network, work)));
+    return Parallel.withThreads(options.threads(), () -> Parallel.map(networks, network -> {
+      NetworkResult result = result(network, work);
+      listener.ended(result);
+      return result;
+    }));
   }
 
   /** Does the work when there is enough memory. A network that runs out of memory is tried once more, without any other. */
@@ -117,7 +131,6 @@ public final class Sweep {
     } catch (RuntimeException | Error e) {
       result = failed(network, e.getMessage() == null ? e.toString() : e.getMessage().replaceAll("\\R", "; "));
     }
-    listener.ended(result);
     return result;
   }
 

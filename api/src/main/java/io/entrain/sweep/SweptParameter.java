@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parameter and the values that a sweep gives it.
@@ -17,6 +18,23 @@ public record SweptParameter(String key, List<Setting> settings) {
 
   public SweptParameter {
     settings = List.copyOf(settings);
+  }
+
+  /**
+   * The parameters that the options of {@code entrain sweep} name.
+   *
+   * @param values for each parameter, its name and its values, as {@link #parse} reads them
+   * @param seeds number of seeds; null: not given
+   */
+  public static List<SweptParameter> ofOptions(List<String> values, @Nullable Integer seeds) {
+    List<SweptParameter> swept = new ArrayList<>(values.stream().map(text -> parse(text, "--set")).toList());
+    if (seeds != null) {
+      if (swept.stream().anyMatch(parameter -> parameter.key().equals(Setting.SEED))) {
+        throw new ConfigException("--seeds %d: cannot be combined with --set %s".formatted(seeds, Setting.SEED));
+      }
+      swept.add(seeds(seeds));
+    }
+    return swept;
   }
 
   /** The seeds from 1 to {@code number}. */

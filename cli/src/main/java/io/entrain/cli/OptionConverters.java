@@ -3,10 +3,9 @@ package io.entrain.cli;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.job.ConvertJob;
+import io.entrain.job.NeuronList;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -112,7 +111,6 @@ final class OptionConverters {
    * @param zeroBased the same neurons, counted from 0, in the given order; null: all neurons
    */
   record Neurons(int @Nullable [] zeroBased) {
-    private static final int MAX_LENGTH = 1 << 20;
 
     /** The neurons, counted from 0; null if the option is not set, or if it is {@code all}. */
     static int @Nullable [] indices(@Nullable Neurons option) {
@@ -143,31 +141,11 @@ final class OptionConverters {
     static final class Converter implements ITypeConverter<Neurons> {
       @Override
       public Neurons convert(String text) {
-        List<Integer> indices = new ArrayList<>();
-        for (String part : text.strip().replaceFirst("^\\[(.*)\\]$", "$1").split("[,;]", -1)) {
-          String[] ends = part.split(":", -1);
-          int first = index(text, ends[0]);
-          int last = index(text, ends[ends.length - 1]);
-          int step = ends.length == 3 ? index(text, ends[1]) : 1;
-          if (ends.length > 3 || last < first || last - first >= MAX_LENGTH - indices.size()) {
-            throw wrong(text);
-          }
-          for (int index = first; index <= last; index += step) {
-            indices.add(index - 1);
-          }
+        try {
+          return new Neurons(NeuronList.parse("", text));
+        } catch (ConfigException e) {
+          throw new TypeConversionException(e.getMessage());
         }
-        return new Neurons(indices.stream().mapToInt(Integer::intValue).toArray());
-      }
-
-      private static int index(String text, String part) {
-        if (!part.strip().matches("0*[1-9][0-9]{0,8}")) {
-          throw wrong(text);
-        }
-        return Integer.parseInt(part.strip());
-      }
-
-      private static TypeConversionException wrong(String text) {
-        return new TypeConversionException("'" + text + "' must be neurons counted from 1, such as 1:16 or 1,5,9:12");
       }
     }
   }

@@ -2,6 +2,7 @@ package io.entrain.files;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -39,7 +40,34 @@ public final class Json {
           .enable(DeserializationFeature.UNWRAP_SINGLE_VALUE_ARRAYS)
           .build();
 
+  private static final ObjectMapper EXACT_MAPPER = JsonMapper.builder()
+      .addModule(
+          new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance)
+              .addSerializer(Duration.class, ToStringSerializer.instance)
+              .addDeserializer(Path.class, new TextParser<>(Path::of)).addDeserializer(Duration.class, new TextParser<>(Duration::parse)))
+      .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+      .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+      .build();
+
   private Json() {}
+
+  /** A record as one line for another process of Entrain. Unlike {@link #of}, this keeps NaN and infinite numbers, as texts. */
+  public static String exactText(Object value) {
+    return EXACT_MAPPER.valueToTree(value).toString();
+  }
+
+  /**
+   * Inverse of {@link #exactText}.
+   *
+   * @throws IllegalArgumentException if the text is not such a record
+   */
+  public static <T> T readExact(String text, Class<T> type) {
+    try {
+      return EXACT_MAPPER.readValue(text, type);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
 
   /** Returns a record or map as a JSON object. Its text has no line breaks. */
   public static ObjectNode of(Object value) {

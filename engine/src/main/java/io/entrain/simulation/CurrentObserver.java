@@ -34,13 +34,19 @@ public abstract class CurrentObserver implements RangeObserver {
 
   @Override
   public void stepped(int step, RangeView view) {
-    view.copyCurrents(kind, sample);
-    average.add(step, sample);
+    if (!(view instanceof RecordedView)) {
+      view.copyCurrents(kind, sample);
+      average.add(step, sample);
+    }
   }
 
   @Override
   public final void ended(RangeView view) {
-    average.end();
+    if (view instanceof RecordedView recorded) {
+      recorded.replayAverages(this::complete);
+    } else {
+      average.end();
+    }
     allComplete(sample);
   }
 }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
@@ -48,20 +49,40 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * the directory, these are not in files and are generated again.
    */
   public static Experiment read(ExperimentDirectory directory, NeuronRange range) {
+    return read(directory, range, true);
+  }
+
+  /**
+   * As {@link #read(ExperimentDirectory)}, without the static synapses and the stimulus, for a process that evaluates trials but does not
+   * simulate them. The digest of the result is another one.
+   */
+  public static Experiment readForEvaluation(ExperimentDirectory directory) {
+    return read(directory, new NeuronRange(0, directory.loaded().experiment().population().neurons()), false);
+  }
+
+  private static Experiment read(ExperimentDirectory directory, NeuronRange range, boolean simulated) {
     requireInitialised(directory);
     ExperimentFiles files = directory.files();
     ExperimentConfig config = files.withPopulations();
     int drawnTasks = files.drawnTasks();
-    return drawnTasks == 0
-        ? stored(config, files, directory.plugins(), range)
-        : drawn(config, files, drawnTasks, directory.plugins(), range);
+    if (drawnTasks == 0) {
+      return stored(config, files, directory.plugins(), range, simulated);
+    }
+    ExperimentGenerator generator = new ExperimentGenerator(config, range, directory.plugins(), ProgressListener.NONE);
+    NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
+    return generated(
+        config, constants, generator, simulated ? generator.staticSynapses() : null, files.readInitial(), drawnTasks, directory.plugins());
   }
 
-  private static Experiment stored(ExperimentConfig config, ExperimentFiles files, PluginLoader plugins, NeuronRange range) {
-    @Nullable SynapseTable staticSynapses = config.dynamics().synapses().k() == 0 ? null : files.readStatic(range);
+  private static Experiment stored(
+      ExperimentConfig config, ExperimentFiles files, PluginLoader plugins, NeuronRange range, boolean simulated) {
+    @Nullable SynapseTable staticSynapses = !simulated || config.dynamics().synapses().k() == 0 ? null : files.readStatic(range);
     SynapseTable plasticSynapses = files.readPlastic(range);
-    List<TaskStimulus> stimulus = readStimulus(config, files, plugins, range);
+
     List<NeuronTable> targets = files.readRows(ExperimentFiles.TARGETS, "utarg", config.time().targetRows(), range);
+    List<TaskStimulus> stimulus = simulated
+        ? readStimulus(config, files, plugins, range)
+        : Collections.nCopies(targets.size(), new TaskStimulus.Stored(NeuronTable.empty(range)));
     List<NeuronTable> rates = files.readFeedForwardRates();
     requireSameTasks(files, ExperimentFiles.STIMULUS, stimulus, targets);
     requireUsable(files, plasticSynapses, targets);
@@ -98,13 +119,6 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
           files.path(ExperimentFiles.TARGETS), "contains " + targets.size() + " tasks",
           name + " has " + tables.size() + "; run init again");
     }
-  }
-
-  private static Experiment drawn(
-      ExperimentConfig config, ExperimentFiles files, int tasks, PluginLoader plugins, NeuronRange range) {
-    ExperimentGenerator generator = new ExperimentGenerator(config, range, plugins, ProgressListener.NONE);
-    return generated(
-        config, ConstantsFactory.of(config, plugins), generator, generator.staticSynapses(), files.readInitial(), tasks, plugins);
   }
 
   /**

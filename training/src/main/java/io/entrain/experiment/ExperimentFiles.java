@@ -22,6 +22,7 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.recording.Stimulation;
+import io.entrain.simulation.NetworkSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,6 +180,29 @@ public final class ExperimentFiles {
     try (Hdf5File file = Hdf5File.open(path(PLASTIC_INDEX))) {
       boolean known = file.header().parametersDigest().equals(config.digest()) && file.exists(GROUP);
       return known ? Optional.of(file.textAttribute(GROUP, COVARIANCES)).filter(text -> !text.isEmpty()) : Optional.empty();
+    }
+  }
+
+  /** The size of the network according to the file of its plastic synapses, without reading them; empty if there is no such file. */
+  public Optional<NetworkSize> storedSize() {
+    if (!Files.exists(path(PLASTIC_INDEX))) {
+      return Optional.empty();
+    }
+    try (Hdf5File file = open(path(PLASTIC_INDEX), config.digest())) {
+      int[] offsets = file.ints("wpIndexIn/offsets");
+      int[] inputs = IntStream.range(1, offsets.length).map(row -> offsets[row] - offsets[row - 1]).filter(count -> count > 0).toArray();
+      long lists = file.exists(GROUP) ? Arrays.stream(file.ints(GROUP)).filter(group -> group >= 0).distinct().count() : inputs.length;
+      return Optional.of(new NetworkSize(config, (int) Math.ceil(Arrays.stream(inputs).average().orElse(0)), (int) lists, true));
+    }
+  }
+
+  /** The number of tasks whose targets are stored or drawn; 1 if the directory is not initialised. */
+  public int tasks() {
+    if (!Files.exists(path(TARGETS))) {
+      return Files.exists(path(INITIAL)) ? Math.max(1, drawnTasks()) : 1;
+    }
+    try (Hdf5File file = open(path(TARGETS), config.digest())) {
+      return (int) file.shape("utarg")[0];
     }
   }
 

@@ -7,10 +7,10 @@ import io.entrain.metrics.RecordedTrials;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * The target rates of selected neurons.
@@ -22,6 +22,11 @@ import java.util.function.IntFunction;
  */
 public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTrials> trials) {
   public static TargetRates of(Path directory, Experiment experiment, int[] neurons) {
+    return of(directory, experiment, Stream.of(experiment), neurons);
+  }
+
+  /** {@code slices}: complete experiments for ranges of neurons that are together the whole network; read only if they are needed. */
+  public static TargetRates of(Path directory, Experiment experiment, Stream<Experiment> slices, int[] neurons) {
     ExperimentConfig config = experiment.config();
     ExperimentFiles files = new ExperimentFiles(directory, config);
     int rows = config.time().targetRows();
@@ -37,29 +42,32 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
       }
       return new TargetRates(hz, true, files.recordedTrials());
     }
-    return new TargetRates(predict(experiment, files, neurons), false, Optional.empty());
+    float[][][] hz = new float[experiment.tasks().size()][rows][neurons.length];
+    if (neurons.length > 0) { // the transfer functions need a pass over all static synapses
+      slices.forEach(slice -> predict(slice, files, neurons, hz));
+    }
+    return new TargetRates(hz, false, Optional.empty());
   }
 
-  private static float[][][] predict(Experiment experiment, ExperimentFiles files, int[] neurons) {
-    ExperimentConfig config = experiment.config();
-    float[][][] hz = new float[experiment.tasks().size()][config.time().targetRows()][neurons.length];
-    if (neurons.length == 0) { // the transfer functions need a pass over all static synapses
-      return hz;
-    }
-    RicciardiTransfer[] transfers = Arrays.stream(neurons).mapToObj(transfers(experiment, files)).toArray(RicciardiTransfer[]::new);
-    boolean hasFormula = config.dynamics().cell() instanceof LifConfig;
+  /** Sets the rates of those of the neurons for which the experiment was read. */
+  private static void predict(Experiment experiment, ExperimentFiles files, int[] neurons, float[][][] hz) {
+    IntFunction<RicciardiTransfer> transfers = transfers(experiment, files);
+    boolean hasFormula = experiment.config().dynamics().cell() instanceof LifConfig;
     double[] external = experiment.model().constants().synapses().externalInput();
-    for (int task = 0; task < hz.length; task++) {
-      NeuronTable targets = experiment.tasks().get(task).targets();
-      for (int row = 0; row < targets.rows().length; row++) {
-        for (int i = 0; i < neurons.length; i++) {
-          int neuron = neurons[i];
+    for (int i = 0; i < neurons.length; i++) {
+      int neuron = neurons[i];
+      if (!experiment.model().plasticSynapses().rows().contains(neuron)) {
+        continue;
+      }
+      RicciardiTransfer transfer = transfers.apply(neuron);
+      for (int task = 0; task < hz.length; task++) {
+        NeuronTable targets = experiment.tasks().get(task).targets();
+        for (int row = 0; row < targets.rows().length; row++) {
           double mean = targets.get(row, neuron) + external[neuron];
-          hz[task][row][i] = hasFormula && experiment.isTrained(neuron) ? (float) transfers[i].rate(mean) : Float.NaN;
+          hz[task][row][i] = hasFormula && experiment.isTrained(neuron) ? (float) transfer.rate(mean) : Float.NaN;
         }
       }
     }
-    return hz;
   }
 
   /** The transfer function of each neuron. Its noise comes from the static synapses, if there are any. */

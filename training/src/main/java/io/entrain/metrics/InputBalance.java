@@ -4,6 +4,7 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
 import java.util.List;
@@ -36,7 +37,7 @@ public record InputBalance(double[] excitation, double[] inhibition) {
       }
     }
     SynapseTable plastic = model.plasticSynapses();
-    for (int neuron = 0; neuron < model.neurons(); neuron++) {
+    for (int neuron = plastic.rows().from(); neuron < plastic.rows().to(); neuron++) {
       int first = plastic.begin(neuron);
       RealArray ofNeuron = RealArray.allocate(weights.precision(), plastic.end(neuron) - first);
       weights.copy(neuron, ofNeuron, 0);
@@ -49,6 +50,12 @@ public record InputBalance(double[] excitation, double[] inhibition) {
       }
     }
     return balance;
+  }
+
+  /** Takes the values of a range of neurons from another balance. */
+  public void copy(InputBalance source, NeuronRange range) {
+    System.arraycopy(source.excitation, range.from(), excitation, range.from(), range.size());
+    System.arraycopy(source.inhibition, range.from(), inhibition, range.from(), range.size());
   }
 
   private void add(int neuron, double current) {

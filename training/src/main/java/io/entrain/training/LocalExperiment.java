@@ -18,12 +18,18 @@ import io.entrain.simulation.Backend;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Initialises, trains and tests the experiment in a data directory, in this process and without actors. All methods block until they are
  * finished. While one of them writes to the directory, no other program can.
  */
-public record LocalExperiment(ExperimentDirectory directory, Backend backend) {
+public record LocalExperiment(ExperimentDirectory directory, Backend backend, @Nullable RemoteTrials shards) {
+  /** An experiment whose trials this process simulates, too. Otherwise, {@code shards} simulate those without learning. */
+  public LocalExperiment(ExperimentDirectory directory, Backend backend) {
+    this(directory, backend, null);
+  }
+
   /**
    * Opens a data directory and reads its {@code entrain.conf}. If this file does not set a seed, a random one is chosen and saved in the
    * directory.
@@ -101,7 +107,8 @@ public record LocalExperiment(ExperimentDirectory directory, Backend backend) {
     ConfigException.requireAtLeast(1, "trials", options.trials());
     ConfigException.requireAtLeast(1, "threads", options.threads());
     directory.loaded().notes().forEach(listener::warn);
-    TestResults results = new TestRunner(backend, directory.path(), Experiment.read(directory), options, progress).run(listener);
+    TestedNetwork network = TestedNetwork.open(this, options.restorePoint(), options.threads(), listener::warn);
+    TestResults results = new TestRunner(directory.path(), network, options, progress).run(listener);
     TestResultsFile.write(directory.path().resolve(TestResultsFile.NAME), results);
     return results;
   }

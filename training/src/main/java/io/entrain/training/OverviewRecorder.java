@@ -10,7 +10,6 @@ import io.entrain.metrics.PopulationRates;
 import io.entrain.metrics.ResponseSums;
 import io.entrain.metrics.TestResults;
 import io.entrain.simulation.TrialObserver;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +23,14 @@ final class OverviewRecorder {
 
   private static final String FEED_FORWARD = "feed-forward";
 
-  private final Path directory;
+  private final TestedNetwork network;
   private final Experiment experiment;
   private final int[] sample;
   private final List<ResponseSums> responses;
 
-  OverviewRecorder(Path directory, Experiment experiment) {
-    this.directory = directory;
-    this.experiment = experiment;
+  OverviewRecorder(TestedNetwork network) {
+    this.network = network;
+    experiment = network.experiment();
     int neurons = experiment.config().population().neurons();
     int count = Math.min(MOST_NEURONS, neurons);
     sample = IntStream.range(0, count).map(i -> (int) ((long) i * neurons / count)).toArray();
@@ -47,12 +46,12 @@ final class OverviewRecorder {
    *
    * @param shown neurons that figures show; empty: all that were tested
    */
-  NetworkOverview overview(int[] shown, LearnedRows weights, AttributeTable neurons) {
-    TargetRates targets = TargetRates.of(directory, experiment, sample);
+  NetworkOverview overview(int[] shown, AttributeTable neurons) {
+    TargetRates targets = network.targetRates(sample);
     float[][][] model = responses.stream().map(ResponseSums::ratesHz).toArray(float[][][]::new);
     return new NetworkOverview(
         shown, targets.trials(), Optional.of(new PopulationRates(sample, model, targets.hz())),
-        Optional.of(weights(weights, neurons)));
+        Optional.of(weights(network.weights(), neurons)));
   }
 
   /** The weights between areas; between excitatory and inhibitory neurons if no areas are known. */

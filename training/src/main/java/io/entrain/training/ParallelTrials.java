@@ -24,6 +24,11 @@ public final class ParallelTrials {
     }
   }
 
+  /** The number of trials that run at the same time. */
+  int size() {
+    return parallel;
+  }
+
   /** Simulates a trial. */
   @FunctionalInterface
   public interface Trial<T> {

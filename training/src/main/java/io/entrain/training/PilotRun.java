@@ -2,15 +2,9 @@ package io.entrain.training;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ProgressListener;
-import io.entrain.experiment.RandomTrialInputs;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.RangeView;
-import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver.RangeObserver;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,27 +24,18 @@ public final class PilotRun {
   /**
    * Simulates trials with the newest checkpoint of a data directory.
    *
-   * @param experiment the experiment in this directory
    * @param trials number of trials for each task
    * @param threads does not change the result
    */
-  public static List<Spikes> simulate(
-      Backend backend, Path directory, Experiment experiment, int trials, int threads, ProgressListener progress) {
-    ExperimentConfig config = experiment.config();
-    int tasks = experiment.tasks().size();
-    experiment.requireSimulated(backend);
-    LocalNetworkPart network = TestedNetwork.create(backend, experiment.model());
-    TestedNetwork.load(directory, experiment, new RestorePoint.Latest(), network, progress::warn);
-    int total = trials * tasks;
+  public static List<Spikes> simulate(LocalExperiment experiment, int trials, int threads, ProgressListener progress) {
+    TestedNetwork network = TestedNetwork.open(experiment, new RestorePoint.Latest(), threads, progress::warn);
+    TrialBatch batch = TrialBatch.of("rehearsal", trials, network.experiment().tasks().size());
     AtomicInteger done = new AtomicInteger();
-    return new ParallelTrials(network, Math.clamp(backend.partitions(threads), 1, total)).run(total, (copy, trial) -> {
-      int task = trial % tasks;
-      Recorder recorder = new Recorder(config);
-      copy.run(
-          TrialKind.TEST,
-          new RandomTrialInputs(config, experiment.model().constants(), "rehearsal", trial, experiment.tasks().get(task)),
-          _ -> recorder);
-      progress.advanced("trials of the pilot run", done.incrementAndGet(), total);
+    return network.run(batch, (trial, _, simulation) -> {
+      int task = batch.trials().get(trial).task();
+      Recorder recorder = new Recorder(experiment.config());
+      int[] _ = simulation.apply(_ -> recorder);
+      progress.advanced("trials of the pilot run", done.incrementAndGet(), batch.trials().size());
       return recorder.spikes(task);
     }, _ -> {});
   }

@@ -11,12 +11,10 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TargetRates;
-import io.entrain.experiment.TaskTables;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.metrics.CountCorrelations;
 import io.entrain.metrics.FiringRate;
-import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.SourceCurrents;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.metrics.SpikeLog;
@@ -25,9 +23,7 @@ import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TrialRecorder;
 import io.entrain.network.NeuronTable;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.LocalNetworkPart;
-import io.entrain.simulation.TrialKind;
+import io.entrain.network.SynapseTable;
 import io.entrain.simulation.TrialObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +41,10 @@ import org.jspecify.annotations.Nullable;
 public final class TestRunner {
   /** Neurons for figures are chosen in the first trials of each task, which are simulated in advance. Shorter tests choose none. */
   private static final int CHOICE_TRIALS = 10;
+  /** The random numbers of test trials, and of the pairs of trials of perturbations. */
+  public static final String STREAM = "test";
 
-  private final Backend backend;
+  private final TestedNetwork network;
   private final Path directory;
   private final Experiment experiment;
   private final ExperimentConfig config;
@@ -61,17 +60,17 @@ public final class TestRunner {
   /** Spikes that are written to a file of their own; null: none. */
   private @Nullable SpikeLog spikes;
 
-  public TestRunner(Backend backend, Path directory, Experiment experiment, TestOptions options, ProgressListener progress) {
-    this.backend = backend;
+  TestRunner(Path directory, TestedNetwork network, TestOptions options, ProgressListener progress) {
+    this.network = network;
     this.directory = directory;
-    this.experiment = experiment;
+    experiment = network.experiment();
     this.config = experiment.config();
     this.options = options;
     this.progress = progress;
     chosen = chosen(options, config);
     correlations = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     spikeTotals = experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList();
-    overview = new OverviewRecorder(directory, experiment);
+    overview = new OverviewRecorder(network);
   }
 
   /** A trial, the number of spikes of all neurons, and how long it took. */
@@ -108,20 +107,17 @@ public final class TestRunner {
 
   private TestResults runTrials(TrainingListener listener) {
     int tasks = experiment.tasks().size();
-    experiment.requireSimulated(backend);
-    LocalNetworkPart network = TestedNetwork.create(backend, experiment.model());
-    WeightsId weights = TestedNetwork.load(directory, experiment, options.restorePoint(), network, listener::warn);
+    WeightsId weights = network.weightsId();
     AttributeTable attributes = NeuronAttributes.read(directory, config.population().neurons());
-    int total = Math.multiplyExact(options.trials(), tasks);
-    ParallelTrials parallel = new ParallelTrials(network, Math.max(1, Math.min(backend.partitions(options.threads()), total)));
-    int[] shown = options.neurons() == null ? shown(parallel, attributes) : new int[0];
+    int[] shown = options.neurons() == null ? shown(attributes) : new int[0];
     chosen = IntStream.concat(Arrays.stream(chosen), Arrays.stream(shown)).distinct().toArray();
-    sources = sources(network, attributes);
-    List<TimedTrial> trials = runAll(parallel, total, listener);
-    TargetRates targetRates = TargetRates.of(directory, experiment, chosen);
-    InputLists inputs = new InputLists(experiment.model().plasticSynapses(), network.ranges().getFirst(), Sharing.OF_INPUTS);
+    sources = sources(attributes);
+    List<TimedTrial> trials = runAll(listener);
+    TargetRates targetRates = network.targetRates(chosen);
+    SynapseTable plastic = experiment.model().plasticSynapses();
+    InputLists inputs = new InputLists(plastic, plastic.rows(), Sharing.OF_INPUTS);
     int[] heldOut = targetRates.recorded() ? NeuronAttributes.heldOut(attributes) : new int[0];
-    TargetRates heldOutRates = TargetRates.of(directory, experiment, heldOut);
+    TargetRates heldOutRates = network.targetRates(heldOut);
     List<TestResults.Task> results = new ArrayList<>();
     List<TestCorrelations> ofNetwork = new ArrayList<>();
     for (int task = 0; task < tasks; task++) {
@@ -140,16 +136,16 @@ public final class TestRunner {
         targetRates.recorded(),
         results,
         ofNetwork,
-        spikeTotals.stream().map(spikes -> InputBalance.of(experiment.model(), network.learned().weights(), spikes.ratesPerMs())).toList(),
+        network.balances(spikeTotals),
         weights.loop(),
         config.digest(),
         attributes,
-        overview.overview(shown, network.learned().weights(), attributes),
+        overview.overview(shown, attributes),
         weights.digest());
   }
 
   /** Chooses neurons for figures by how well they follow their targets in the first trials of the test. Empty if there are few trials. */
-  private int[] shown(ParallelTrials parallel, AttributeTable attributes) {
+  private int[] shown(AttributeTable attributes) {
     int tasks = experiment.tasks().size();
     int trials = CHOICE_TRIALS * tasks;
     if (options.trials() < CHOICE_TRIALS) {
@@ -157,9 +153,8 @@ public final class TestRunner {
     }
     List<TestCorrelations.Sums> sums = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     AtomicInteger finished = new AtomicInteger();
-    parallel.run(trials, (network, trial) -> {
-      TrialRecorder recorder = recorder(new int[0], sums.get(trial % tasks));
-      network.run(TrialKind.TEST, inputs(trial), recorder);
+    network.run(TrialBatch.of(STREAM, CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
+      int[] _ = simulation.apply(recorder(new int[0], sums.get(trial % tasks)));
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
     }, _ -> {});
@@ -179,16 +174,11 @@ public final class TestRunner {
     return neuron -> experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
   }
 
-  private RandomTrialInputs inputs(int trial) {
-    TaskTables tables = experiment.tasks().get(trial % experiment.tasks().size());
-    return new RandomTrialInputs(config, experiment.model().constants(), "test", trial, tables);
-  }
-
   private TrialRecorder recorder(int[] neurons, TestCorrelations.Sums sums) {
     return new TrialRecorder(RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), neurons, sums);
   }
 
-  private List<SourceCurrents> sources(LocalNetworkPart network, AttributeTable attributes) {
+  private List<SourceCurrents> sources(AttributeTable attributes) {
     int feedForward = experiment.model().feedForward();
     String[] areaOf = new String[attributes.rows() + feedForward];
     Arrays.setAll(areaOf, neuron -> neuron < attributes.rows() ? attributes.textOr(TestResults.AREA, neuron, "unknown") : "feed-forward");
@@ -196,7 +186,7 @@ public final class TestRunner {
     int[] indices = Arrays.stream(areaOf).mapToInt(areas::indexOf).toArray();
     return areas.size() < 2 || !attributes.has(TestResults.AREA)
         ? List.of()
-        : experiment.tasks().stream().map(_ -> new SourceCurrents(experiment.model(), network.learned().weights(), chosen, areas, indices))
+        : experiment.tasks().stream().map(_ -> new SourceCurrents(experiment.model(), network.weights(), chosen, areas, indices))
             .toList();
   }
 
@@ -229,12 +219,13 @@ public final class TestRunner {
   }
 
   /** Runs all trials of all tasks. Returns them in order of trial, then task. */
-  private List<TimedTrial> runAll(ParallelTrials parallel, int total, TrainingListener listener) {
+  private List<TimedTrial> runAll(TrainingListener listener) {
     int tasks = experiment.tasks().size();
+    TrialBatch batch = TrialBatch.of(STREAM, options.trials(), tasks);
     AtomicInteger next = new AtomicInteger();
-    return parallel.run(total, (network, trial) -> {
-      TimedTrial result = runOne(network, trial, trial % tasks);
-      progress.advanced("trials", done.incrementAndGet(), total);
+    return network.run(batch, (trial, inputs, simulation) -> {
+      TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);
+      progress.advanced("trials", done.incrementAndGet(), batch.trials().size());
       return result;
     }, trial -> {
       int number = next.getAndIncrement();
@@ -242,9 +233,9 @@ public final class TestRunner {
     });
   }
 
-  private TimedTrial runOne(LocalNetworkPart network, int trial, int task) {
+  private TimedTrial runOne(int trial, int task, RandomTrialInputs inputs, Function<TrialObserver, int[]> simulation) {
     long start = System.nanoTime();
-    RandomTrialInputs inputs = inputs(trial).keepingSpikes();
+
     TrialRecorder recorder = recorder(chosen, correlations.get(task));
     List<TrialObserver> observers = new ArrayList<>(List.of(recorder, spikeTotals.get(task).trial(inputs), overview.trial(task)));
     SpikeLog log = spikes;
@@ -255,7 +246,7 @@ public final class TestRunner {
     if (currents != null) {
       observers.add(currents);
     }
-    int[] counts = network.run(TrialKind.TEST, inputs, together(observers));
+    int[] counts = simulation.apply(together(observers));
     if (currents != null) {
       currents.complete(inputs);
     }

@@ -1,43 +1,207 @@
 package io.entrain.training;
 
 import io.entrain.checkpoint.CheckpointContent;
+import io.entrain.checkpoint.CheckpointId;
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.checkpoint.WeightsId;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.RandomTrialInputs;
+import io.entrain.experiment.SynapseCut;
+import io.entrain.experiment.TargetRates;
+import io.entrain.learning.LearnedRows;
+import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.SpikeTotals;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
+import io.entrain.simulation.TrialKind;
+import io.entrain.simulation.TrialObserver;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates networks for trials without learning, and gives them the weights of a checkpoint. */
+/**
+ * A network with the weights of a checkpoint, for trials without learning. This process simulates them side by side, or else shards
+ * simulate them one after the other; observers see the same. With shards, this process holds only the plastic synapses and the targets.
+ */
 public final class TestedNetwork {
-  private TestedNetwork() {}
+  /** With shards, the static synapses and the stimulus are read for about this number of neurons at a time. */
+  private static final int SLICE_NEURONS = 4096;
+  /** But in no more slices than this, because each reads the whole file. */
+  private static final int MAX_SLICES = 32;
+
+  private final LocalExperiment source;
+  private final Experiment experiment;
+  private final LocalNetworkPart network;
+  private final WeightsId weightsId;
+  private final int threads;
+  private final @Nullable SynapseCut cut;
+  private @Nullable ParallelTrials copies;
+
+  private TestedNetwork(
+      LocalExperiment source, Experiment experiment, LocalNetworkPart network, WeightsId weightsId, int threads, @Nullable SynapseCut cut) {
+    this.source = source;
+    this.experiment = experiment;
+    this.network = network;
+    this.weightsId = weightsId;
+    this.threads = threads;
+    this.cut = cut;
+  }
+
+  /** Observes and evaluates a trial. */
+  @FunctionalInterface
+  public interface Trial<T> {
+    /**
+     * Evaluates the trial with this index in its batch.
+     *
+     * @param simulation simulates the trial for an observer, and returns the number of spikes of each neuron; to be called once
+     */
+    T run(int index, RandomTrialInputs inputs, Function<TrialObserver, int[]> simulation);
+  }
+
+  /**
+   * Reads the network of a data directory.
+   *
+   * @param wanted the checkpoint; null: the newest, or the initial weights if there is none
+   * @param threads the number of trials that this process may simulate at the same time
+   * @param warnings receives warnings for the user
+   */
+  public static TestedNetwork open(LocalExperiment source, @Nullable RestorePoint wanted, int threads, Consumer<String> warnings) {
+    Experiment experiment =
+        source.shards() == null ? Experiment.read(source.directory()) : Experiment.readForEvaluation(source.directory());
+    LocalNetworkPart network = create(hardware(source), experiment.model());
+    Supplier<ExperimentDigest> digest =
+        () -> slices(source, experiment).map(Experiment::digest).reduce(ExperimentDigest.NONE, ExperimentDigest::plus);
+    WeightsId weightsId = load(source.directory().path(), experiment.config(), digest, wanted, network, warnings);
+    return new TestedNetwork(source, experiment, network, weightsId, threads, null);
+  }
+
+  private static Backend hardware(LocalExperiment source) {
+    return source.shards() == null ? source.backend() : Backend.processors();
+  }
+
+  /** Complete experiments for ranges of neurons that are together the whole network. Only one of them is in memory at a time. */
+  private static Stream<Experiment> slices(LocalExperiment source, Experiment experiment) {
+    NeuronRange all = new NeuronRange(0, experiment.model().neurons());
+    return source.shards() == null
+        ? Stream.of(experiment)
+        : all.split(Math.min(MAX_SLICES, Math.ceilDiv(all.size(), SLICE_NEURONS))).stream()
+            .map(range -> Experiment.read(source.directory(), range));
+  }
 
   /** Creates a network with its initial weights, for one thread. */
   public static LocalNetworkPart create(Backend backend, NetworkModel model) {
     return LocalNetworkPart.withoutLearning(backend, model, List.of(new NeuronRange(0, model.neurons())), null);
   }
 
-  /**
-   * Loads the weights of a checkpoint.
-   *
-   * @param wanted the checkpoint; null: the newest, or the initial weights if there is none
-   * @param warnings receives warnings for the user
-   */
+  /** Loads the weights of a checkpoint into a network that {@link #create} has returned. The arguments are as for {@link #open}. */
   public static WeightsId load(
       Path directory, Experiment experiment, @Nullable RestorePoint wanted, LocalNetworkPart network, Consumer<String> warnings) {
-    CheckpointStore store = new CheckpointStore(directory, experiment.config().digest());
+    return load(directory, experiment.config(), experiment::digest, wanted, network, warnings);
+  }
+
+  private static WeightsId load(
+      Path directory, ExperimentConfig config, Supplier<ExperimentDigest> digest, @Nullable RestorePoint wanted, LocalNetworkPart network,
+      Consumer<String> warnings) {
+    CheckpointStore store = new CheckpointStore(directory, config.digest());
     if (wanted == null && store.highestLoop().isEmpty()) {
       warnings.accept("there is no checkpoint: testing the untrained network");
       return WeightsId.UNTRAINED;
     }
-    store.setExperiment(experiment.digest());
+    store.setExperiment(digest.get());
     RestorePoint point = wanted == null ? new RestorePoint.Latest() : wanted;
     return WeightsId.of(store.load(point, CheckpointContent.WEIGHTS, network.learned(), warnings));
+  }
+
+  /** The experiment. It may lack the static synapses and the stimulus. */
+  public Experiment experiment() {
+    return experiment;
+  }
+
+  public WeightsId weightsId() {
+    return weightsId;
+  }
+
+  public LearnedRows weights() {
+    return network.learned().weights();
+  }
+
+  /** The target rates of some neurons. */
+  TargetRates targetRates(int[] neurons) {
+    return TargetRates.of(source.directory().path(), experiment, slices(source, experiment), neurons);
+  }
+
+  /** The number of synapses that a cut would remove. */
+  public int count(SynapseCut synapses) {
+    return slices(source, experiment).mapToInt(slice -> synapses.count(slice.model())).sum();
+  }
+
+  /** The same network without some synapses. */
+  public TestedNetwork without(SynapseCut synapses) {
+    LocalNetworkPart changed = create(hardware(source), synapses.applyTo(experiment.model()));
+    synapses.copyWeights(experiment.model().plasticSynapses(), weights(), changed.learned().weights());
+    return new TestedNetwork(source, experiment, changed, weightsId, threads, synapses);
+  }
+
+  /** Excitation and inhibition in each task, from the spikes in its trials. */
+  public List<InputBalance> balances(List<SpikeTotals> tasks) {
+    int neurons = experiment.model().neurons();
+    List<InputBalance> balances = tasks.stream().map(_ -> new InputBalance(new double[neurons], new double[neurons])).toList();
+    slices(source, experiment).map(slice -> cut == null ? slice.model() : cut.applyTo(slice.model())).forEach(model -> {
+      for (int task = 0; task < tasks.size(); task++) {
+        balances.get(task).copy(InputBalance.of(model, weights(), tasks.get(task).ratesPerMs()), model.plasticSynapses().rows());
+      }
+    });
+    return balances;
+  }
+
+  /**
+   * Runs trials, and returns their results in order.
+   *
+   * @param completed receives the results in order, as soon as they are known; on any thread, but one at a time
+   */
+  public <T> List<T> run(TrialBatch batch, Trial<T> trial, Consumer<T> completed) {
+    RemoteTrials shards = source.shards();
+    if (shards != null) {
+      return runOn(shards, batch, trial, completed);
+    }
+    if (batch.trials().stream().anyMatch(each -> experiment.tasks().get(each.task()).stimulation().isPresent())) {
+      experiment.requireSimulated(source.backend());
+    }
+    int parallel = Math.clamp(source.backend().partitions(threads), 1, batch.trials().size());
+    if (copies == null || copies.size() < parallel) {
+      copies = new ParallelTrials(network, parallel);
+    }
+    return copies.run(batch.trials().size(), (copy, index) -> {
+      RandomTrialInputs inputs = batch.inputs(experiment, index);
+      return trial.run(index, inputs, observer -> copy.run(TrialKind.TEST, inputs, observer));
+    }, completed);
+  }
+
+  private <T> List<T> runOn(RemoteTrials shards, TrialBatch batch, Trial<T> trial, Consumer<T> completed) {
+    Path directory = source.directory().path().toAbsolutePath();
+    CheckpointId checkpoint = weightsId.loop() == 0
+        ? null
+        : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId.loop()), _ -> {})
+            .getFirst();
+    TrialFolder folder = TrialFolder.create(directory, new TrialFolder.Order(batch, cut == null ? "" : cut.text()));
+    List<T> results = new ArrayList<>();
+    shards.simulate(new RemoteTrials.Request(directory.toString(), folder.name(), checkpoint, batch.trials().size()), recorded -> {
+      int index = results.size();
+      List<RecordedTrial.Part> parts = recorded.stream().flatMap(shard -> folder.takeParts(index, shard).stream()).toList();
+      results.add(trial.run(index, batch.inputs(experiment, index), new RecordedTrial(experiment.config(), parts)::replay));
+      completed.accept(results.getLast());
+    });
+    folder.remove();
+    return results;
   }
 }

@@ -1,10 +1,8 @@
-package io.entrain.perturbation;
+package io.entrain.experiment;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
-import io.entrain.experiment.ConnectionRule;
-import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.SafeText;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -19,7 +17,7 @@ import java.util.stream.Stream;
  * The neurons of a network, for conditions. Columns are those of {@code neurons.csv} and, unless it has them itself, {@value #NUMBER} (from
  * 1) and {@value #EXCITATORY}. Feed-forward neurons, which follow the others, can be chosen only by the column {@value #FEED_FORWARD}.
  */
-final class ChoosableNeurons {
+public final class ChoosableNeurons {
   private static final String NUMBER = "neuron";
   private static final String EXCITATORY = "excitatory";
   private static final String FEED_FORWARD = "feedforward";
@@ -32,7 +30,7 @@ final class ChoosableNeurons {
   private final PopulationConfig population;
 
   /** @param attributes what is known of the neurons, without the feed-forward ones */
-  ChoosableNeurons(AttributeTable attributes, PopulationConfig population) {
+  public ChoosableNeurons(AttributeTable attributes, PopulationConfig population) {
     this.population = population;
     int neurons = population.neurons();
     AttributeTable known = attributes;
@@ -59,7 +57,7 @@ final class ChoosableNeurons {
    * @param option where the condition comes from, for messages
    * @throws ConfigException if it is not a condition on the columns, or holds for no neuron
    */
-  BitSet matching(String option, String condition) {
+  public BitSet matching(String option, String condition) {
     BitSet chosen = new BitSet();
     if (condition.strip().endsWith("%")) {
       boolean[] share = NeuronAttributes.share(option, condition, population.neurons());

@@ -1,4 +1,4 @@
-package io.entrain.perturbation;
+package io.entrain.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

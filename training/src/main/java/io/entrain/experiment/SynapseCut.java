@@ -1,0 +1,90 @@
+package io.entrain.experiment;
+
+import io.entrain.config.ConfigException;
+import io.entrain.learning.LearnedRows;
+import io.entrain.linalg.RealArray;
+import io.entrain.network.SynapseTable;
+import io.entrain.simulation.NetworkModel;
+import java.util.Arrays;
+import java.util.function.IntConsumer;
+
+/** Synapses of a network that have no effect: their weights are 0. A model may be that of a whole network, or of a range of its neurons. */
+public final class SynapseCut {
+  private final String text;
+  private final ChoosableNeurons.SynapseCondition condition;
+
+  /**
+   * Finds the synapses for which a condition on their two neurons holds.
+   *
+   * @throws ConfigException if it is not a condition on what is known of the neurons
+   */
+  public SynapseCut(String text, ChoosableNeurons neurons) {
+    this.text = text;
+    condition = neurons.synapses("--cut", text);
+  }
+
+  /** The condition as the user wrote it. */
+  public String text() {
+    return text;
+  }
+
+  /** The fraction of the targets to which a neuron may have no synapse. */
+  public double fraction(int source, int[] targets) {
+    return Arrays.stream(targets).filter(target -> condition.holds(source, target)).count() / (double) targets.length;
+  }
+
+  /** The number of static and plastic synapses of a model that are cut. */
+  public int count(NetworkModel model) {
+    SynapseTable fixed = model.staticSynapses();
+    int cut = fixed == null ? 0 : forEachStatic(fixed, _ -> {});
+    SynapseTable plastic = model.plasticSynapses();
+    for (int to = plastic.rows().from(); to < plastic.rows().to(); to++) {
+      for (int synapse = plastic.begin(to); synapse < plastic.end(to); synapse++) {
+        cut += condition.holds(plastic.partners()[synapse], to) ? 1 : 0;
+      }
+    }
+    return cut;
+  }
+
+  /** Visits the static synapses that are cut, and returns their number. Their rows belong to presynaptic neurons. */
+  private int forEachStatic(SynapseTable table, IntConsumer action) {
+    int cut = 0;
+    for (int from = table.rows().from(); from < table.rows().to(); from++) {
+      for (int synapse = table.begin(from); synapse < table.end(from); synapse++) {
+        if (condition.holds(from, table.partners()[synapse])) {
+          action.accept(synapse);
+          cut++;
+        }
+      }
+    }
+    return cut;
+  }
+
+  /** The model without the static synapses that are cut. */
+  public NetworkModel applyTo(NetworkModel model) {
+    SynapseTable uncut = model.staticSynapses();
+    if (uncut == null) {
+      return model;
+    }
+    RealArray weights = RealArray.allocate(uncut.weights().precision(), uncut.weights().length());
+    weights.copyFrom(uncut.weights(), 0);
+    forEachStatic(uncut, synapse -> weights.set(synapse, 0));
+    SynapseTable fixed = new SynapseTable(uncut.rows(), uncut.offsets(), uncut.partners(), weights);
+    return new NetworkModel(
+        model.time(), model.constants(), model.numerics(), model.learning(), fixed, model.plasticSynapses(), model.population());
+  }
+
+  /** Copies the weights of these plastic synapses, with 0 for those that are cut. Source and target may be the same. */
+  public void copyWeights(SynapseTable plastic, LearnedRows source, LearnedRows target) {
+    for (int to = plastic.rows().from(); to < plastic.rows().to(); to++) {
+      RealArray row = RealArray.allocate(source.precision(), source.length(to));
+      source.copy(to, row, 0);
+      for (int i = 0; i < row.length(); i++) {
+        if (condition.holds(plastic.partners()[plastic.begin(to) + i], to)) {
+          row.set(i, 0);
+        }
+      }
+      target.set(to, row, 0, row.length());
+    }
+  }
+}
