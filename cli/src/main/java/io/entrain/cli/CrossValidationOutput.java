@@ -16,7 +16,7 @@ import java.util.Locale;
 
 /** Prints the scores of a cross-validation, and the effects of perturbations in its fits. */
 final class CrossValidationOutput extends JobConsole {
-  private CrossValidationOutput(Screen screen) {
+  CrossValidationOutput(Screen screen) {
     super(screen);
   }
 
@@ -26,9 +26,8 @@ final class CrossValidationOutput extends JobConsole {
       console.handleSignals(true);
       CrossValidationJob.Result result = CrossValidationJob.run(request, contexts.of(console));
       screen.result(result);
-      if (result.complete()) {
-        console.print(result, request.directory());
-      } else if (!screen.isInBackground()) {
+      console.print(result, request.directory());
+      if (!result.complete()) {
         screen.line("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
       }
       return result.complete();
@@ -38,13 +37,16 @@ final class CrossValidationOutput extends JobConsole {
   /** Applies perturbations to all fits of a cross-validation, and prints their effects. */
   static void perturb(PerturbJob.Request request, Screen screen, Contexts contexts) {
     try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
-      PerturbFoldsJob.Result result = PerturbFoldsJob.run(request, contexts.of(console));
-      screen.result(result);
-      result.effects().forEach(console::print);
-      screen.line("");
-      console.endStep();
-      result.files().forEach(file -> screen.line("Table   " + file));
+      console.print(PerturbFoldsJob.run(request, contexts.of(console)));
     }
+  }
+
+  void print(PerturbFoldsJob.Result result) {
+    screen.result(result);
+    result.effects().forEach(this::print);
+    screen.line("");
+    endStep();
+    result.files().forEach(file -> screen.line("Table   " + file));
   }
 
   @Override
@@ -57,7 +59,11 @@ final class CrossValidationOutput extends JobConsole {
     }
   }
 
-  private void print(CrossValidationJob.Result result, Path directory) {
+  /** Prints the scores, if all fits are complete. */
+  void print(CrossValidationJob.Result result, Path directory) {
+    if (!result.complete()) {
+      return;
+    }
     screen.line("");
     screen.line("Noise-corrected R\u00b2 in the held-out trials");
     TextTable table = new TextTable("FOLD", "SEED", "TRIALS", "NETWORK", "PSTH BASELINE", "CONNECTIVITY CHECK");

@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.client.ControlException;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
@@ -14,7 +15,6 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
@@ -41,7 +41,7 @@ final class ErrorReport {
       e.printStackTrace(err);
     }
     if (isCausedBy(OutOfMemoryError.class, e)) {
-      return report(err, memoryMessage(), ExitCode.FAILED);
+      return report(err, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), ""), ExitCode.FAILED);
     }
     int badInput = isCausedBy(StorageException.class, e) ? ExitCode.FAILED : ExitCode.BAD_INPUT;
     Throwable reason = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
@@ -83,13 +83,6 @@ final class ErrorReport {
       }
     }
     return false;
-  }
-
-  private static String memoryMessage() {
-    return String.format(
-        Locale.ROOT,
-        "out of memory: the heap is limited to %d MiB; set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx32g",
-        Runtime.getRuntime().maxMemory() >> 20);
   }
 
   private static int report(PrintWriter err, String message, int code) {

@@ -72,8 +72,7 @@ final class FitOutput extends TrainOutput {
   static boolean run(FitJob.Request request, Screen screen, String command, Format format, Contexts contexts) {
     try (FitOutput console = new FitOutput(screen, command, request.directory(), format)) {
       FitJob.Result result = FitJob.run(request, contexts.of(console));
-      console.print(result);
-      result.evaluation().ifPresent(evaluation -> console.printNextStep(evaluation, result.warnings()));
+      console.printAll(result);
       return result.evaluation().isPresent();
     }
   }
@@ -148,6 +147,12 @@ final class FitOutput extends TrainOutput {
       case COUPLINGS -> screen.detail("note: " + Screen.withFlags(warning.message()));
       default -> super.show(warning);
     }
+  }
+
+  /** Prints the result, and what to do next. */
+  void printAll(FitJob.Result result) {
+    print(result);
+    result.evaluation().ifPresent(evaluation -> printNextStep(evaluation, result.warnings()));
   }
 
   void print(FitJob.Result result) {

@@ -1,10 +1,12 @@
 package io.entrain.cli;
 
+import io.entrain.cluster.run.Job;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.InitJob;
 import io.entrain.provenance.InitSources;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,6 +36,9 @@ final class InitCommand extends BaseCommand {
   private SourceOptions sources;
   @Mixin
   private SharedOptions.Output output;
+
+  @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
+  private SubmitOptions submission = new SubmitOptions();
 
   @Parameters(
       paramLabel = "DIR",
@@ -65,6 +70,9 @@ final class InitCommand extends BaseCommand {
         sources.fold, sources.trainOnly, sources.heldOut, sources.sigma, sources.keepExternalInput, sources.tasks, sources.stimulusLimit,
         sources.wiring, sources.staticWiring, sources.excitatory, sources.connect, sources.itasks);
     InitJob.Request request = new InitJob.Request(directory, given, settings.given(), Inputs.parse(inputs), bin);
+    if (submission.given(spec())) {
+      return submission.submit(this, directory, new Job.Init(given.toLines(), settings.given().lines(), inputs, bin), output.json());
+    }
     try (JobConsole console = new JobConsole(screen(output.json()))) {
       console.printResult(InitJob.run(request, console.context(threads.given())));
     }

@@ -249,7 +249,7 @@ final class NodeCommand extends BaseCommand {
         screen.notice("stopped before the node was started; nothing to save");
         return ExitCode.OK;
       }
-      EntrainNode node = EntrainNode.start(given, Release.version(), ApiServerFactory::open, new SubmittedJobs(), screen::notice);
+      EntrainNode node = EntrainNode.start(given, Release.version(), ApiServerFactory::open, screen::notice);
       TerminationSignals.EndSignal.whenReceived(node::leave);
       node.haltAfterLongSuspension(() -> {
         Logging.end();

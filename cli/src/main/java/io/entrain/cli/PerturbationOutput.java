@@ -67,15 +67,7 @@ final class PerturbationOutput extends JobConsole {
       String options = Change.KINDS.stream().map(kind -> "--" + kind).collect(Collectors.joining(", "));
       throw new ConfigException(options + ", --perturbations: only one can be given; the file can contain several");
     }
-    return change(changes);
-  }
-
-  /** The change that an option with its value describes; null if there is none. */
-  static @Nullable Change change(Map<String, String> changes) {
-    if (!Change.KINDS.containsAll(changes.keySet())) {
-      throw new ConfigException("change = " + SafeText.printable(changes.toString()) + ": must be one of " + Change.KINDS);
-    }
-    return changes.entrySet().stream().map(change -> Change.parse(change.getKey(), change.getValue())).findFirst().orElse(null);
+    return Change.ofOption(changes);
   }
 
   @Override

@@ -83,7 +83,7 @@ final class Screen {
     return screen;
   }
 
-  /** Whether the job shares its process with a node, to which the signals belong. */
+  /** Whether a node has started the job, and stops and continues it. */
   boolean isInBackground() {
     return background;
   }

@@ -16,12 +16,13 @@ final class SubmitOptions extends ClusterConnection {
   /** For the help. */
   static final String HEADING = "%nOn a cluster:%n";
 
-  private static final List<String> ONLY_WITH_SUBMIT = List.of("--wait", "--as", "--priority", "--key", "--address", "--token", "--ca");
+  private static final List<String> ONLY_WITH_SUBMIT =
+      List.of("--wait", "--as", "--nodes", "--priority", "--key", "--address", "--token", "--ca");
   private static final List<String> ONLY_WITHOUT_SUBMIT = List.of("--threads", "--gpu", "--progress");
 
   @Option(
       names = "--submit",
-      description = "Let a node do this. Files that only this machine has are sent; 'entrain fetch' brings the results back.")
+      description = "Let a cluster do this. Files that only this machine has are sent; 'entrain fetch' brings the results back.")
   private boolean submit;
 
   @Option(names = "--wait", description = "Show the output until the run ends. Ctrl-C ends this command, but not the run.")
@@ -29,6 +30,13 @@ final class SubmitOptions extends ClusterConnection {
 
   @Option(names = "--as", paramLabel = "NAME", description = "Name of DIR on the cluster (default: its own name).")
   private @Nullable String as;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      converter = OptionConverters.Positive.class,
+      description = "Use exactly N nodes (default: those that the network needs, and free ones that make the job faster).")
+  private int nodes;
 
   @Option(names = "--priority", paramLabel = "N", description = "Runs with a higher priority go first (default: 0).")
   private int priority;
@@ -50,12 +58,17 @@ final class SubmitOptions extends ClusterConnection {
     return submit;
   }
 
+  /** Whether the user wants to submit the job, whatever the other options are. */
+  boolean given() {
+    return submit;
+  }
+
   /** Submits a job, and returns the exit code. {@code json}: whether the user wants JSON. */
   int submit(BaseCommand command, Path directory, Job job, boolean json) {
     ControlClient client = connect(command.spec());
     JsonNode run;
     try (TransferProgress progress = new TransferProgress(command.screen(json))) {
-      run = new JobSubmitter(client, progress).submit(directory.toString(), job, new JobSubmitter.Options(as, priority, key));
+      run = new JobSubmitter(client, progress).submit(directory.toString(), job, new JobSubmitter.Options(as, priority, key, nodes));
     }
     RunOutput output = new RunOutput(command.out(), command.err(), json);
     output.printSubmitted(run, wait);

@@ -1,10 +1,13 @@
 package io.entrain.cli;
 
+import io.entrain.cluster.run.Job;
 import io.entrain.job.SweepJob;
 import io.entrain.plot.Format;
+import io.entrain.sweep.SweptParameter;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,7 +29,13 @@ import picocli.CommandLine.Parameters;
       "  entrain sweep my-data --set 'K = 50, 100' --set 'stim_off = 1 s, 2 s'       all four combinations",
       "Commas separate values, unless they are in quotes, brackets or braces: --set 'tau_Ij = [10, 20], [10, 50]' gives two lists."
     })
-final class SweepCommand extends ClientCommand {
+final class SweepCommand extends BaseCommand {
+  @Mixin
+  private SharedOptions.Output output;
+
+  @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
+  private SubmitOptions cluster = new SubmitOptions();
+
   @Mixin
   private SharedOptions.Figures figures;
 
@@ -71,23 +80,24 @@ final class SweepCommand extends ClientCommand {
   private @Nullable Integer threads;
 
   @Option(
-      names = "--submit",
-      description = "Initialise the networks, and let a cluster train them. Then run the command without this option to compare them.")
-  private boolean submit;
-
-  @Option(
       names = "--root",
       paramLabel = "PATH",
       defaultValue = "",
-      description = "With --submit: root directory of the nodes, which must contain DIR (default: the working directory).")
+      description = "With --submit: if this is the root directory of the nodes, the networks are initialised here, and each becomes a "
+          + "run of its own; run the command without --submit to compare them. Otherwise, the whole sweep is one run (default: the working "
+          + "directory).")
   private Path root;
 
   @Override
   public Integer call() {
     Format format = Format.parse(figures.name());
-    Screen screen = screen(json());
-    SweepJob.Request request = new SweepJob.Request(directory, SweepOutput.parameters(values, seeds), loops, trials, null, submit);
-    SweepSubmission submission = submit ? new SweepSubmission(connect(), root, screen) : null;
+    Screen screen = screen(output.json());
+    boolean submit = cluster.given();
+    SweepJob.Request request = new SweepJob.Request(directory, SweptParameter.ofOptions(values, seeds), loops, trials, null, submit);
+    if (submit && root.toString().isEmpty() && !SweepSubmission.isRootOfNodes(root)) {
+      return cluster.submit(this, directory, new Job.Sweep(values, seeds, loops, trials, figures.name()), output.json());
+    }
+    SweepSubmission submission = submit ? new SweepSubmission(cluster.connect(spec()), root, screen) : null;
     try (SweepOutput console = new SweepOutput(screen, submit)) {
       SweepJob.Result result = SweepJob.run(request, console.context(threads));
       return submission == null ? console.print(result, format) : submission.submit(result.networks(), loops);

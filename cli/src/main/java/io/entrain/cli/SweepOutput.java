@@ -1,6 +1,5 @@
 package io.entrain.cli;
 
-import io.entrain.config.ConfigException;
 import io.entrain.job.JobEvent;
 import io.entrain.job.SweepJob;
 import io.entrain.plot.Format;
@@ -9,15 +8,11 @@ import io.entrain.sweep.Combination;
 import io.entrain.sweep.KindSummary;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.NetworkResult.State;
-import io.entrain.sweep.Setting;
-import io.entrain.sweep.SweptParameter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Prints the course and the results of a sweep. */
 final class SweepOutput extends JobConsole {
@@ -37,23 +32,6 @@ final class SweepOutput extends JobConsole {
   SweepOutput(Screen screen, boolean initialiseOnly) {
     super(screen);
     this.initialiseOnly = initialiseOnly;
-  }
-
-  /**
-   * The parameters that the options of the command sweep.
-   *
-   * @param values for each parameter, its name and its values
-   * @param seeds number of seeds; null: not given
-   */
-  static List<SweptParameter> parameters(List<String> values, @Nullable Integer seeds) {
-    List<SweptParameter> swept = new ArrayList<>(values.stream().map(text -> SweptParameter.parse(text, SET)).toList());
-    if (seeds != null) {
-      if (swept.stream().anyMatch(parameter -> parameter.key().equals(Setting.SEED))) {
-        throw new ConfigException("--seeds %d: cannot be combined with %s %s".formatted(seeds, SET, Setting.SEED));
-      }
-      swept.add(SweptParameter.seeds(seeds));
-    }
-    return swept;
   }
 
   /** The result of one network as JSON, with the swept parameters and the seed as written. */
@@ -109,7 +87,7 @@ final class SweepOutput extends JobConsole {
     printFiles(sweep.files());
     printFiles(SweepFigure.write(KindSummary.of(results), sweep.folder(), format));
     boolean stopped = results.stream().anyMatch(result -> result.state() == State.STOPPED);
-    if (stopped) {
+    if (stopped && !screen.isInBackground()) {
       screen.line("stopped; to continue, run the same command again");
     }
     boolean failed = results.stream().anyMatch(result -> result.state() == State.FAILED);

@@ -38,7 +38,13 @@ record SweepSubmission(ControlClient client, Path root, Screen screen) {
     return networks.size() == all.size() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** Nodes keep the folder {@code .entrain} in their root directory. Elsewhere, they would not find the networks. */
+  /** Nodes keep the folder {@code .entrain} in their root directory. A home directory has one, too, but with a token. */
+  static boolean isRootOfNodes(Path root) {
+    Path folder = root.toAbsolutePath().resolve(".entrain");
+    return Files.isDirectory(folder) && (Files.exists(folder.resolve("logs")) || !Files.exists(folder.resolve("token")));
+  }
+
+  /** Elsewhere, the nodes would not find the networks. */
   static void requireRootOfNodes(Path root) {
     Path directory = root.toAbsolutePath().normalize();
     if (!Files.isDirectory(directory.resolve(".entrain"))) {

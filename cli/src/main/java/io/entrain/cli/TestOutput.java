@@ -23,12 +23,16 @@ final class TestOutput extends JobConsole {
   /** Runs and prints a test. {@code format}: of the figures; null: none are drawn. */
   static void run(TestJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
     try (TestOutput console = new TestOutput(screen)) {
-      TestJob.Result result = TestJob.run(request, contexts.of(console));
-      console.print(result);
-      console.printFiles(result.files());
-      if (format != null) {
-        console.draw(result.results(), request.directory(), format);
-      }
+      console.printAll(TestJob.run(request, contexts.of(console)), request.directory(), format);
+    }
+  }
+
+  /** Prints the results and their files, and draws them unless {@code format} is null. */
+  void printAll(TestJob.Result result, Path directory, @Nullable Format format) {
+    print(result);
+    printFiles(result.files());
+    if (format != null) {
+      draw(result.results(), directory, format);
     }
   }
 

@@ -9,7 +9,7 @@ import io.entrain.cluster.run.SubmitKey;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Submits a fit, a test or a perturbation to a cluster, and first sends the files that only this machine has. */
+/** Submits a job to a cluster, and first sends the files that only this machine has. */
 public final class JobSubmitter {
   private final ControlClient client;
   private final DirectorySender sender;
@@ -20,9 +20,10 @@ public final class JobSubmitter {
    * @param as name of the data directory on the cluster; null: its own name
    * @param priority runs with a higher priority go first
    * @param key submissions with the same key start only one run; null: a new key
+   * @param nodes fixed number of nodes; 0: none
    */
-  public record Options(@Nullable String as, int priority, @Nullable String key) {
-    public static final Options DEFAULT = new Options(null, 0, null);
+  public record Options(@Nullable String as, int priority, @Nullable String key, int nodes) {
+    public static final Options DEFAULT = new Options(null, 0, null, 0);
   }
 
   public JobSubmitter(ControlClient client, TransferListener listener) {
@@ -42,8 +43,9 @@ public final class JobSubmitter {
     String key = given == null ? UUID.randomUUID().toString() : new SubmitKey(given).value();
     String name = job instanceof Job.OfRecording fit
         ? sender.provideForFit(directory, options.as(), fit.recording())
-        : sender.provide(directory, options.as(), false);
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", name).put("priority", options.priority());
+        : sender.provide(directory, options.as(), job instanceof Job.Init || job instanceof Job.Sweep);
+    ObjectNode body =
+        JsonNodeFactory.instance.objectNode().put("directory", name).put("priority", options.priority()).put("nodes", options.nodes());
     body.set("settings", RunOptions.of(job.withFiles(file -> sender.provideFile(file, name))).toJson());
     return client.post("/api/v1/runs", key, body);
   }

@@ -145,7 +145,7 @@ class EarlierReleaseIT {
     Map<String, Object> settings =
         Map.of("root", root.toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
     return EntrainNode.start(
-        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, new SubmittedJobs(), _ -> {});
+        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
   }
 
   private static JsonNode runs(String address, Path token) throws IOException {

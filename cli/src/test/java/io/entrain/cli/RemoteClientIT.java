@@ -48,7 +48,7 @@ class RemoteClientIT {
     Map<String, Object> settings =
         Map.of("root", root, "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
     node = EntrainNode.start(
-        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, new SubmittedJobs(), _ -> {});
+        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
     address = node.started().get(5, TimeUnit.MINUTES).membership().api();
   }
 

@@ -8,8 +8,8 @@ import io.entrain.LearningCurve;
 import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.training.ActorTrainer;
-import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.LoadedConfig;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.FitJob;
 import io.entrain.job.JobContext;
@@ -123,7 +123,7 @@ class FitOnGpuIT {
     assertThat(PerturbJob.run(silence, context).effects()).hasSize(1);
     assertThat(gpus.used()).isEmpty();
 
-    ExperimentConfig config = ConfigLoader.load(network).experiment();
+    LoadedConfig config = ConfigLoader.load(network);
     assertThat(Footprint.of(config, network).gpusPossible()).isFalse();
     assertThat(Footprint.of(config, folder).gpusPossible()).isTrue();
   }

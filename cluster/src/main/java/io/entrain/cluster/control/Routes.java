@@ -36,6 +36,7 @@ final class Routes {
     routes.add(Route.get(RUNS + "/{id}/events", runs::events, "after", "limit", "wait"));
     routes.add(Route.get(RUNS + "/{id}/stream", streams::ofRun, "after"));
     routes.add(Route.get(RUNS + "/{id}/results", page::results));
+    routes.add(Route.get(RUNS + "/{id}/outcome", transfers::outcome));
     routes.add(Route.get(RUNS + "/{id}/files", transfers::list));
     routes.add(Route.get(RUNS + "/{id}/file", transfers::read, "name", "size", "modified", "offset"));
     routes.add(Route.get(BASE + "/directory", transfers::directory, "name"));

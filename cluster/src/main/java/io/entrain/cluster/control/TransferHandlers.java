@@ -3,6 +3,7 @@ package io.entrain.cluster.control;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
+import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.PathRefusedException;
@@ -14,6 +15,11 @@ import io.entrain.cluster.transfer.Upload;
 import io.entrain.cluster.transfer.Uploads;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +31,7 @@ import java.util.function.Supplier;
 /** Handles requests of clients that cannot see the root, and send or fetch files. Every node reads and writes these itself. */
 final class TransferHandlers {
   private final SchedulerClient scheduler;
+  private final ConfinedRoots roots;
   private final Uploads uploads;
   private final RootFiles root;
   private final Executor files;
@@ -32,6 +39,7 @@ final class TransferHandlers {
   /** {@code files}: runs work that waits for files. */
   TransferHandlers(SchedulerClient scheduler, ConfinedRoots roots, Executor files) {
     this.scheduler = scheduler;
+    this.roots = roots;
     uploads = new Uploads(roots);
     root = new RootFiles(roots);
     this.files = files;
@@ -54,6 +62,19 @@ final class TransferHandlers {
     return withFiles(() -> {
       uploads.receive(request.path("id"), part, request.body());
       return ApiJson.response(200, Map.of("part", part));
+    });
+  }
+
+  CompletionStage<HttpResponse> outcome(ApiRequest request) {
+    return inDirectoryOfRun(request, directory -> {
+      Path file = JobResult.file(roots.resolve(directory), request.path("id"));
+      try {
+        return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, Files.readAllBytes(file));
+      } catch (NoSuchFileException _) {
+        throw Problem.of(409, "run " + request.path("id") + " is not a job that has completed");
+      } catch (IOException e) {
+        throw IoFailures.reading(file, e);
+      }
     });
   }
 

@@ -7,11 +7,9 @@ import io.entrain.cluster.transfer.RootFiles;
 import io.entrain.cluster.transfer.SentParameters;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.SafeText;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -30,7 +28,7 @@ public final class JobInputs {
   public static Job resolve(Job job, Path directory, ConfinedRoots roots) {
     RootFiles files = new RootFiles(roots);
     requireDataDirectory(job, directory, files);
-    SentParameters.check(directory, new GivenSettings("set", job instanceof Job.OfRecording fit ? fit.spec().set() : List.of()));
+    job.settings().forEach(settings -> SentParameters.check(directory, settings));
     if (job instanceof Job.Perturb perturb && perturb.perturbations() != null
         && !perturb.perturbations().toLowerCase(Locale.ROOT).endsWith(".csv")) {
       throw new ConfigException("perturbations = " + SafeText.quoted(perturb.perturbations()) + ": must end with .csv");
@@ -49,7 +47,7 @@ public final class JobInputs {
     if (Files.exists(directory.resolve(ConfigLoader.FILE_NAME)) || Files.exists(directory.resolve(RunRequest.JOB_FOLDER))) {
       return; // a fit in the queue may still have to write the parameters
     }
-    if (!(job instanceof Job.OfRecording)) {
+    if (!job.createsDirectory()) {
       throw new ConfigException(directory + ": the nodes have no such directory with an " + ConfigLoader.FILE_NAME);
     }
     if (!files.isEmptyOrSent(directory)) {

@@ -9,7 +9,6 @@ import akka.cluster.typed.Cluster;
 import akka.remote.RemoteTransportException;
 import com.typesafe.config.Config;
 import io.entrain.cluster.control.NodeLogs;
-import io.entrain.cluster.job.JobRunner;
 import io.entrain.cluster.job.NodeJobs;
 import io.entrain.cluster.link.LinkAcceptor;
 import io.entrain.cluster.link.LinkSecurity;
@@ -97,11 +96,6 @@ public final class EntrainNode {
       Optional<TlsMaterial> tls,
       String release) {}
 
-  /** Starts a node that trains, but cannot run jobs. */
-  public static EntrainNode start(Config given, String release, ServerOpener opener, Consumer<String> notices) {
-    return start(given, release, opener, JobRunner.NONE, notices);
-  }
-
   /**
    * Starts a node. It then joins its cluster in the background.
    *
@@ -110,7 +104,7 @@ public final class EntrainNode {
    * @param notices receives warnings for the user, each of one or more lines
    * @throws ConfigException if a setting is invalid or a port is not available
    */
-  public static EntrainNode start(Config given, String release, ServerOpener opener, JobRunner jobs, Consumer<String> notices) {
+  public static EntrainNode start(Config given, String release, ServerOpener opener, Consumer<String> notices) {
     Config config = NodeConfig.complete(given);
     NodeSettings settings = NodeSettings.of(config);
     Optional<TlsMaterial> tls = settings.access().tls().map(folder -> TlsMaterial.load(TlsFiles.in(folder)));
@@ -129,7 +123,7 @@ public final class EntrainNode {
             acceptor.address(),
             hardware,
             confined(roots, new DataDirectoryShards(acceptor, hardware, PluginLoader.ofSourcesIn(settings.simulation().plugins()))),
-            new NodeJobs(roots, jobs, forJobs(settings.simulation(), hardware)),
+            new NodeJobs(roots, settings.simulation().forJobs()),
             (system, scheduler) -> opener.open(new ServerContext(system, scheduler, settings, token, tls, release)),
             tls.isPresent(),
             started,
@@ -149,23 +143,13 @@ public final class EntrainNode {
     }
     String name = System.getProperty(Backend.PROPERTY, Backend.GPU);
     String setting = use.ids().isEmpty() ? "entrain.node.gpus = " + use.count() : "entrain.node.gpu-ids = " + use.ids();
-    Backend machine = Backend.named(name).orElseThrow(() -> new ConfigException(setting + ": there is no backend " + name));
-    Backend gpus = (use.ids().isEmpty() ? machine : machine.restrictedTo(use.ids())).using(use.count());
+    Backend gpus = simulation.forJobs().devices().orElseThrow(() -> new ConfigException(setting + ": there is no backend " + name));
     NodeHardware hardware = NodeHardware.gpus(gpus, use.required(), simulation.threads(), use.threadsEach());
     hardware.failure().ifPresent(reason -> {
       throw new ConfigException(setting + ": " + reason);
     });
     gpus.unavailable().ifPresent(reason -> notices.accept("this node simulates with its processors: " + reason));
     return hardware;
-  }
-
-  /** A job that may use all processors chooses its number of threads, because a small network is faster with few. */
-  private static JobRunner.Hardware forJobs(NodeSettings.Simulation simulation, NodeHardware hardware) {
-    NodeSettings.GpuUse gpus = simulation.gpus();
-    return new JobRunner.Hardware(
-        simulation.threads() < Runtime.getRuntime().availableProcessors() ? simulation.threads() : null,
-        gpus.count() == 0 ? null : Integer.valueOf(gpus.required() ? gpus.count() : 0),
-        hardware.devices().orElse(null));
   }
 
   private static ActorSystem<NodeGuardian.Command> system(NodeComponents components, Config config) {

@@ -1,6 +1,7 @@
 package io.entrain.cluster.node;
 
 import com.typesafe.config.Config;
+import io.entrain.cluster.job.JobHardware;
 import io.entrain.cluster.link.LinkSettings;
 import io.entrain.cluster.placement.PlacementSettings;
 import io.entrain.cluster.protocol.NodeFacts;
@@ -76,8 +77,15 @@ public record NodeSettings(
    * @param shards preferred number of shards
    * @param gpus GPUs that take the place of the threads
    * @param plugins folder with source files of plugins
+   * @param jobHeapBytes heap of the process of a job; 0: as much as the node has
    */
-  public record Simulation(int threads, int shards, GpuUse gpus, Optional<Path> plugins) {}
+  public record Simulation(int threads, int shards, GpuUse gpus, Optional<Path> plugins, long jobHeapBytes) {
+    /** A job that may use all processors chooses its number of threads, because a small network is faster with few. */
+    public JobHardware forJobs() {
+      return new JobHardware(
+          threads < Runtime.getRuntime().availableProcessors() ? threads : null, gpus.count(), gpus.ids(), gpus.required(), jobHeapBytes);
+    }
+  }
 
   /**
    * Whether the node simulates with GPUs.
@@ -161,8 +169,7 @@ public record NodeSettings(
     return new Simulation(
         threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
         atLeast(node, "shards", 1),
-        gpus(node),
-        path(node, "plugins"));
+        gpus(node), path(node, "plugins"), node.getBytes("job-heap"));
   }
 
   private static GpuUse gpus(Config node) {

@@ -1,13 +1,20 @@
 package io.entrain.cluster.placement;
 
 import io.entrain.cluster.protocol.Capacity;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.LoadedConfig;
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.files.DataFileException;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkSize;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 
@@ -15,28 +22,71 @@ import java.util.function.IntToLongFunction;
  * The memory that a network needs on the nodes.
  *
  * @param neuronBytes heap that a neuron needs on processors
+ * @param sharedBytes heap that a node needs for any number of them
  * @param gpusPossible whether GPUs can simulate the network
  * @param gpuBytes memory that a GPU needs for a number of neurons; a part of it depends on the whole network
  */
-public record Footprint(int neurons, long neuronBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
+public record Footprint(int neurons, long neuronBytes, long sharedBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
   /** A network whose parameters cannot be read. It is assumed to fit on every node. */
   public static final Footprint UNKNOWN = new Footprint(1, 0, true, _ -> 0);
-
-  /** A fit that has not chosen its parameters yet. It needs at least 128 MiB. */
-  public static final Footprint NEW_FIT = new Footprint(NeuronRange.LANES, (128L << 20) / NeuronRange.LANES, false, _ -> 0);
 
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
 
-  /** Estimates the memory of the network in a data directory, which need not be initialised. Reads a file. */
-  public static Footprint of(ExperimentConfig config, Path directory) {
+  /** A network whose neurons share nothing. */
+  public Footprint(int neurons, long neuronBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
+    this(neurons, neuronBytes, 0, gpusPossible, gpuBytes);
+  }
+
+  /** Estimates the memory for the training of the network in a data directory, which need not be initialised. Reads files. */
+  public static Footprint of(LoadedConfig loaded, Path directory) {
+    return of(loaded, directory, true);
+  }
+
+  /** As the other method. {@code learns}: false for trials without learning. */
+  public static Footprint of(LoadedConfig loaded, Path directory, boolean learns) {
+    ExperimentConfig config = loaded.experiment();
+    NetworkSize trained = NeuronMemory.size(config);
+    int tasks = 1;
+    try {
+      ExperimentFiles files = ExperimentDirectory.local(directory, loaded).files();
+      trained = files.storedSize().orElse(trained);
+      tasks = files.tasks();
+    } catch (DataFileException _) {
+      // The shards report what is wrong with the files.
+    }
+    NetworkSize size = learns ? trained : trained.withoutLearning();
     boolean stimulated = !ExperimentFiles.stimulations(directory).isEmpty();
     Optional<Backend> gpus = Backend.named(Backend.GPU);
-    NetworkSize size = NeuronMemory.size(config);
     boolean possible = gpus.flatMap(backend -> backend.unsupported(config, stimulated)).isEmpty();
+    NeuronMemory memory = NeuronMemory.of(size, tasks);
     return new Footprint(
-        size.neurons(), NeuronMemory.of(config).bytes(), possible,
+        size.neurons(), memory.bytes(), memory.sharedBytes(), possible,
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L));
+  }
+
+  /** The heap that the whole network needs in one process. */
+  public long bytes() {
+    return sharedBytes + neurons * neuronBytes;
+  }
+
+  /**
+   * Why the network would exhaust the memory of these nodes; empty if it would not.
+   *
+   * @param count the number of them that it may use; 0: all
+   */
+  Optional<String> shortage(List<NodeFacts> nodes, int count) {
+    NeuronMemory memory = new NeuronMemory(neuronBytes, sharedBytes);
+    int used = count == 0 ? nodes.size() : count;
+    long room = nodes.stream().map(node -> Math.min(neurons, Math.max(fittingOnGpus(node), memory.limit(node))))
+        .sorted(Comparator.reverseOrder()).limit(used).mapToLong(Long::longValue).sum();
+    if (neuronBytes == 0 || nodes.size() < Math.max(1, used) || room >= neurons) {
+      return Optional.empty();
+    }
+    long heap = nodes.stream().mapToLong(node -> Objects.requireNonNull(node.membership()).process().heapBytes()).max().orElseThrow();
+    String where = used == 1 ? " on one node" : " on the largest of " + used + " nodes";
+    String shared = used > 1 && sharedBytes >= 1 << 20 ? ", " + (sharedBytes >> 20) + " MiB of them on each node" : "";
+    return Optional.of(Failure.outOfMemory(heap, where + ", but the network needs about " + (bytes() >> 20) + " MiB" + shared));
   }
 
   /** Number of neurons of this network that fit on a node, on its GPUs or its processors. */
@@ -66,8 +116,8 @@ public record Footprint(int neurons, long neuronBytes, boolean gpusPossible, Int
     return (long) capacity.usedGpus() * batches * NeuronRange.LANES;
   }
 
-  /** Number of such neurons that the processors of a node may simulate. A new fit begins on processors on any node. */
+  /** Number of such neurons that the processors of a node may simulate.  */
   long fittingOnProcessors(NodeFacts node) {
-    return node.capacity().gpusRequired() && !equals(NEW_FIT) ? 0 : new NeuronMemory(neuronBytes).fitting(node);
+    return node.capacity().gpusRequired() ? 0 : new NeuronMemory(neuronBytes, sharedBytes).fitting(node);
   }
 }

@@ -26,6 +26,8 @@ final class Lease {
   /** The last number of nodes that the run was told to be its best one; 0: none. */
   int reportedSize;
   Phase phase = Phase.IDLE;
+  /** What a job has last asked for; null: what its demand says. */
+  Demand.@Nullable Work work;
   /** The question of its last request; null: there was none. */
   @Nullable
   MembershipProbe probe;

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The leases of all runs that have a supervisor. Not thread-safe. */
 final class Leases {
@@ -108,30 +109,43 @@ final class Leases {
   List<Need> needs(Collection<Demand> demands, List<NodeFacts> available) {
     List<Lease> tested = tested();
     Predicate<String> trusted = node -> tested.stream().allMatch(lease -> lease.canUse(node));
-    Map<Footprint, Map<String, Integer>> rooms = new HashMap<>();
+    Map<Demand.Work, Map<String, Integer>> rooms = new HashMap<>();
     return demands.stream().map(demand -> {
       Lease lease = byRun.get(demand.run());
-      Map<String, Integer> room = lease == null
-          ? rooms.computeIfAbsent(demand.footprint(), footprint -> room(available, footprint, trusted))
-          : room(available, demand.footprint(), lease::canUse);
-      return new Need(
-          demand.run(), demand.nodes(), demand.footprint().neurons(), room, lease == null ? Integer.MAX_VALUE : lease.size.limit());
+      Demand.Work work = workOf(demand);
+      Map<String, Integer> room =
+          lease == null ? rooms.computeIfAbsent(work, _ -> room(available, work, trusted)) : room(available, work, lease::canUse);
+      int useful = Math.min(work.usefulNodes(), lease == null ? Integer.MAX_VALUE : lease.size.limit());
+      return new Need(demand.run(), demand.nodes(), work.footprint().neurons(), room, useful);
     }).toList();
   }
 
-  private static Map<String, Integer> room(List<NodeFacts> available, Footprint footprint, Predicate<String> usable) {
+  /** What a run wants its nodes for now. */
+  Demand.Work workOf(Demand demand) {
+    Lease lease = byRun.get(demand.run());
+    return lease == null || lease.work == null ? demand.work() : lease.work;
+  }
+
+  private static Map<String, Integer> room(List<NodeFacts> available, Demand.Work work, Predicate<String> usable) {
+    Footprint footprint = work.footprint();
     Map<String, Integer> room = new LinkedHashMap<>();
     available.stream()
         .filter(node -> usable.test(node.name()))
-        .sorted(Comparator.comparingLong(node -> -node.capacity().speed(footprint.gpusPossible())))
+        .sorted(
+            Comparator.comparing((NodeFacts node) -> !node.name().equals(work.preferred()))
+                .thenComparingLong(node -> -node.capacity().speed(footprint.gpusPossible())))
         .forEachOrdered(node -> room.put(node.name(), footprint.fitting(node)));
     return room;
   }
 
-  /** Which runs are placed, and why others wait. If the cluster has fewer than {@code minNodes}, the probe of a run says so instead. */
-  Schedule schedule(NodePlan plan, int available, int minNodes) {
+  /** Which runs are placed, and why others wait. If the cluster has fewer than {@code minNodes}, the probe of a run says so instead.
+   *
+   * @param shortages why the nodes have too little memory for runs. These are placed without nodes, so that they can fail
+   */
+  Schedule schedule(NodePlan plan, Map<String, String> shortages, int available, int minNodes) {
     Map<String, Wait> waits = plan.waits();
-    List<String> placed = plan.placed();
+    shortages.forEach((run, message) -> waits.put(run, new Wait("waits for more nodes, or else it would run " + message, false)));
+    List<String> placed = Stream.concat(plan.placed().stream(), shortages.keySet().stream()).toList();
     for (Lease lease : byRun.values()) {
       List<String> holders = lease.isWaiting() ? holdersOf(plan.nodesOf(lease.run)) : List.of();
       if (!holders.isEmpty()) {

@@ -3,6 +3,8 @@ package io.entrain.cluster.placement;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
+import io.entrain.config.catalog.ArgumentCatalog;
+import io.entrain.simulation.NetworkMemory;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.training.DataSizes;
 import java.util.stream.Stream;
@@ -11,30 +13,48 @@ import java.util.stream.Stream;
  * How many neurons of a network fit into the heap of a node.
  *
  * @param bytes memory that a neuron needs
+ * @param sharedBytes memory that a node needs for any number of them: one covariance P, however many neurons share it
  */
-record NeuronMemory(long bytes) {
+record NeuronMemory(long bytes, long sharedBytes) {
   /** Heap that a node needs without neurons. */
   static final long BASE = 96L << 20;
-
   /** Ratio of the heap to the data in it with which the JVM still works well. */
   private static final double ROOM = 1.3;
+  /** The same two for a node that barely works. It is never given more. */
+  private static final long MIN_BASE = 48L << 20;
+  private static final double MIN_ROOM = 1.1;
 
-  /** Estimates the memory from the parameters. */
-  static NeuronMemory of(ExperimentConfig config) {
-    return new NeuronMemory(DataSizes.of(size(config), 1).memory().total() / config.population().neurons());
+  /** Estimates the memory of a network with this number of tasks. */
+  static NeuronMemory of(NetworkSize size, int tasks) {
+    NetworkMemory memory =
+        DataSizes.of(size.learns() ? size : new NetworkSize(size.config(), size.plasticInputs(), 0, false), tasks).memory();
+    long covariances = size.learns() ? memory.covariances() : 0;
+    long shared = covariances / Math.max(1, size.inputLists());
+    return new NeuronMemory((memory.total() - memory.covariances() + covariances - shared) / size.neurons(), shared);
   }
 
   /** Estimates the size of a network from its parameters. Plastic inputs are known only if the wiring has the usual arguments. */
   static NetworkSize size(ExperimentConfig config) {
     PluginConfig wiring = config.generators().plasticWiring();
     int inputs = Stream.of("Lexc", "Linh").filter(wiring.args()::containsKey).mapToInt(wiring::integer).sum();
-    return new NetworkSize(config, inputs, config.population().neurons(), true);
+    int neurons = config.population().neurons();
+    int group = wiring.plugin().equals(ArgumentCatalog.SHARED_WIRING) ? Math.max(1, wiring.integer("group")) : 1;
+    return new NetworkSize(config, inputs + config.population().feedForward(), inputs == 0 ? 1 : Math.ceilDiv(neurons, group), true);
   }
 
-  /** Number of neurons that fit into the heap of a node; those of a process without a cluster are not limited. */
+  /** Number of neurons that fit well into the heap of a node; those of a process without a cluster are not limited. */
   long fitting(NodeFacts node) {
+    return fitting(node, BASE, ROOM);
+  }
+
+  /** Number of neurons above which the heap of a node would probably be exhausted. */
+  long limit(NodeFacts node) {
+    return fitting(node, MIN_BASE, MIN_ROOM);
+  }
+
+  private long fitting(NodeFacts node, long base, double room) {
     return node.membership() == null
         ? Long.MAX_VALUE
-        : (long) (Math.max(0, node.membership().process().heapBytes() - BASE) / (ROOM * Math.max(1, bytes)));
+        : (long) (Math.max(0, (node.membership().process().heapBytes() - base) / room - sharedBytes) / Math.max(1, bytes));
   }
 }

@@ -6,6 +6,7 @@ import io.entrain.cluster.placement.NodeTable.Node;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.run.Cause;
+import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,8 @@ final class NodeAllocation<M> {
   private final List<Effect<M>> effects = new ArrayList<>();
   /** By the ids of runs, in the order of the queue. */
   private final Map<String, Demand> demands = new LinkedHashMap<>();
+  /** Why the nodes have too little memory for runs, by the ids of these. The plan leaves them out. */
+  private final Map<String, String> shortages = new LinkedHashMap<>();
   private NodePlan plan = NodePlan.EMPTY;
   private Schedule reported = new Schedule(List.of(), Map.of(), 0);
 
@@ -68,8 +72,14 @@ final class NodeAllocation<M> {
 
   /** A run needs nodes; its earlier request ends. {@code probe}: new question for the nodes, whose file exists. */
   List<Effect<M>> request(String run, MembershipProbe probe) {
+    return request(run, null, probe);
+  }
+
+  /** The same for a stage of a job. {@code work}: takes the place of that in its demand, unless it is null. */
+  List<Effect<M>> request(String run, Demand.@Nullable Work work, MembershipProbe probe) {
     Lease lease = leases.open(run);
     endRequest(lease);
+    lease.work = work;
     lease.probe = probe;
     ask(lease);
     return settle();
@@ -255,17 +265,21 @@ final class NodeAllocation<M> {
       lease.slowNodes.delays().forEach((node, delay) -> onDelay(lease, node, delay));
       Demand demand = demands.get(run);
       boolean elastic = demand != null && demand.nodes() == 0 && settings.sizeTrial().isPositive();
-      if (elastic && lease.phase == Phase.ALLOCATED && lease.size.add(loop, lease.held.size(), plan.fewestOf(run), plan.mostOf(run))) {
+      if (elastic && lease.phase == Phase.ALLOCATED && lease.size.add(loop, lease.held.size(), plan.fewestOf(run), mostOf(lease))) {
         resize(lease);
       }
     });
     return takeEffects();
   }
 
+  private int mostOf(Lease lease) {
+    return Math.min(plan.mostOf(lease.run), lease.work == null ? Integer.MAX_VALUE : lease.work.usefulNodes());
+  }
+
   /** Lets a run that was measured give up nodes or grow, or tells it why it leaves free nodes unused. */
   private void resize(Lease lease) {
     int held = lease.held.size();
-    int most = plan.mostOf(lease.run);
+    int most = mostOf(lease);
     replan();
     if (plan.nodesOf(lease.run).size() < held) {
       change(lease, "it gives up nodes, because " + lease.size.reason(held), Cause.PROGRESS);
@@ -380,7 +394,12 @@ final class NodeAllocation<M> {
   /** Renews the plan. Runs grow after a while, so that nodes that join or become free together cause only one interruption. */
   private void replan() {
     NodePlan before = plan;
-    plan = plan.next(leases.needs(demands.values(), nodes.available().values().stream().map(Node::facts).toList()));
+    List<NodeFacts> available = nodes.available().values().stream().map(Node::facts).toList();
+    shortages.clear();
+    for (Demand demand : demands.values()) {
+      leases.workOf(demand).footprint().shortage(available, demand.nodes()).ifPresent(message -> shortages.put(demand.run(), message));
+    }
+    plan = plan.next(leases.needs(demands.values().stream().filter(demand -> !shortages.containsKey(demand.run())).toList(), available));
     for (Lease lease : leases.in(Phase.ALLOCATED)) {
       if (!before.nodesOf(lease.run).containsAll(gains(lease))) {
         effects.add(new Effect.RebalanceLater<>(lease.run));
@@ -401,11 +420,21 @@ final class NodeAllocation<M> {
             lease, "it gives up " + String.join(", ", lost) + (takers.isEmpty() ? "" : " for " + NodePlan.named(takers)), Cause.PROGRESS);
       }
     }
+    leases.in(Phase.QUEUED).forEach(this::refuseIfTooLarge);
     leases.in(Phase.QUEUED).stream().filter(this::isFree).forEach(this::ask);
-    Schedule schedule = leases.schedule(plan, available.size(), settings.minNodes());
+    Schedule schedule = leases.schedule(plan, shortages, available.size(), settings.minNodes());
     if (!schedule.equals(reported)) {
       reported = schedule;
       effects.add(new Effect.Report<>(schedule));
+    }
+  }
+
+  /** A run that is too large waits if it has had nodes before, or if a lost node may return. */
+  private void refuseIfTooLarge(Lease lease) {
+    String shortage = shortages.get(lease.run);
+    if (shortage != null && !Objects.requireNonNull(demands.get(lease.run)).begun() && !nodes.isIncomplete()) {
+      endRequest(lease);
+      answer(lease, new NodeProtocol.Unusable(new Failure(FailureKind.OUT_OF_MEMORY, shortage, null)));
     }
   }
 

@@ -190,7 +190,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
     String nonce = UUID.randomUUID().toString().replace("-", "");
     try {
       SharedDirectoryProbe.write(Path.of(reserve.directory()), nonce);
-      perform(allocation.request(reserve.run(), new MembershipProbe(reserve.directory(), nonce, now)));
+      perform(allocation.request(reserve.run(), reserve.work(), new MembershipProbe(reserve.directory(), nonce, now)));
     } catch (DataFileException e) {
       perform(allocation.release(reserve.run()));
       reserve.replyTo().tell(new NodeProtocol.Unusable(Failure.of(e)));

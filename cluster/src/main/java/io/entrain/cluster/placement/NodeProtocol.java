@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.Cause;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Messages between a run and the directory of nodes. */
 public final class NodeProtocol {
@@ -20,8 +21,14 @@ public final class NodeProtocol {
    * reports that the run should have other nodes, until {@link Release}.
    *
    * @param directory data directory of the run, which all nodes must see
+   * @param work what a job needs the nodes for from now on; null: what its {@link Demand} says
    */
-  public record Reserve(String run, String directory, ActorRef<Answer> replyTo) implements Request {}
+  public record Reserve(String run, String directory, Demand.@Nullable Work work, ActorRef<Answer> replyTo) implements Request {
+    /** For a training. */
+    public Reserve(String run, String directory, ActorRef<Answer> replyTo) {
+      this(run, directory, null, replyTo);
+    }
+  }
 
   /** The run holds no shards any more. */
   public record Release(String run) implements Request {}

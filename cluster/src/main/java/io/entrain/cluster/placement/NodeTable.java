@@ -27,6 +27,8 @@ final class NodeTable<M> {
   private final TreeMap<String, Node<M>> known = new TreeMap<>();
   private final Set<String> up = new HashSet<>();
   private final Set<String> draining = new HashSet<>();
+  /** The nodes that have described themselves at some time, and were not drained since. */
+  private final Set<String> expected = new HashSet<>();
   /** Why nodes are too slow to take part, until they are restarted. */
   private final Map<String, String> tooSlow = new TreeMap<>();
 
@@ -57,6 +59,7 @@ final class NodeTable<M> {
     }
     draining.remove(facts.name()); // an earlier node with this name was being drained
     tooSlow.remove(facts.name());
+    expected.add(facts.name());
     return isUp(facts) && has(facts, NodeFacts.WORKER);
   }
 
@@ -103,6 +106,11 @@ final class NodeTable<M> {
     return staying;
   }
 
+  /** Whether a node is lost, or is up and has not described itself yet. */
+  boolean isIncomplete() {
+    return !staying().keySet().containsAll(expected) || !addresses().containsAll(up);
+  }
+
   /** Leaves a node out until it is restarted, because the others wait for it. */
   void leaveOut(String name, String reason) {
     tooSlow.put(name, reason);
@@ -139,6 +147,7 @@ final class NodeTable<M> {
   /** Excludes a known node from now on. */
   void drain(String name) {
     draining.add(name);
+    expected.remove(name);
   }
 
   boolean isDraining(String name) {

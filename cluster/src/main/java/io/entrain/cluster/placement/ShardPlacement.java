@@ -21,7 +21,13 @@ public final class ShardPlacement {
    * @param shares the nodes that hold neurons, in order of names
    * @param notes messages about nodes that hold fewer because of their memory
    */
-  public record Placement(List<NodeShare> shares, List<String> notes) {}
+  public record Placement(List<NodeShare> shares, List<String> notes) {
+    /** The members that hold the shares, in their order. */
+    public List<Member> holders(List<Member> members) {
+      return shares.stream()
+          .map(share -> members.stream().filter(member -> member.facts().name().equals(share.name())).findFirst().orElseThrow()).toList();
+    }
+  }
 
   /**
    * Gives each node a range in proportion to its speed, but not more neurons than fit into its memory if the others have room for them.

@@ -14,7 +14,7 @@ public final class SingleNodeDirectory {
     return Behaviors.receiveMessage(
         request -> {
           switch (request) {
-            case NodeProtocol.Reserve(String _, String _, var replyTo) -> replyTo.tell(new NodeProtocol.Reserved(List.of(member)));
+            case NodeProtocol.Reserve reserve -> reserve.replyTo().tell(new NodeProtocol.Reserved(List.of(member)));
             case NodeProtocol.TestWriting(String _, Failure failure, var replyTo) -> replyTo.tell(new NodeProtocol.Unusable(failure));
             case NodeProtocol.Release _, NodeProtocol.Waited _ -> {}
           }

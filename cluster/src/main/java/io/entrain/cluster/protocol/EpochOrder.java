@@ -1,6 +1,7 @@
 package io.entrain.cluster.protocol;
 
 import io.entrain.checkpoint.CheckpointId;
+import io.entrain.training.RemoteTrials;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param node number of the node that receives this order
  * @param nodes all nodes of the epoch, ascending by number
  * @param restore checkpoint to start from; null: start from the beginning
+ * @param trials what an epoch of {@link EpochKind#TRIALS} simulates; null for others
  */
 public record EpochOrder(
     String run,
@@ -23,9 +25,16 @@ public record EpochOrder(
     int node,
     List<NodeShare> nodes,
     EpochKind kind,
-    @Nullable CheckpointId restore) {
+    @Nullable CheckpointId restore, RemoteTrials.@Nullable Request trials) {
   public EpochOrder {
     nodes = List.copyOf(nodes);
+  }
+
+  /** An order without trials. */
+  public EpochOrder(
+      String run, long epoch, String directory, String parametersDigest, int node, List<NodeShare> nodes, EpochKind kind,
+      @Nullable CheckpointId restore) {
+    this(run, epoch, directory, parametersDigest, node, nodes, kind, restore, null);
   }
 
   /** The share of the node that receives this order. */
@@ -35,7 +44,7 @@ public record EpochOrder(
 
   /** The order for another node of the same epoch. */
   public EpochOrder of(int other) {
-    return new EpochOrder(run, epoch, directory, parametersDigest, other, nodes, kind, restore);
+    return new EpochOrder(run, epoch, directory, parametersDigest, other, nodes, kind, restore, trials);
   }
 
   @Override

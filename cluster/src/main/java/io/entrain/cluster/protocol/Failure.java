@@ -32,6 +32,12 @@ public record Failure(FailureKind kind, String message, @JsonIgnore @Nullable Th
     return new Failure(kind, message, thrown);
   }
 
+  /** The message for a process whose heap is full. {@code detail}: follows the size of the heap; may be empty. */
+  public static String outOfMemory(long heapBytes, String detail) {
+    return "out of memory: the heap is limited to " + (heapBytes >> 20) + " MiB" + detail
+        + "; set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx32g";
+  }
+
   /** The connection to a peer, or the peer itself, was lost. */
   public static Failure loss(String message) {
     return new Failure(FailureKind.LOSS, message, null);

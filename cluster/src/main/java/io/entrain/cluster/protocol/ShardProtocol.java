@@ -8,10 +8,12 @@ import io.entrain.checkpoint.CheckpointPart;
 import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
+import io.entrain.job.Share;
 import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Messages between the actor of an epoch and the nodes that hold its shards: a few per loop, none per time step. */
 public final class ShardProtocol {
@@ -31,18 +33,22 @@ public final class ShardProtocol {
   public sealed interface Order extends WireMessage {}
 
   /**
-   * Opens the shards of an epoch. They replace all shards that the node holds. Answered by {@link ShardsOpened}, {@link RestoreRefused} or
-   * {@link HostFailed}.
+   * Opens the shards of an epoch. They replace all shards that the node holds, and any job but the one that they work for. Answered by
+   * {@link ShardsOpened}, {@link RestoreRefused} or {@link HostFailed}.
    */
   public record OpenShards(EpochOrder order, ActorRef<Report> epoch) implements Order {}
 
   /**
    * Runs a job. It replaces all shards that the node holds, and any other job.
-   *
    * @param attempt a number that the reports repeat
+   * @param run id of the run
    * @param directory data directory, absolute
+   * @param nodes the fixed number of nodes of the run; 0: none
+   * @param share the networks that this process takes from the one that leads the job; null: this one leads it
    */
-  public record StartJob(int attempt, String directory, Job job, ActorRef<JobProtocol.Report> supervisor) implements Order {}
+  public record StartJob(
+      int attempt, String run, String directory, Job job, int nodes, @Nullable Share share, ActorRef<JobProtocol.Report> supervisor)
+      implements Order {}
 
   /** Asks the node to describe itself. */
   public record Describe(ActorRef<Described> replyTo) implements Order {}

@@ -32,7 +32,7 @@ public enum FailureKind {
   CLAIM_LOST(false, Cause.NODE_LOST),
   /** The weights or currents diverged. This would happen again. */
   DIVERGED(false, Cause.DIVERGED),
-  /** Not enough memory for the node's part of the network. */
+  /** Not enough memory for the node's part of the network, or for a job. */
   OUT_OF_MEMORY(false, Cause.INPUT),
   /** The disk is full, or a quota is exceeded. */
   STORAGE_FULL(false, Cause.DISK),

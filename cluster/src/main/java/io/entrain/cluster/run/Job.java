@@ -4,19 +4,27 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.FitSpec;
+import io.entrain.provenance.InitSources;
+import io.entrain.sweep.SweptParameter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that one node does in a data directory, as the command of the same name would. Values are written as on the command line, and null
- * stands for the default of the command. Files are named by their paths below the root. A job can be repeated with the same result, which
- * is how it recovers from the loss of its node.
+ * Work that the cluster does in a data directory, as the command of the same name would. Values are written as on the command line, and
+ * null stands for the default of the command. Files are named by their paths below the root. A job can be repeated with the same result,
+ * which is how it recovers from the loss of its node.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
+  @JsonSubTypes.Type(value = Job.Init.class, name = "init"),
+  @JsonSubTypes.Type(value = Job.Sweep.class, name = "sweep"),
   @JsonSubTypes.Type(value = Job.Fit.class, name = "fit"),
   @JsonSubTypes.Type(value = Job.CrossValidate.class, name = "cross-validate"),
   @JsonSubTypes.Type(value = Job.Test.class, name = "test"),
@@ -33,11 +41,119 @@ public sealed interface Job {
   /** The same job with other names for the files that it reads. */
   Job withFiles(UnaryOperator<String> rename);
 
+  /** Whether the job creates its data directory if there is none. */
+  default boolean createsDirectory() {
+    return false;
+  }
+
+  /** The parameters that the job sets besides those in the files of its directory. Each element must be valid on its own. */
+  default List<GivenSettings> settings() {
+    return List.of(GivenSettings.NONE);
+  }
+
+  /**
+   * {@code entrain init}.
+   *
+   * @param sources the options that say where targets, inputs and wiring come from, such as {@code --rates=rates.h5}
+   * @param set parameters, each as a line of {@code entrain.conf}
+   * @param binS time between two rows of tables with rates, s
+   */
+  record Init(List<String> sources, List<String> set, @Nullable String inputs, @Nullable Double binS) implements Job {
+    /** @throws ConfigException if a source is not such an option */
+    public Init {
+      sources = sources == null ? List.of() : List.copyOf(sources);
+      set = set == null ? List.of() : List.copyOf(set);
+      try {
+        InitSources _ = InitSources.ofLines(sources);
+      } catch (IllegalArgumentException e) {
+        throw new ConfigException("settings.job.sources: must be options of 'entrain init', such as --rates=FILE", e);
+      }
+    }
+
+    @Override
+    public String command() {
+      return "init";
+    }
+
+    /** It draws no figures. */
+    @Override
+    public @Nullable String format() {
+      return null;
+    }
+
+    @Override
+    public Init withFiles(UnaryOperator<String> rename) {
+      InitSources renamed = InitSources.ofLines(sources).withFiles(Path.of(""), file -> Path.of(rename.apply(file.toString())));
+      return new Init(renamed.toLines(), set, inputs, binS);
+    }
+
+    @Override
+    public boolean createsDirectory() {
+      return true;
+    }
+
+    @Override
+    public List<GivenSettings> settings() {
+      return List.of(new GivenSettings("set", set));
+    }
+  }
+
+  /**
+   * {@code entrain sweep}.
+   *
+   * @param set for each parameter, its name and its values, such as {@code K = 50, 100}
+   */
+  record Sweep(List<String> set, @Nullable Integer seeds, @Nullable Integer loops, @Nullable Integer trials, @Nullable String format)
+      implements Job {
+    private static final int MAX_NETWORKS = 10_000;
+
+    /** @throws ConfigException if a value is invalid, or there are too many networks */
+    public Sweep {
+      set = set == null ? List.of() : List.copyOf(set);
+      requireAtLeast(1, "seeds", seeds);
+      requireAtLeast(1, "loops", loops);
+      requireAtLeast(2, "trials", trials);
+      double networks = SweptParameter.ofOptions(set, null).stream().mapToDouble(parameter -> parameter.settings().size())
+          .reduce(Objects.requireNonNullElse(seeds, 1), (product, values) -> product * values);
+      if (networks > MAX_NETWORKS) {
+        throw new ConfigException("settings.job: the sweep has %.0f networks: must have at most %d".formatted(networks, MAX_NETWORKS));
+      }
+    }
+
+    @Override
+    public String command() {
+      return "sweep";
+    }
+
+    @Override
+    public Sweep withFiles(UnaryOperator<String> rename) {
+      return this;
+    }
+
+    @Override
+    public List<GivenSettings> settings() {
+      return Stream.concat(
+          Stream.of(GivenSettings.NONE), SweptParameter.ofOptions(set, null).stream()
+              .flatMap(parameter -> parameter.settings().stream()).map(setting -> new GivenSettings("set", List.of(setting.line()))))
+          .toList();
+    }
+  }
+
   /** A job that fits networks to a recording, and may create its directory. In JSON, the options of the fits are fields of the job. */
   sealed interface OfRecording extends Job {
     String recording();
 
     FitSpec spec();
+
+    @Override
+    default boolean createsDirectory() {
+      return true;
+    }
+
+    @Override
+    default List<GivenSettings> settings() {
+      return List.of(new GivenSettings("set", spec().set()));
+    }
   }
 
   /** {@code entrain fit}. */

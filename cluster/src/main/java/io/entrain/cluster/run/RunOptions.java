@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param initTasks number of tasks for which the nodes initialise the data directory if necessary; 0: it must be initialised already
  * @param total whether {@code loops} is the number of the last loop. The run then continues from the latest checkpoint if there is one, so
  *        the same request can be repeated until all loops are trained
- * @param job what one node does in place of a training by all; the other options then have no effect. Null: the run is such a training
+ * @param job what the run does in place of a training; the other options then have no effect. Null: the run is such a training
  */
 public record RunOptions(TrainOptions training, int initTasks, boolean total, @Nullable Job job) {
   /**

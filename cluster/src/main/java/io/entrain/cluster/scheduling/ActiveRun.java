@@ -111,7 +111,9 @@ final class ActiveRun {
       case TrainingEvent.LoopCompleted(var summary) -> onLoop(LoopView.of(summary));
       case TrainingEvent.JobTrained(LoopView loop) -> onLoop(loop);
       case TrainingEvent.Printed(String line) -> events.add(entry, directory, Kind.OUTPUT, Cause.PROGRESS, state, line, null);
+      case TrainingEvent.TrialRecorded _ -> {} // concerns only the job
       case TrainingEvent.JobStarted(String node) -> {
+        shares = List.of();
         waitFor("");
         event(Kind.STARTED, Cause.PROGRESS, "the job has started on " + node);
       }

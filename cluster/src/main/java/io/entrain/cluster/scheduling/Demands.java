@@ -3,11 +3,13 @@ package io.entrain.cluster.scheduling;
 import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.run.RunId;
+import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.store.RunEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -38,7 +40,10 @@ final class Demands {
     for (RunEntry entry : candidates.wanting()) {
       Footprint footprint = footprints.get(entry.id());
       if (footprint != null) {
-        demands.add(new Demand(entry.id().value(), entry.request().nodes(), footprint));
+        RunRecord run = Objects.requireNonNull(candidates.runs().get(entry.id().value())).record();
+        Demand.Work work = entry.request().options().job() == null ? Demand.Work.of(footprint) : Demand.Work.ONE_PROCESS;
+        demands
+            .add(new Demand(entry.id().value(), entry.request().nodes(), work, run.progress().hasBegun() || run.recoveries().total() > 0));
       }
     }
     return demands;

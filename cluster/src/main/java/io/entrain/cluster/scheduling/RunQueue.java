@@ -158,9 +158,6 @@ final class RunQueue {
     Path resolved = roots.resolve(submit.directory());
     Job job = submit.settings().job();
     if (job != null) {
-      if (submit.nodes() > 1) {
-        throw new ConfigException("nodes = " + submit.nodes() + ": must be 1 for a job");
-      }
       JobInputs.resolve(job, resolved, roots);
       return;
     }
@@ -178,9 +175,9 @@ final class RunQueue {
    * @throws io.entrain.cluster.run.store.SubmitConflictException if the key was used for another request
    */
   Submission submit(ControlProtocol.Submit submit) {
-    int nodes = submit.settings().job() == null ? submit.nodes() : 1;
+
     RunRequest request = new RunRequest(
-        new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), nodes, submit.requester().name());
+        new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
     return registry.submit(request, submit.priority(), Instant.now());
   }
 
@@ -280,9 +277,11 @@ final class RunQueue {
   /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */
   Footprint footprint(RunEntry entry) {
     try {
-      return Footprint.of(ConfigLoader.load(directory(entry)).experiment(), directory(entry));
+      return entry.request().options().job() == null
+          ? Footprint.of(ConfigLoader.load(directory(entry)), directory(entry))
+          : Footprint.UNKNOWN;
     } catch (RuntimeException _) {
-      return entry.request().options().job() == null ? Footprint.UNKNOWN : Footprint.NEW_FIT;
+      return Footprint.UNKNOWN;
     }
   }
 
@@ -303,7 +302,9 @@ final class RunQueue {
     RunSetup.RunOpener opener = warnings -> new SubmittedRun(directory, entry, settings.node(), settings.downed(), warnings);
     Job job = entry.request().options().job();
     if (job != null) {
-      return JobSupervisor.create(new JobSupervisor.Setup(id, directory, job, settings.retries(), opener), nodes, observer);
+      JobSupervisor.Setup setup =
+          new JobSupervisor.Setup(id, directory, job, entry.request().nodes(), settings.retries(), opener, settings.node());
+      return JobSupervisor.create(setup, nodes, observer);
     }
     LoadedConfig loaded = ConfigLoader.load(directory);
     RunSetup setup = new RunSetup(

@@ -12,13 +12,16 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.NetworkCut;
 import io.entrain.initialisation.InitialPassRunner;
 import io.entrain.parallel.Parallel;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.training.NetworkTrainer;
+import io.entrain.training.ShardTrials;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +60,7 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
           switch (order.kind()) {
             case INITIAL_PASS -> initialPassShards(order, directory, links);
             case TRAINING -> trainingShards(order, directory, links);
+            case TRIALS -> trialShards(order, directory, links);
           };
       opened = true;
       return shards;
@@ -83,6 +87,16 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
       store.restore(order.restore(), own.range(), CheckpointContent.EVERYTHING, placed.trainer().state());
     }
     return new TrainingShards(placed.trainer(), placed.onGpus(), own.range(), store, links);
+  }
+
+  private EpochShards trialShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
+    Experiment experiment = Experiment.read(directory, order.own().range());
+    Backend backend = hardware.backend(
+        Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning(),
+        experiment.hasStimulations());
+    NetworkCut cut = new NetworkCut(order.own().shards(), backend.partitions(threadsEach(order)));
+    ShardTrials trials = new ShardTrials(Objects.requireNonNull(order.trials()), experiment, backend, cut, links.remote());
+    return new TrialShards(trials, cut.shards().size(), hardware.isGpus(backend), links);
   }
 
   private record Placed(NetworkTrainer trainer, boolean onGpus) {}

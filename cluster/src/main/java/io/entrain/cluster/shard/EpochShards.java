@@ -15,14 +15,20 @@ public interface EpochShards extends AutoCloseable {
   /** Whether GPUs simulate the shards. A {@link GpuWorker} then runs each of them. */
   boolean onGpus();
 
-  /** Number of tasks; 0 for the initial pass. */
-  int tasks();
+  /** Number of tasks; 0 unless the shards train. */
+  default int tasks() {
+    return 0;
+  }
 
-  /** This process's part of the digest of all plastic weights; 0 for the initial pass. Must not be called during a loop. */
-  long digest();
+  /** This process's part of the digest of all plastic weights; 0 unless the shards train. Must not be called during a loop. */
+  default long digest() {
+    return 0;
+  }
 
-  /** This process's part of the digest of all synapses, stimulus and targets; {@link ExperimentDigest#NONE} for the initial pass. */
-  ExperimentDigest experiment();
+  /** This process's part of the digest of all synapses, stimulus and targets; {@link ExperimentDigest#NONE} unless the shards train. */
+  default ExperimentDigest experiment() {
+    return ExperimentDigest.NONE;
+  }
 
   /**
    * Runs one shard through a loop, on the calling thread. All shards must run the loop at the same time, each on its own thread.

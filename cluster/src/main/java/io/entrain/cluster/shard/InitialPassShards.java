@@ -1,6 +1,5 @@
 package io.entrain.cluster.shard;
 
-import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.initialisation.InitialPassRunner;
 import io.entrain.metrics.PartSummary;
 import io.entrain.simulation.NetworkPartLostException;
@@ -11,21 +10,6 @@ record InitialPassShards(InitialPassRunner runner, boolean onGpus, EpochLinks li
   @Override
   public int shards() {
     return runner.ranges().size();
-  }
-
-  @Override
-  public int tasks() {
-    return 0;
-  }
-
-  @Override
-  public long digest() {
-    return 0;
-  }
-
-  @Override
-  public ExperimentDigest experiment() {
-    return ExperimentDigest.NONE;
   }
 
   @Override

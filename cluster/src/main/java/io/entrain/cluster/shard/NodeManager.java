@@ -16,15 +16,18 @@ import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages one node: describes it, and holds the shards of one epoch or runs one job at a time. New work begins only after the old has
- * ended, because both together would not fit into memory.
+ * Manages one node: describes it, and holds the shards of one epoch or runs one job at a time. A job that waits for shards stays beside
+ * them. New work begins only after the old has ended, because both together would not fit into memory.
  */
 public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
   /** Key under which the managers of all nodes are registered. */
@@ -40,12 +43,22 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
   private final Runnable leave;
   private final List<ActorRef<ShardProtocol.Idle>> idleWaiters = new ArrayList<>();
 
-  /** Ends the current work, for a reason; null if there is none. */
-  private @Nullable Consumer<String> ending;
-
+  /** The hosts of the current work. */
+  private final Map<ActorRef<?>, Host> hosts = new HashMap<>();
   /** Starts the work that waits for the end of the current one. */
-  private @Nullable Runnable waiting;
-  private int hosts;
+  private @Nullable Work waiting;
+  private int spawned;
+
+  /**
+   * The host of shards or of a job.
+   *
+   * @param job the data directory of its job; null: it holds shards
+   * @param end ends it, for a reason
+   */
+  private record Host(@Nullable Path job, Consumer<String> end) {}
+
+  /** {@code replaces}: the hosts that must have ended before it starts. */
+  private record Work(Predicate<Host> replaces, Runnable start) {}
 
   private NodeManager(
       ActorContext<ShardProtocol.Order> context,
@@ -79,16 +92,22 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
 
   @Override
   public Receive<ShardProtocol.Order> createReceive() {
-    return newReceiveBuilder().onAnyMessage(this::onOrder).onSignal(Terminated.class, _ -> onHostEnded()).build();
+    return newReceiveBuilder().onAnyMessage(this::onOrder).onSignal(Terminated.class, ended -> onHostEnded(ended.getRef())).build();
   }
 
   private Behavior<ShardProtocol.Order> onOrder(ShardProtocol.Order order) {
     switch (order) {
       case ShardProtocol.OpenShards open -> replaceWork(
           "epoch " + open.order().epoch() + " begins",
-          () -> spawnHost(ShardHost.create(open.order(), opener, hardware, open.epoch()), ShardHost.End::new));
+          new Work(
+              host -> host.job == null || !Path.of(open.order().directory()).startsWith(host.job),
+              () -> spawnHost(ShardHost.create(open.order(), opener, hardware, open.epoch()), null, ShardHost.End::new)));
       case ShardProtocol.StartJob start -> replaceWork(
-          "a job begins", () -> spawnHost(JobHost.create(start, Objects.requireNonNull(jobs), facts.name()), JobHost.End::new));
+          "a job begins",
+          new Work(
+              _ -> true,
+              () -> spawnHost(
+                  JobHost.create(start, Objects.requireNonNull(jobs), facts.name()), Path.of(start.directory()), JobHost.End::new)));
       case ShardProtocol.Describe(ActorRef<ShardProtocol.Described> replyTo) ->
           replyTo.tell(new ShardProtocol.Described(facts.with(hardware.capacity()), getContext().getSelf()));
       case ShardProtocol.Probe(String root, String nonce, ActorRef<ShardProtocol.Probed> replyTo) ->
@@ -100,6 +119,7 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
                   new ShardProtocol.WritingTested(facts.name(), directory, SharedDirectoryProbe.writingProblem(Path.of(directory)))));
       case ShardProtocol.AwaitIdle(ActorRef<ShardProtocol.Idle> replyTo) -> {
         idleWaiters.add(replyTo);
+        hosts.values().stream().filter(host -> host.job != null).forEach(host -> host.end.accept("the node leaves"));
         tellIfIdle();
       }
       case ShardProtocol.Leave(String reason) -> leave(reason);
@@ -112,38 +132,40 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
     leave.run();
   }
 
-  private void replaceWork(String reason, Runnable start) {
-    if (ending == null) {
-      start.run();
-    } else {
-      waiting = start;
-      ending.accept(reason);
+  private void replaceWork(String reason, Work work) {
+    waiting = work;
+    hosts.values().stream().filter(work.replaces).forEach(host -> host.end.accept(reason));
+    startIfFree();
+  }
+
+  private void startIfFree() {
+    Work work = waiting;
+    if (work != null && hosts.values().stream().noneMatch(work.replaces)) {
+      waiting = null;
+      work.start.run();
     }
   }
 
-  private Behavior<ShardProtocol.Order> onHostEnded() {
-    ending = null;
+  private Behavior<ShardProtocol.Order> onHostEnded(ActorRef<?> host) {
+    hosts.remove(host);
     hardware.failure().ifPresent(this::leave);
-    if (waiting != null) {
-      waiting.run();
-      waiting = null;
-    }
+    startIfFree();
     tellIfIdle();
     return this;
   }
 
   private void tellIfIdle() {
-    if (ending == null) {
+    if (hosts.isEmpty()) {
       idleWaiters.forEach(waiter -> waiter.tell(ShardProtocol.Idle.IDLE));
       idleWaiters.clear();
     }
   }
 
   /** {@code end}: creates the message that ends the host. */
-  private <T> void spawnHost(Behavior<T> behavior, Function<String, T> end) {
-    ActorRef<T> host = getContext().spawn(behavior, "host-" + ++hosts);
+  private <T> void spawnHost(Behavior<T> behavior, @Nullable Path job, Function<String, T> end) {
+    ActorRef<T> host = getContext().spawn(behavior, "host-" + ++spawned);
     getContext().watch(host);
-    ending = reason -> host.tell(end.apply(reason));
+    hosts.put(host, new Host(job, reason -> host.tell(end.apply(reason))));
   }
 
   /** Accesses files on the dispatcher for blocking I/O, because a network file system may be slow. */

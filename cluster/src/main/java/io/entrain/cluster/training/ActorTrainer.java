@@ -171,7 +171,7 @@ public final class ActorTrainer {
         case null -> {}
         case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _ -> {}
         case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _ -> {}
-        case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _ -> {}
+        case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
       }
     }
   }

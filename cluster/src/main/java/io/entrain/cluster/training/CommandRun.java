@@ -5,22 +5,31 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
+import io.entrain.cluster.run.store.EpochClaim;
 import io.entrain.experiment.ExperimentIdentity;
+import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import io.entrain.training.StartingPoint;
 import io.entrain.training.TaskChoice;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingPlan;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Record of a run that belongs to one command and ends with it. Only checkpoints and the lock are on disk. */
+/**
+ * Record of a training that belongs to one command, or to one attempt of a job, and ends with it. Only checkpoints, the lock and the claims
+ * of a job are on disk.
+ */
 final class CommandRun implements SupervisedRun {
   private final Path directory;
   private final RunOptions options;
   private final Consumer<String> warnings;
+  /** The node that leads the training of a job; null: it belongs to a command. */
+  private final @Nullable String node;
+  private @Nullable EpochClaim claim;
   private @Nullable RunLock lock;
   private @Nullable ExperimentIdentity experiment;
   private RunState state = RunState.QUEUED;
@@ -32,6 +41,11 @@ final class CommandRun implements SupervisedRun {
   private long epochs;
 
   CommandRun(Path directory, RunOptions options, Consumer<String> warnings) {
+    this(directory, options, null, warnings);
+  }
+
+  CommandRun(Path directory, RunOptions options, @Nullable String node, Consumer<String> warnings) {
+    this.node = node;
     this.directory = directory;
     this.options = options;
     this.warnings = warnings;
@@ -41,11 +55,17 @@ final class CommandRun implements SupervisedRun {
   @Override
   public long beginEpoch() {
     if (lock == null) {
-      lock = RunLock.forCommand(directory, warnings);
+      lock = node == null
+          ? RunLock.forCommand(directory, warnings)
+          : RunLock.acquire(directory, LockOwner.here(node, Instant.now()), warnings);
       experiment = ExperimentIdentity.readOrCreate(directory);
     }
     requireOwn();
-    return ++epochs;
+    if (node == null) {
+      return ++epochs;
+    }
+    claim = EpochClaim.next(directory, LockOwner.here(node, Instant.now()));
+    return claim.number();
   }
 
   @Override
@@ -95,10 +115,10 @@ final class CommandRun implements SupervisedRun {
     return lastLoop > 0 && baseLoop == 0;
   }
 
-  /** Epoch 0: file names then contain no epoch. An existing checkpoint of the same loop is replaced. */
+  /** A command has epoch 0: file names then contain no epoch. An existing checkpoint of the same loop is replaced. */
   @Override
   public CheckpointId checkpointId(int loop) {
-    return new CheckpointId(loop, 0);
+    return new CheckpointId(loop, claim == null ? 0 : claim.number());
   }
 
   @Override
@@ -125,6 +145,9 @@ final class CommandRun implements SupervisedRun {
 
   @Override
   public void requireOwn() {
+    if (claim != null) {
+      claim.requireNewest();
+    }
     if (experiment != null) {
       experiment.requireIn(directory); // the lock keeps other processes out, but the directory may have been removed
     }

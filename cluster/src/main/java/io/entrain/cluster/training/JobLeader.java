@@ -1,6 +1,5 @@
 package io.entrain.cluster.training;
 
-import akka.actor.typed.ActorRef;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.Failure;
@@ -13,9 +12,11 @@ import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.training.JobSupervisor.Action;
 import io.entrain.cluster.training.JobSupervisor.Effect;
-import io.entrain.cluster.training.JobSupervisor.NodeRequest;
 import io.entrain.cluster.training.JobSupervisor.Timer;
+import io.entrain.training.LoopSummary;
+import io.entrain.training.LoopView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,12 +49,18 @@ final class JobLeader {
   private Phase phase = Phase.WAITING;
   private RetryBudget budget;
   private boolean claimed;
-  private int attempt;
-  private String node = "";
-
-  /** Null until the node has started the attempt. */
-  private @Nullable ActorRef<JobProtocol.Stop> host;
-
+  private boolean handingOver;
+  private final JobProcesses processes = new JobProcesses(effects::add);
+  /** The call of the leading process that has not ended; null: none. */
+  private JobProtocol.@Nullable Call call;
+  /** Numbers the calls that shards serve. */
+  private int calls;
+  /** Whether the supervisor of the shards for the call is running. */
+  private boolean serving;
+  /** Whether these shards have done their work. */
+  private boolean served;
+  /** Whether the call ends as soon as the run has its nodes. */
+  private boolean reserving;
   /** Why the attempt must stop; empty if it need not. */
   private String stopReason = "";
 
@@ -74,11 +81,14 @@ final class JobLeader {
         case JobSupervisor.FromScheduler(TrainingSupervisor.Command order) -> onScheduler(order);
         case JobSupervisor.FromNodes(NodeProtocol.Answer answer) -> onNodes(answer, now);
         case JobSupervisor.FromHost(JobProtocol.Report report) -> onHost(report, now);
-        case JobSupervisor.Lost(int lost) when isCurrent(lost) -> onFailure(Failure.loss("node " + node + " was lost"), now);
+        case JobSupervisor.FromShards(int number, TrainingEvent event) when serving && number == calls -> onShards(event, now);
+        case JobSupervisor.ShardsStopped(int number) when serving && number == calls -> onShardsStopped(now);
+        case JobSupervisor.Lost(int lost) when processes.contains(lost) ->
+            onFailure(Failure.loss("node " + processes.node(lost) + " was lost"), now);
         case Timer timer when timer == Timer.RETRY && phase == Phase.WAITING -> proceed();
-        case Timer timer when timer == Timer.START && phase == Phase.WORKING && host == null ->
-            onFailure(Failure.loss("node %s did not start the job within %d min".formatted(node, START_LIMIT.toMinutes())), now);
-        case JobSupervisor.Lost _, Timer _ -> {} // belongs to an earlier attempt
+        case Timer timer when timer == Timer.START -> processes.notStarted().ifPresent(
+            node -> onFailure(Failure.loss("node %s did not start the job within %d min".formatted(node, START_LIMIT.toMinutes())), now));
+        default -> {} // belongs to an earlier attempt
       }
     } catch (RuntimeException e) {
       onFailure(Failure.of(e), now);
@@ -86,10 +96,6 @@ final class JobLeader {
     List<Effect> taken = List.copyOf(effects);
     effects.clear();
     return taken;
-  }
-
-  private boolean isCurrent(int number) {
-    return phase == Phase.WORKING && number == attempt;
   }
 
   private void report(TrainingEvent event) {
@@ -117,7 +123,7 @@ final class JobLeader {
       requests.answer(OperationKind.PAUSE, true, "paused");
     } else {
       phase = Phase.RESERVING;
-      effects.add(NodeRequest.RESERVE);
+      effects.add(new Effect.Reserve(1, ""));
     }
   }
 
@@ -139,9 +145,14 @@ final class JobLeader {
             change -> onUser(change, operation),
             () -> requests.refuse(operation, "a fit saves its checkpoints by itself, and other jobs have none"));
       }
-      case TrainingSupervisor.HandOver _ -> { // the node stops the job when it has lost its supervisor
-        release();
-        phase = Phase.ENDED;
+      case TrainingSupervisor.HandOver _ -> {
+        handingOver = true;
+        if (phase == Phase.WORKING) {
+          stop("the supervisor hands over");
+        }
+        if (!serving) { // otherwise, the shards save first
+          leave();
+        }
       }
       case TrainingSupervisor.Abandon(String why) ->
           end(RunState.LOST, new TrainingEvent.Failed(new Failure(FailureKind.CLAIM_LOST, why, null)));
@@ -173,86 +184,170 @@ final class JobLeader {
   }
 
   private void onNodes(NodeProtocol.Answer answer, Duration now) {
+    boolean asked = phase == Phase.RESERVING || reserving;
     switch (answer) {
       case NodeProtocol.Noticed(String message, Cause cause) -> report(new TrainingEvent.Warned(message, cause));
-      case NodeProtocol.Reserved(List<Member> members) when phase == Phase.RESERVING -> start(members.getFirst());
-      case NodeProtocol.Waiting(String reason) when phase == Phase.RESERVING -> report(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
-      case NodeProtocol.Unusable(Failure failure) when phase == Phase.RESERVING -> onFailure(failure, now);
-      case NodeProtocol.Changed(String reason, Cause cause) when phase == Phase.WORKING && stopReason.isEmpty() -> {
-        report(new TrainingEvent.Warned("the job gives up its node, and continues later: " + reason, cause));
-        stop(reason);
+      case NodeProtocol.Reserved(List<Member> members) when phase == Phase.RESERVING -> {
+        phase = Phase.WORKING;
+        stopReason = "";
+        processes.startLeader(members.getFirst());
+        effects.add(new Effect.Wait(Timer.START, START_LIMIT));
       }
+      case NodeProtocol.Reserved(List<Member> members) when (serving || reserving) && stopReason.isEmpty() && !processes.isLedOn(members) ->
+          giveUp(processes.leadingNode() + " is needed elsewhere", Cause.PREEMPTED);
+      case NodeProtocol.Answer _ when serving -> effects.add(new Effect.ToShards(answer));
+      case NodeProtocol.Reserved(List<Member> members) when reserving -> endCall(members);
+      case NodeProtocol.Waiting(String reason) when asked -> report(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
+      case NodeProtocol.Unusable(Failure failure) when asked -> onFailure(failure, now);
+      case NodeProtocol.Changed(String reason, Cause cause) when phase == Phase.WORKING && !reserving && stopReason.isEmpty() ->
+          giveUp(reason, cause);
       default -> {} // belongs to an earlier request
     }
   }
 
-  private void start(Member member) {
-    phase = Phase.WORKING;
-    node = member.facts().name();
-    host = null;
-    stopReason = "";
-    effects.add(new Effect.Start(++attempt, member));
-    effects.add(new Effect.Wait(Timer.START, START_LIMIT));
+  private void giveUp(String reason, Cause cause) {
+    report(new TrainingEvent.Warned("the job gives up its node, and continues later: " + reason, cause));
+    stop(reason);
   }
 
+  /** Stops the processes and the shards. The run proceeds when all of them have ended. */
   private void stop(String reason) {
     stopReason = reason;
-    if (host != null) {
-      effects.add(new Effect.Stop(host, reason));
+    reserving = false;
+    processes.stop(reason);
+    if (serving) {
+      effects.add(Action.SAVE_AND_STOP_SHARDS);
     }
   }
 
   private void onHost(JobProtocol.Report report, Duration now) {
-    if (!isCurrent(report.attempt())) {
+    if (!processes.contains(report.attempt())) {
       if (report instanceof JobProtocol.Started late) {
-        effects.add(new Effect.Stop(late.host(), "another attempt has begun"));
+        effects.add(new Effect.Tell(late.host(), new JobProtocol.Stop("another attempt has begun")));
       }
       return;
     }
     switch (report) {
-      case JobProtocol.Started started -> onStarted(started.host());
+      case JobProtocol.Started started -> onStarted(started);
       case JobProtocol.Printed printed -> report(new TrainingEvent.Printed(printed.line()));
-      case JobProtocol.Trained trained -> {
-        run.completed(trained.loop().loop());
-        report(new TrainingEvent.JobTrained(trained.loop()));
-      }
+      case JobProtocol.Call next when stopReason.isEmpty() -> onCall(next);
+      case JobProtocol.Call _ -> {}
       case JobProtocol.Ended ended -> onEnded(ended, now);
     }
   }
 
-  private void onStarted(ActorRef<JobProtocol.Stop> started) {
-    host = started;
-    effects.add(new Effect.Watch(attempt, started));
-    report(new TrainingEvent.JobStarted(node));
-    if (!stopReason.isEmpty()) {
-      stop(stopReason);
-    }
-    if (run.state().after(RunCommand.START).isPresent()) {
+  private void onStarted(JobProtocol.Started started) {
+    processes.started(started, stopReason);
+    report(new TrainingEvent.JobStarted(processes.node(started.attempt())));
+    if (run.state().after(RunCommand.START).filter(next -> next != run.state()).isPresent()) {
       change(RunCommand.START, "", Cause.PROGRESS);
+    }
+  }
+
+  private void onCall(JobProtocol.Call next) {
+    call = next;
+    switch (next) {
+      case JobProtocol.ShardCall work -> {
+        serving = true;
+        served = false;
+        effects.add(new Effect.Serve(++calls, work, processes.leadingNode()));
+      }
+      case JobProtocol.Divide divide -> reserveForCall(divide.networks());
+      case JobProtocol.Gather _ -> gather();
+    }
+  }
+
+  /** The leading process computes only while the run has its node, and the nodes that it no longer needs become free. */
+  private void reserveForCall(int count) {
+    reserving = true;
+    effects.add(new Effect.Reserve(count, processes.leadingNode()));
+  }
+
+  private void gather() {
+    if (call instanceof JobProtocol.Gather && processes.count() == 1) {
+      reserveForCall(1);
+    }
+  }
+
+  private void endCall(List<Member> members) {
+    if (call instanceof JobProtocol.Divide divide) {
+      processes.startHelpers(members, divide.networks());
+      effects.add(new Effect.Wait(Timer.START, START_LIMIT));
+    }
+    reserving = false;
+    call = null;
+    processes.tellLeader(new JobProtocol.Done(processes.count()));
+  }
+
+  /** Shards do not recover by themselves: the whole attempt is repeated, and continues from their last checkpoint. */
+  private void onShards(TrainingEvent event, Duration now) {
+    switch (event) {
+      case TrainingEvent.LoopCompleted(LoopSummary summary) -> {
+        processes.tellLeader(new JobProtocol.LoopTrained(summary));
+        if (call instanceof JobProtocol.Train train && train.shown()) {
+          run.completed(summary.loop());
+          report(new TrainingEvent.JobTrained(LoopView.of(summary)));
+        }
+      }
+      case TrainingEvent.Warned(String message, Cause cause) when cause == Cause.INPUT || cause == Cause.USER ->
+          processes.tellLeader(new JobProtocol.TrainingWarned(message));
+      case TrainingEvent.StoppedEarly(String why) -> processes.tellLeader(new JobProtocol.StoppedEarly(why));
+      case TrainingEvent.TrialRecorded(List<Integer> shards) -> processes.tellLeader(new JobProtocol.TrialRecorded(shards));
+      case TrainingEvent.Warned _, TrainingEvent.EpochStarted _, TrainingEvent.Waiting _ -> report(event);
+      case TrainingEvent.Recovering recovering -> onFailure(recovering.failure(), now);
+      case TrainingEvent.Failed(Failure failure) -> onFailure(failure, now);
+      case TrainingEvent.Ended _ -> served = true;
+      default -> {} // the states and checkpoints of the shards are not those of the run
+    }
+  }
+
+  private void onShardsStopped(Duration now) {
+    serving = false;
+    if (handingOver) {
+      leave();
+    } else if (!stopReason.isEmpty()) {
+      proceedIfStopped();
+    } else if (served) {
+      reserveForCall(1);
+    } else {
+      onFailure(Failure.loss("the supervisor of the shards stopped unexpectedly"), now);
     }
   }
 
   /** The run may be paused when its job is complete, if the pause came too late to stop it. */
   private void onEnded(JobProtocol.Ended ended, Duration now) {
-    host = null;
+    boolean led = processes.remove(ended.attempt());
     Failure failure = ended.failure();
     if (failure != null) {
       onFailure(failure, now);
-      return;
-    }
-    if (ended.complete()) {
+    } else if (ended.complete() && led) {
       for (RunCommand command : List.of(RunCommand.RESUME, RunCommand.START, RunCommand.COMPLETE)) {
         if (run.state().after(command).filter(next -> next != run.state()).isPresent()) {
           run.change(command, "");
         }
       }
+      proceed();
+    } else if (ended.complete() && stopReason.isEmpty()) {
+      gather();
+    } else {
+      if (stopReason.isEmpty()) {
+        stop("a node has stopped the job");
+      }
+      proceedIfStopped();
     }
-    proceed();
+  }
+
+  private void proceedIfStopped() {
+    if (processes.count() == 0 && !serving) {
+      proceed();
+    }
   }
 
   private void onFailure(Failure failure, Duration now) {
     release();
-    if (failure.kind() == FailureKind.OCCUPIED) {
+    if (handingOver) {
+      leave();
+    } else if (failure.kind() == FailureKind.OCCUPIED) {
       report(new TrainingEvent.Waiting(failure.message(), failure.kind().cause()));
       retryAfter(OCCUPIED_WAIT);
     } else if (!failure.kind().retried()) {
@@ -280,6 +375,11 @@ final class JobLeader {
     }
   }
 
+  private void leave() {
+    release();
+    phase = Phase.ENDED;
+  }
+
   private void retryAfter(Duration time) {
     phase = Phase.WAITING;
     effects.add(new Effect.Wait(Timer.RETRY, time));
@@ -299,13 +399,16 @@ final class JobLeader {
     report(last);
   }
 
-  /** Gives up the node, and stops the attempt on it. The caller sets the next phase. */
+  /** Gives up the nodes, and stops the attempt on them. The caller sets the next phase. */
   private void release() {
     if (phase == Phase.RESERVING || phase == Phase.WORKING) {
-      stop("the node is released");
-      host = null;
+      processes.stop("the node is released");
+      processes.clear();
+      call = null;
+      serving = false;
+      reserving = false;
       phase = Phase.WAITING;
-      effects.add(NodeRequest.RELEASE);
+      effects.add(Action.RELEASE);
     }
   }
 }

@@ -8,21 +8,29 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.entrain.cluster.placement.Demand;
+import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RetryPolicy;
+import io.entrain.job.Share;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Leads a job to its end: has one node run it, and another one if that is lost or needed elsewhere. It takes the same commands and reports
+ * Leads a job to its end. One process runs its stages, and calls on the supervisor for what other nodes do: a child of this actor then
+ * leads the shards that train or simulate trials, or further processes take a share of the networks. It takes the same commands and reports
  * the same events as {@link TrainingSupervisor}. All decisions are made by {@link JobLeader}. Does blocking I/O, so it must run on the
  * dispatcher for that.
  */
@@ -36,8 +44,16 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private final SupervisedRun run;
   private final JobLeader leader;
 
-  /** The manager of the node and the host of the current attempt. */
+  /** The managers of the nodes and the hosts of the current attempts. */
   private final List<ActorRef<?>> watched = new ArrayList<>();
+  private final ActorRef<NodeProtocol.Request> shardRequests;
+  /** The call that shards serve; null: none. */
+  private @Nullable Served served;
+  /** Receives the answers about nodes for this call. */
+  private ActorRef<NodeProtocol.Answer> shardAnswers;
+
+  /** {@code work}: what its nodes are wanted for. */
+  private record Served(String name, ActorRef<TrainingSupervisor.Command> supervisor, Demand.Work work) {}
 
   private JobSupervisor(
       ActorContext<Command> context,
@@ -53,6 +69,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     this.observer = observer;
     nodeAnswers = context.messageAdapter(NodeProtocol.Answer.class, FromNodes::new);
     reports = context.messageAdapter(JobProtocol.Report.class, FromHost::new);
+    shardRequests = context.messageAdapter(NodeProtocol.Request.class, ShardsAsk::new);
+    shardAnswers = context.getSystem().ignoreRef();
     run = setup.opener().open(message -> observer.accept(new TrainingEvent.Warned(message, Cause.DISK)));
     leader = new JobLeader(run, setup.retries());
     context.getSelf().tell(Timer.RETRY);
@@ -63,9 +81,11 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
    *
    * @param run id of the run
    * @param directory data directory, absolute
+   * @param nodes fixed number of nodes; 0: none
    * @param opener opens the record of the run
+   * @param node name of the node of the supervisor
    */
-  public record Setup(String run, Path directory, Job job, RetryPolicy retries, RunSetup.RunOpener opener) {}
+  public record Setup(String run, Path directory, Job job, int nodes, RetryPolicy retries, RunSetup.RunOpener opener, String node) {}
 
   sealed interface Command {}
 
@@ -78,6 +98,14 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   /** The node of an attempt was lost, or its host has stopped. */
   record Lost(int attempt) implements Command {}
 
+  /** An event of the shards that serve the call with this number. */
+  record FromShards(int call, TrainingEvent event) implements Command {}
+
+  /** The supervisor of these shards has stopped. Arrives after all of its events. */
+  record ShardsStopped(int call) implements Command {}
+
+  private record ShardsAsk(NodeProtocol.Request request) implements Command {}
+
   enum Timer implements Command {
     /** The time before the next attempt is over. */
     RETRY,
@@ -89,20 +117,33 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   sealed interface Effect {
     record Report(TrainingEvent event) implements Effect {}
 
-    record Start(int attempt, Member node) implements Effect {}
+    /** {@code share}: null for the process that leads the job. */
+    record Start(int attempt, Member node, @Nullable Share share) implements Effect {}
 
     /** Sends {@link Lost} when the host stops. */
-    record Watch(int attempt, ActorRef<JobProtocol.Stop> host) implements Effect {}
+    record Watch(int attempt, ActorRef<JobProtocol.Command> host) implements Effect {}
 
-    record Stop(ActorRef<JobProtocol.Stop> host, String reason) implements Effect {}
+    record Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) implements Effect {}
+
+    /** Asks for nodes for this number of processes, in place of those that the run has. {@code preferred}: a node, or empty. */
+    record Reserve(int processes, String preferred) implements Effect {}
+
+    /** Starts the supervisor of the shards for a call. {@code node}: that of the process that has called. */
+    record Serve(int number, JobProtocol.ShardCall call, String node) implements Effect {}
+
+    /** Passes an answer about nodes to this supervisor. */
+    record ToShards(NodeProtocol.Answer answer) implements Effect {}
 
     /** Starts a timer, in place of any other. */
     record Wait(Timer timer, Duration time) implements Effect {}
   }
 
-  /** Requests to the directory of nodes. */
-  enum NodeRequest implements Effect {
-    RESERVE, RELEASE
+  /** Effects without arguments. */
+  enum Action implements Effect {
+    /** Lets the shards save what they have learned, and stop. */
+    SAVE_AND_STOP_SHARDS,
+    /** Gives up all nodes, and stops the shards at once. */
+    RELEASE
   }
 
   /** Creates the supervisor, which starts or continues the job at once. {@code observer} is called by it, and must not block. */
@@ -119,6 +160,10 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   }
 
   private Behavior<Command> onCommand(Command command) {
+    if (command instanceof ShardsAsk(NodeProtocol.Request request)) {
+      forward(request);
+      return this;
+    }
     leader.on(command, Duration.ofNanos(System.nanoTime())).forEach(this::perform);
     return leader.hasEnded() ? Behaviors.stopped() : this;
   }
@@ -131,19 +176,62 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Report(TrainingEvent event) -> observer.accept(event);
-      case Effect.Start(int attempt, Member node) -> {
+      case Effect.Start(int attempt, Member node, Share share) -> {
         watch(node.manager(), attempt);
-        node.manager().tell(new ShardProtocol.StartJob(attempt, setup.directory().toString(), setup.job(), reports));
+        node.manager()
+            .tell(new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, share, reports));
       }
-      case Effect.Watch(int attempt, ActorRef<JobProtocol.Stop> host) -> watch(host, attempt);
-      case Effect.Stop(ActorRef<JobProtocol.Stop> host, String reason) -> host.tell(new JobProtocol.Stop(reason));
+      case Effect.Watch(int attempt, ActorRef<JobProtocol.Command> host) -> watch(host, attempt);
+      case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> host.tell(command);
       case Effect.Wait(Timer timer, Duration time) -> timers.startSingleTimer(Timer.class, timer, time);
-      case NodeRequest.RESERVE -> nodes.tell(new NodeProtocol.Reserve(setup.run(), setup.directory().toString(), nodeAnswers));
-      case NodeRequest.RELEASE -> {
+      case Effect.Reserve(int processes, String preferred) -> {
+        served = null;
+        nodes.tell(
+            new NodeProtocol.Reserve(
+                setup.run, setup.directory.toString(), new Demand.Work(Footprint.UNKNOWN, processes, preferred), nodeAnswers));
+      }
+      case Effect.Serve serve -> serve(serve);
+      case Effect.ToShards(NodeProtocol.Answer answer) -> shardAnswers.tell(answer);
+      case Action.SAVE_AND_STOP_SHARDS ->
+          Optional.ofNullable(served).ifPresent(shards -> shards.supervisor.tell(TrainingSupervisor.HandOver.HAND_OVER));
+      case Action.RELEASE -> {
+        Optional.ofNullable(served).ifPresent(shards -> getContext().stop(shards.supervisor));
+        served = null;
         watched.forEach(getContext()::unwatch);
         watched.clear();
-        nodes.tell(new NodeProtocol.Release(setup.run()));
+        nodes.tell(new NodeProtocol.Release(setup.run));
       }
+    }
+  }
+
+  private void serve(Effect.Serve order) {
+    ActorRef<Command> self = getContext().getSelf();
+    Consumer<TrainingEvent> events = event -> self.tell(new FromShards(order.number, event));
+    String name = setup.run + "-" + UUID.randomUUID();
+    shardAnswers = getContext().getSystem().ignoreRef();
+    try {
+      ShardWork work = ShardWork.of(order.call, name, setup, shardRequests, events);
+      ActorRef<TrainingSupervisor.Command> supervisor = getContext().spawn(work.supervisor(), "shards-" + order.number);
+      getContext().watchWith(supervisor, new ShardsStopped(order.number));
+      served = new Served(name, supervisor, new Demand.Work(work.footprint(), work.usefulNodes(), order.node));
+    } catch (RuntimeException e) {
+      events.accept(new TrainingEvent.Failed(Failure.of(e)));
+    }
+  }
+
+  /** Passes a request of the shards to the directory of nodes, as one of the run. The run keeps its nodes between their epochs. */
+  private void forward(NodeProtocol.Request request) {
+    if (served == null || !served.name.equals(request.run())) {
+      return;
+    }
+    switch (request) {
+      case NodeProtocol.Reserve reserve -> {
+        shardAnswers = reserve.replyTo();
+        nodes.tell(new NodeProtocol.Reserve(setup.run, setup.directory.toString(), served.work, nodeAnswers));
+      }
+      case NodeProtocol.TestWriting test -> nodes.tell(new NodeProtocol.TestWriting(setup.run, test.failure(), nodeAnswers));
+      case NodeProtocol.Waited waited -> nodes.tell(new NodeProtocol.Waited(setup.run, waited.waits()));
+      case NodeProtocol.Release _ -> {}
     }
   }
 

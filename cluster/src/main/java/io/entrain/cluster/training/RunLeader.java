@@ -236,15 +236,11 @@ final class RunLeader {
   private void openEpoch(JournalActor.EpochPrepared epoch, List<Member> members) {
     ShardPlacement.Placement placement = ShardPlacement.place(setup.footprint(), members.stream().map(Member::facts).toList());
     List<NodeShare> shares = placement.shares();
-    List<Member> holders =
-        shares.stream()
-            .map(share -> members.stream().filter(member -> member.facts().name().equals(share.name())).findFirst().orElseThrow())
-            .toList();
     EpochOrder order =
         new EpochOrder(
             setup.run(), epoch.epoch(), setup.directory().toString(), config.digest(), 0, shares, epoch.kind(), epoch.restore());
     phase = new RunPhase.Opening(epoch);
-    effects.add(new Effect.OpenEpoch(order, holders));
+    effects.add(new Effect.OpenEpoch(order, placement.holders(members)));
     report(new TrainingEvent.EpochStarted(epoch.epoch(), shares));
     placement.notes().forEach(note -> notice(note, Cause.PROGRESS));
   }

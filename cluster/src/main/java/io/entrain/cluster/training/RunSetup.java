@@ -35,7 +35,7 @@ public record RunSetup(
   public RunSetup(
       String run, Path directory, LoadedConfig loaded, CheckpointStore checkpoints, RetryPolicy retries, RunOpener opener,
       PluginLoader plugins, Supplier<Map<Integer, Long>> earlierDigests) {
-    this(run, directory, loaded, checkpoints, retries, opener, plugins, earlierDigests, Footprint.of(loaded.experiment(), directory));
+    this(run, directory, loaded, checkpoints, retries, opener, plugins, earlierDigests, Footprint.of(loaded, directory));
   }
 
   /** Opens the record of a run. */

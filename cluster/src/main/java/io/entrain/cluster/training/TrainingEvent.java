@@ -42,6 +42,9 @@ public sealed interface TrainingEvent {
   /** The job has completed a loop. */
   record JobTrained(LoopView loop) implements TrainingEvent {}
 
+  /** The shards have recorded a trial for a job. {@code shards}: the first neuron of each. */
+  record TrialRecorded(List<Integer> shards) implements TrainingEvent {}
+
   /** The run cannot continue at the moment. */
   record Waiting(String reason, Cause cause) implements TrainingEvent {}
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import io.entrain.cluster.control.Route.Access;
 import io.entrain.cluster.control.Route.Body;
+import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.RunEvent;
@@ -128,6 +129,9 @@ class ApiDescriptionTest {
         Arguments.of("RunEvent", RunEvent.class),
         Arguments.of("Operation", OperationView.class),
         Arguments.of("Node", NodeView.class),
+        Arguments.of("FitScore", JobResult.Score.class),
+        Arguments.of("TestMeasures", JobResult.Measures.class),
+        Arguments.of("GroupChange", JobResult.GroupChange.class),
         Arguments.of("NodeLog", NodeLogs.NodeLog.class),
         Arguments.of("Directory", RootFiles.Directory.class),
         Arguments.of("Upload", Upload.class),
@@ -163,7 +167,7 @@ class ApiDescriptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Job.Fit.class, Job.CrossValidate.class, Job.Test.class, Job.Perturb.class})
+  @ValueSource(classes = {Job.Init.class, Job.Sweep.class, Job.Fit.class, Job.CrossValidate.class, Job.Test.class, Job.Perturb.class})
   void shouldDescribeTheFieldsOfEachJob(Class<?> type) {
     assertThat(schema(type.getSimpleName() + "Job").path("properties").fieldNames()).toIterable()
         .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of("kind"), fields(type)).toList());
@@ -173,7 +177,7 @@ class ApiDescriptionTest {
   @CsvSource(
       delimiter = '|',
       textBlock = """
-          {"job": {"kind": "shell", "recording": "s.h5"}}             | known type ids = [cross-validate, fit, perturb, test]
+          {"job": {"kind": "shell", "recording": "s.h5"}}             | known type ids = [cross-validate, fit, init, perturb, sweep, test]
           {"job": {"kind": "fit", "recording": "s.h5", "plugin": ""}} | plugin: unknown field
           {"job": {"kind": "fit"}}                                    | settings.job.recording: is missing
           {"job": {"kind": "test", "trials": 0}}                      | settings.job.trials = 0: must be at least 1

@@ -5,7 +5,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.entrain.cluster.job.JobRunner;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.RunView;
@@ -30,7 +29,6 @@ public final class TestCluster implements AutoCloseable {
   private final Path token;
   private final Config actors;
   private final List<TestNode> nodes = new ArrayList<>();
-  private JobRunner jobs = JobRunner.NONE;
 
   public TestCluster(Path root, Path token) {
     this(root, token, "");
@@ -62,11 +60,6 @@ public final class TestCluster implements AutoCloseable {
     ActorRef<ControlProtocol.Request> scheduler() {
       return server.join().scheduler();
     }
-  }
-
-  /** Sets what runs the jobs on the nodes that are started from now on. */
-  public void runJobsWith(JobRunner runner) {
-    jobs = runner;
   }
 
   /** Starts a node and waits until it has joined. */
@@ -103,7 +96,6 @@ public final class TestCluster implements AutoCloseable {
               server.complete(opened);
               return CompletableFuture.completedFuture(new InetSocketAddress(java.net.InetAddress.getLoopbackAddress(), 1));
             },
-            jobs,
             _ -> {});
     TestNode started = new TestNode(node, server);
     nodes.add(started);

@@ -105,7 +105,6 @@ class ShardPlacementTest {
     Footprint network = new Footprint(1600, 1000, true, count -> 900L * count);
     assertThat(network.fitting(withGpu("a", 320, true))).isEqualTo(320);
     assertThat(network.fitting(withGpu("a", 320, false))).isEqualTo(1600);
-    assertThat(Footprint.NEW_FIT.fitting(withHeap("a", 1_000_000).with(new Capacity(8, 1, 50, 1, true)))).isPositive();
   }
 
   @Test

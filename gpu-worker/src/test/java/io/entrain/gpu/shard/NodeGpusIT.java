@@ -3,15 +3,15 @@ package io.entrain.gpu.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.cluster.job.JobHardware;
 import io.entrain.cluster.node.TestCluster;
 import io.entrain.cluster.node.TestCluster.TestNode;
 import io.entrain.cluster.protocol.RunView;
-import io.entrain.cluster.run.Job;
-import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.gpu.InterpretedGpus;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
+import io.entrain.job.OtherNodes;
 import io.entrain.job.TrainJob;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkModel;
@@ -165,15 +165,12 @@ public class NodeGpusIT {
     }
   }
 
-  /** Runs a job that trains, on a node with these settings. */
-  private static void runJob(TestCluster cluster, Map<String, Object> settings, String directory) throws Exception {
-    cluster.runJobsWith((_, path, hardware, _) -> {
-      JobContext context = new JobContext(1, hardware.gpus(), JobContext.Trainer.LOCAL, JobListener.NONE).restrictedTo(hardware.devices());
-      return TrainJob.run(new TrainJob.Request(path, TrainOptions.ofLoops(1), false), context).complete();
-    });
-    TestNode node = cluster.start("node", settings);
-    RunOptions job = RunOptions.of(new Job.Test(null, null, null, null, null, true, null));
-    assertThat(awaitEnd(node, TestCluster.submit(node, directory, job)).state()).isEqualTo(RunState.COMPLETED);
+  /** Runs a job that trains, as the process of a job of a node with these settings would. Only this process has the stand-in driver. */
+  private void runJob(TestCluster cluster, Map<String, Object> settings, String directory) {
+    JobHardware hardware = cluster.start("node", settings).server().join().settings().simulation().forJobs();
+    JobContext context = hardware.context(JobContext.Trainer.LOCAL, OtherNodes.NONE, JobListener.NONE);
+    TrainJob.Request request = new TrainJob.Request(folder.resolve("root").resolve(directory), TrainOptions.ofLoops(1), false);
+    assertThat(TrainJob.run(request, context).complete()).isTrue();
   }
 
   @Test

@@ -32,6 +32,7 @@ final class Laptop {
 
   private final Path folder;
   private final ProcessCluster cluster;
+  private List<String> jvm = List.of();
 
   Laptop(Path folder, ProcessCluster cluster) throws IOException {
     this.folder = Files.createDirectories(folder);
@@ -70,12 +71,22 @@ final class Laptop {
   /** Submits one of the commands of this class, and returns the id of its run. The name of the directory is its key. */
   String submit(List<String> command, String directory, int priority) {
     String answer = run(command, directory, "--submit", "--key", command.getFirst() + "-" + directory, "--priority", "" + priority);
+    return idOf(answer);
+  }
+
+  /** The id of the run in the output of a submission. */
+  static String idOf(String answer) {
     return answer.replaceFirst("(?s).*run (\\S+) is .*", "$1");
   }
 
   /** Runs a command that must succeed, and returns its output. */
   String entrain(String... arguments) {
-    return succeed(JavaCommand.of(List.of(), List.of(arguments)));
+    return succeed(JavaCommand.of(jvm, List.of(arguments)));
+  }
+
+  /** Gives later commands a heap of this size. */
+  void useHeap(String size) {
+    jvm = List.of("-Xmx" + size);
   }
 
   /** Runs a Python program that must succeed, and returns its output. */
@@ -105,16 +116,21 @@ final class Laptop {
   /** Checks that two directories on this laptop have the same last checkpoint, and the same bytes in all files with results. */
   void assertSameResults(String fetched, String reference) throws IOException {
     assertThat(entrain("verify", fetched, reference).strip()).endsWith("identical");
+    assertSameFiles(fetched, reference, "(test|comparison|perturbations/).*\\.(h5|csv)", 4);
+  }
+
+  /** Checks that the files whose names match a pattern have the same bytes, and that there are at least {@code count}. */
+  void assertSameFiles(String fetched, String reference, String pattern, int count) throws IOException {
     Path expected = folder.resolve(reference);
     try (Stream<Path> files = Files.walk(expected)) {
-      List<Path> results = files.map(expected::relativize).filter(Laptop::isResult).toList();
-      assertThat(results).hasSizeGreaterThan(3)
+      List<Path> results = files.map(expected::relativize).filter(file -> isResult(file, pattern)).toList();
+      assertThat(results).hasSizeGreaterThanOrEqualTo(count)
           .allSatisfy(file -> assertThat(folder.resolve(fetched).resolve(file)).hasSameBinaryContentAs(expected.resolve(file)));
     }
   }
 
   /** The one file that is left out has the random id of its directory. */
-  private static boolean isResult(Path file) {
-    return file.toString().matches("(test|comparison|perturbations/).*\\.(h5|csv)") && !file.endsWith("comparison-rates.h5");
+  private static boolean isResult(Path file, String pattern) {
+    return file.toString().matches(pattern) && !file.endsWith("comparison-rates.h5");
   }
 }

@@ -1,0 +1,34 @@
+package io.entrain.cluster.job;
+
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.OtherNodes;
+import io.entrain.simulation.Backend;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the jobs of a node may use.
+ *
+ * @param threads null: as many as are useful
+ * @param gpus the number of GPUs of the node
+ * @param gpuIds their numbers in the machine; empty: the first ones
+ * @param gpusRequired whether a job must use all of them; otherwise it takes as few as its network needs, or else processors
+ * @param heapBytes of the process of a job; 0: as many as the node has
+ */
+public record JobHardware(@Nullable Integer threads, int gpus, List<Integer> gpuIds, boolean gpusRequired, long heapBytes) {
+  /** The GPUs of the node; empty if it has none, or if this installation does not support them. */
+  public Optional<Backend> devices() {
+    return gpus == 0
+        ? Optional.empty()
+        : Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU))
+            .map(machine -> (gpuIds.isEmpty() ? machine : machine.restrictedTo(gpuIds)).using(gpus));
+  }
+
+  /** The context of a job on this hardware. */
+  public JobContext context(JobContext.Trainer trainer, OtherNodes otherNodes, JobListener listener) {
+    Integer wanted = gpus == 0 ? null : Integer.valueOf(gpusRequired ? gpus : 0);
+    return new JobContext(threads, wanted, trainer, listener, 1, devices().orElse(null), otherNodes);
+  }
+}

@@ -1,0 +1,184 @@
+package io.entrain.cluster.job;
+
+import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.run.FailureKind;
+import io.entrain.files.Json;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The child process of a node in which a job runs, so that a job that exhausts its heap or hangs harms nothing else. It has the Java
+ * options and the classes of the node. Messages are lines of JSON on its standard input and output. Thread-safe.
+ */
+final class JobProcess {
+  private static final Logger LOG = LoggerFactory.getLogger(JobProcess.class);
+  /** Time for the process to end after a request; it is killed then. All files of a job are written so that this loses nothing. */
+  private static final Duration GRACE = Duration.ofSeconds(10);
+  /** A process that is killed together with its node must not fail its run, so its end is reported only after this time. */
+  private static final Duration NODE_SURVIVAL = Duration.ofSeconds(1);
+  /** The exit code of a process that SIGKILL has ended, and those of other signals with which a machine or a batch system ends it. */
+  private static final int KILLED = 137;
+  private static final Set<Integer> TERMINATED = Set.of(129, 130, 140, 143);
+  /** Options that belong to the node alone. */
+  private static final Pattern OWN_OPTIONS =
+      Pattern.compile(
+          "-XX:\\+ExitOnOutOfMemoryError|-agentlib:jdwp.*|-javaagent:.*|"
+              + "-Dcom\\.sun\\.management.*|-XX:(StartFlightRecording|AOTCacheOutput).*");
+
+  private final Consumer<JobProtocol.Report> reports;
+  private final BlockingQueue<Object> input = new LinkedBlockingQueue<>();
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+  /** {@code reports}: receives all but the last report of the process. */
+  JobProcess(Consumer<JobProtocol.Report> reports) {
+    this.reports = reports;
+  }
+
+  /** Sends a command, now or when the process has started. Does not block. */
+  void send(JobProtocol.Command command) {
+    input.add(command);
+  }
+
+  /** Asks the job to stop, and kills the process if it does not. Does not block. */
+  void stop(String reason) {
+    send(new JobProtocol.Stop(reason));
+    stopped.complete(null);
+  }
+
+  /** Starts the process, and blocks until it has ended. */
+  JobProtocol.Ended run(JobOrder order) {
+    try {
+      return follow(order, new ProcessBuilder(command(order.hardware().heapBytes(), JobMain.class)).start());
+    } catch (IOException e) {
+      return failed(order, FailureKind.DEFECT, "the process of the job cannot be started: " + e.getMessage());
+    }
+  }
+
+  /** The command that runs a class as this process was started. {@code heapBytes}: 0 for the same heap. */
+  static List<String> command(long heapBytes, Class<?> main) {
+    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(OWN_OPTIONS.asMatchPredicate().negate()).forEach(command::add);
+    if (heapBytes > 0) {
+      command.add("-Xmx" + heapBytes);
+    }
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    return command;
+  }
+
+  /** Gives a process its order, and passes on its reports until it has ended. */
+  JobProtocol.Ended follow(JobOrder order, Process process) {
+    preferForKilling(process);
+    var _ = stopped.thenRunAsync(
+        process::destroyForcibly, CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+    Thread writer = Thread.ofPlatform().daemon().name("entrain-job-input").start(() -> write(order, process));
+    CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> lastErrors(process), Thread.ofVirtual()::start);
+    try {
+      Optional<JobProtocol.Ended> ended = read(process);
+      int code = process.onExit().join().exitValue();
+      ended.map(JobProtocol.Ended::failure).filter(failure -> !failure.kind().retried())
+          .ifPresent(
+              failure -> LOG
+                  .warn("{} in {} has failed: {}\n{}", order.job().command(), order.directory(), failure.message(), errors.join()));
+      return ended.orElseGet(() -> withoutReport(order, code, errors.join()));
+    } finally {
+      process.destroyForcibly();
+      writer.interrupt();
+    }
+  }
+
+  /** If the machine runs out of memory, Linux then ends the job instead of the node. */
+  private static void preferForKilling(Process process) {
+    try {
+      Files.writeString(Path.of("/proc", Long.toString(process.pid()), "oom_score_adj"), "1000", StandardOpenOption.WRITE);
+    } catch (IOException e) {
+      LOG.debug("the process of a job keeps the OOM score of the node", e);
+    }
+  }
+
+  private void write(JobOrder order, Process process) {
+    try (Writer out = process.outputWriter(StandardCharsets.UTF_8)) {
+      for (Object message = order; process.isAlive(); message = input.take()) {
+        out.write(Json.exactText(message) + "\n");
+        out.flush();
+      }
+    } catch (IOException | InterruptedException e) {
+      LOG.debug("the process of a job has ended", e);
+    }
+  }
+
+  /** Other lines than reports are messages of the JVM. */
+  private Optional<JobProtocol.Ended> read(Process process) {
+    try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        if (!line.startsWith("{") || !line.endsWith("}")) {
+          LOG.info("the process of a job says: {}", line);
+          continue;
+        }
+        JobProtocol.Report report = Json.readExact(line, JobProtocol.Report.class);
+        if (report instanceof JobProtocol.Ended ended) {
+          return Optional.of(ended);
+        }
+        reports.accept(report);
+      }
+    } catch (IOException e) {
+      LOG.debug("the process of a job has ended", e);
+    }
+    return Optional.empty();
+  }
+
+  private static String lastErrors(Process process) {
+    Deque<String> lines = new ArrayDeque<>();
+    try (BufferedReader in = process.errorReader(StandardCharsets.UTF_8)) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        lines.addLast(line);
+        if (lines.size() > 100) {
+          lines.removeFirst();
+        }
+      }
+    } catch (IOException e) {
+      LOG.debug("the process of a job has ended", e);
+    }
+    return String.join("\n", lines);
+  }
+
+  private JobProtocol.Ended withoutReport(JobOrder order, int code, String errors) {
+    if (stopped.isDone()) {
+      return new JobProtocol.Ended(order.attempt(), false, null);
+    }
+    LockSupport.parkNanos(NODE_SURVIVAL.toNanos());
+    LOG.warn("the process of {} in {} has ended with exit code {}\n{}", order.job().command(), order.directory(), code, errors);
+    if (TERMINATED.contains(code)) {
+      return failed(order, FailureKind.LOSS, "the process of the job was terminated");
+    }
+    return code == KILLED
+        ? failed(order, FailureKind.OUT_OF_MEMORY, "the process of the job was killed, probably because its machine has run out of memory")
+        : failed(order, FailureKind.DEFECT, "the process of the job has ended with exit code " + code + "; the log of its node says more");
+  }
+
+  private static JobProtocol.Ended failed(JobOrder order, FailureKind kind, String message) {
+    return new JobProtocol.Ended(order.attempt(), false, new Failure(kind, message, null));
+  }
+}

@@ -1,0 +1,197 @@
+package io.entrain.cluster.job;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.entrain.cluster.run.RunRequest;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.config.ConfigException;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
+import io.entrain.initialisation.InitReport;
+import io.entrain.job.CompareJob;
+import io.entrain.job.CrossValidationJob;
+import io.entrain.job.FitJob;
+import io.entrain.job.InitJob;
+import io.entrain.job.PerturbFoldsJob;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.SweepJob;
+import io.entrain.job.TestJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.TestCorrelations;
+import io.entrain.metrics.TestResults;
+import io.entrain.sweep.NetworkResult;
+import io.entrain.verdict.EffectVerdict;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The main numbers of a complete job; its files have the rest. A number that is not known is null. Shares of variance are fractions. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+@JsonSubTypes({
+  @JsonSubTypes.Type(value = JobResult.Initialised.class, name = "init"),
+  @JsonSubTypes.Type(value = JobResult.Fitted.class, name = "fit"),
+  @JsonSubTypes.Type(value = JobResult.CrossValidated.class, name = "cross-validate"),
+  @JsonSubTypes.Type(value = JobResult.Swept.class, name = "sweep"),
+  @JsonSubTypes.Type(value = JobResult.Tested.class, name = "test"),
+  @JsonSubTypes.Type(value = JobResult.Perturbed.class, name = "perturb")
+})
+public sealed interface JobResult {
+  /** What users must know before they rely on the result. */
+  List<Warning> warnings();
+
+  /** The file in which a data directory keeps the result of a run. */
+  static Path file(Path directory, String run) {
+    return directory.resolve(RunRequest.JOB_FOLDER).resolve("result-" + run + ".json");
+  }
+
+  /** Stores the result in the data directory of its run. */
+  default void write(Path directory, String run) {
+    AtomicFile.writeText(file(directory, run), Json.of(this) + "\n");
+  }
+
+  private static @Nullable Double known(double value) {
+    return Double.isFinite(value) ? value : null;
+  }
+
+  /** Of {@code init}: the mean rates in the initial pass. */
+  record Initialised(int tasks, @Nullable Double excitatoryRateHz, @Nullable Double inhibitoryRateHz, List<Warning> warnings)
+      implements JobResult {
+    static Initialised of(InitJob.Result result) {
+      InitReport report = result.report();
+      return new Initialised(report.tasks(), known(report.excitatoryRateHz()), known(report.inhibitoryRateHz()), result.warnings());
+    }
+  }
+
+  /**
+   * The score of a fit.
+   *
+   * @param fold the fold that was held out, from 1; 0: none
+   * @param explained the share of the explainable variance that the network explains
+   * @param error its standard error, over neurons
+   * @param baseline the share that the PSTH of the training trials explains
+   * @param determined whether the weights have passed the connectivity check
+   */
+  record Score(
+      int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined) {}
+
+  /** Of {@code fit}. */
+  record Fitted(Score score, List<Warning> warnings) implements JobResult {
+    static Optional<JobResult> of(FitJob.Result result) {
+      return result.evaluation().map(evaluation -> {
+        Optional<VarianceShare> share =
+            evaluation.comparison().map(compared -> compared.results().score()).filter(VarianceShare::hasSignal);
+        Score score = new Score(
+            evaluation.comparison().map(CompareJob.Result::heldOutFold).orElse(0), evaluation.loop(),
+            share.map(each -> known(each.explained().value())).orElse(null),
+            share.map(each -> known(each.explained().error())).orElse(null),
+            share.map(each -> known(each.explainedByMean().value())).orElse(null), evaluation.determined());
+        return new Fitted(score, result.warnings());
+      });
+    }
+  }
+
+  /**
+   * Of {@code cross-validate}.
+   *
+   * @param fits by fold and then by seed
+   * @param explained the mean over folds
+   * @param error its standard error, over folds
+   */
+  record CrossValidated(
+      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, List<Warning> warnings)
+      implements JobResult {
+    static Optional<JobResult> of(CrossValidationJob.Result result) {
+      List<Score> fits = result.fits().stream()
+          .map(
+              fit -> new Score(
+                  fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.baseline()), fit.determined()))
+          .toList();
+      return Optional.<JobResult>of(
+          new CrossValidated(
+              fits, known(result.explained().mean()), known(result.explained().error()), known(result.baseline().mean()),
+              result.warnings()))
+          .filter(_ -> result.complete());
+    }
+  }
+
+  /**
+   * What test trials have measured in a task, or in a network of a sweep.
+   *
+   * @param name the number of the task, from 1, or the name of the network
+   * @param correlation of the mean current over trials with the target, mean over neurons
+   * @param explained the share of the variance of the targets that the network explains
+   */
+  record Measures(String name, @Nullable Double rateHz, @Nullable Double correlation, @Nullable Double explained) {}
+
+  /** Of {@code sweep}. */
+  record Swept(List<Measures> networks, List<Warning> warnings) implements JobResult {
+    /** @throws ConfigException if a network has failed */
+    static Optional<JobResult> of(SweepJob.Result result) {
+      if (result.networks().stream().anyMatch(network -> network.state() == NetworkResult.State.STOPPED)) {
+        return Optional.empty();
+      }
+      List<NetworkResult> failed = result.networks().stream().filter(network -> network.state() == NetworkResult.State.FAILED).toList();
+      if (!failed.isEmpty()) {
+        throw new ConfigException(
+            "%d of the %d networks have failed; %s: %s".formatted(
+                failed.size(), result.networks().size(), failed.getFirst().combination().name(), failed.getFirst().reason()));
+      }
+      List<Measures> networks = result.networks().stream()
+          .map(each -> new Measures(each.combination().name(), known(each.rateHz()), known(each.correlation()), known(each.explained())))
+          .toList();
+      return Optional.of(new Swept(networks, result.warnings()));
+    }
+  }
+
+  /** Of {@code test}. {@code checkpointLoop}: 0 for the untrained network. */
+  record Tested(int checkpointLoop, int trials, List<Measures> tasks, List<Warning> warnings) implements JobResult {
+    static Tested of(TestJob.Result result) {
+      TestResults test = result.results();
+      List<Measures> tasks = IntStream.range(0, test.tasks().size()).mapToObj(task -> {
+        TestCorrelations correlations = test.correlations().get(task);
+        return new Measures(
+            String.valueOf(task + 1), known(test.tasks().get(task).meanRateHz()),
+            known(TestCorrelations.Summary.of(correlations.meanOfTrials()).mean()), known(correlations.explainedShare()));
+      }).toList();
+      return new Tested(test.checkpointLoop(), test.trials(), tasks, result.warnings());
+    }
+  }
+
+  /**
+   * The change of the mean rate of a group of neurons.
+   *
+   * @param fold the held-out fold of a fit of a cross-validation; 0: the directory has one network
+   * @param rateHz without the perturbation
+   * @param verdict {@code supported}, {@code doubted} or {@code unchecked}
+   */
+  record GroupChange(
+      String perturbation, int fold, String group, @Nullable Double rateHz, @Nullable Double changeHz, String verdict, String explanation) {
+    private static GroupChange of(String perturbation, int fold, EffectVerdict effect) {
+      return new GroupChange(
+          perturbation, fold, effect.group(), known(effect.rateHz()), known(effect.changeHz()),
+          effect.verdict().name().toLowerCase(Locale.ROOT),
+          effect.explanation());
+    }
+  }
+
+  /** Of {@code perturb}. */
+  record Perturbed(List<GroupChange> effects, List<Warning> warnings) implements JobResult {
+    static Perturbed of(PerturbJob.Result result) {
+      return new Perturbed(
+          result.effects().stream()
+              .flatMap(effect -> effect.verdicts().stream().map(each -> GroupChange.of(effect.results().choice().change().text(), 0, each)))
+              .toList(),
+          result.warnings());
+    }
+
+    static Perturbed of(PerturbFoldsJob.Result result) {
+      return new Perturbed(
+          result.effects().stream()
+              .flatMap(group -> group.fits().stream().map(fit -> GroupChange.of(group.perturbation(), fit.fold(), fit.effect()))).toList(),
+          result.warnings());
+    }
+  }
+}

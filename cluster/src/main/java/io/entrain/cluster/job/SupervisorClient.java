@@ -1,0 +1,141 @@
+package io.entrain.cluster.job;
+
+import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.run.RunOptions;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.job.JobContext;
+import io.entrain.job.OtherNodes;
+import io.entrain.job.Share;
+import io.entrain.job.TrainJob;
+import io.entrain.simulation.Backend;
+import io.entrain.training.LoopSummary;
+import io.entrain.training.RemoteTrials;
+import io.entrain.training.TrainingListener;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a job call its supervisor, and decides what the job leaves to other nodes. Training goes to the shards. But the networks of a
+ * cross-validation stay in this process if they fit, because several of them side by side are faster than one after the other on shards.
+ * Thread-safe; calls are made one at a time.
+ */
+final class SupervisorClient implements JobContext.Trainer, OtherNodes {
+  /** Trials of a network with this number of neurons keep the threads of several nodes busy. */
+  private static final int MIN_NEURONS_FOR_SHARDS = 20_000;
+  /** Reading a network takes memory besides the network, and so do the other stages of a job. */
+  private static final int MEMORY_FACTOR = 2;
+
+  private final JobOrder order;
+  private final Consumer<JobProtocol.Report> reports;
+  private final BlockingQueue<JobProtocol.Command> answers = new LinkedBlockingQueue<>();
+  private volatile boolean stopRequested;
+  /** Whether the job has several independent networks. */
+  private volatile boolean divided;
+  /** Whether several processes work on them, and so have the nodes that shards would need. */
+  private volatile boolean shared;
+
+  SupervisorClient(JobOrder order, Consumer<JobProtocol.Report> reports) {
+    this.order = order;
+    this.reports = reports;
+    divided = order.share() != null;
+    shared = divided;
+  }
+
+  void receive(JobProtocol.Command command) {
+    if (command instanceof JobProtocol.Stop) {
+      stopRequested = true;
+    }
+    answers.add(command);
+  }
+
+  boolean stopRequested() {
+    return stopRequested;
+  }
+
+  void print(String line) {
+    reports.accept(new JobProtocol.Printed(order.attempt(), line));
+  }
+
+  @Override
+  public List<LoopSummary> train(TrainJob.Request request, Backend backend, int threads, TrainingListener listener) {
+    Path directory = request.directory();
+    if (divided && fits(Footprint.of(ConfigLoader.load(directory), directory))) {
+      return LOCAL.train(request, backend, threads, listener);
+    }
+    List<LoopSummary> loops = new ArrayList<>();
+    RunOptions options = new RunOptions(request.options(), 0, request.until());
+    callShards(new JobProtocol.Train(order.attempt(), directory.toString(), options, directory.equals(order.directory())), answer -> {
+      switch (answer) {
+        case JobProtocol.LoopTrained(LoopSummary summary) -> {
+          loops.add(summary);
+          listener.loopCompleted(summary);
+        }
+        case JobProtocol.TrainingWarned(String message) -> listener.warn(message);
+        case JobProtocol.StoppedEarly(String why) -> listener.stoppedEarly(why);
+        default -> throw new IllegalStateException(answer + ": is no answer to a training");
+      }
+    });
+    return loops;
+  }
+
+  @Override
+  public @Nullable RemoteTrials shardsFor(Path directory) {
+    Footprint network = Footprint.of(ConfigLoader.loadOrDrawSeed(directory), directory, false);
+    boolean wanted = !divided && (order.nodes() > 1 || order.nodes() == 0 && network.neurons() >= MIN_NEURONS_FOR_SHARDS);
+    return !wanted && fits(network)
+        ? null
+        : (request, recorded) -> callShards(
+            new JobProtocol.Simulate(order.attempt(), request), answer -> recorded.accept(((JobProtocol.TrialRecorded) answer).shards()));
+  }
+
+  private static boolean fits(Footprint network) {
+    return MEMORY_FACTOR * network.bytes() <= Runtime.getRuntime().maxMemory();
+  }
+
+  @Override
+  public Share divide(int networks) {
+    divided = true;
+    Share share = new Share(0, call(new JobProtocol.Divide(order.attempt(), networks), _ -> {}));
+    shared = share.count() > 1;
+    return share;
+  }
+
+  @Override
+  public void gather() {
+    call(new JobProtocol.Gather(order.attempt()), _ -> {});
+    shared = false;
+  }
+
+  private void callShards(JobProtocol.ShardCall call, Consumer<JobProtocol.Command> progress) {
+    if (shared) {
+      throw new CancellationException("a network that needs shards is left until the other processes have ended");
+    }
+    call(call, progress);
+  }
+
+  /** Returns the number of processes that run the job afterwards. */
+  private synchronized int call(JobProtocol.Call call, Consumer<JobProtocol.Command> progress) {
+    reports.accept(call);
+    try {
+      while (!stopRequested) {
+        switch (answers.take()) {
+          case JobProtocol.Done(int processes) -> {
+            return processes;
+          }
+          case JobProtocol.Stop _ -> {}
+          case JobProtocol.Command answer -> progress.accept(answer);
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    throw new CancellationException("the job was stopped while other nodes worked for it");
+  }
+}

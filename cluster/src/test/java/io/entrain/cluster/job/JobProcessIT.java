@@ -1,0 +1,47 @@
+package io.entrain.cluster.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.run.FailureKind;
+import io.entrain.cluster.run.Job;
+import io.entrain.files.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests what a node makes of processes that fail or hang. Shell commands take the place of a job. */
+class JobProcessIT {
+  private static final JobOrder ORDER =
+      new JobOrder(7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, null, new JobHardware(1, 0, List.of(), false, 0));
+
+  private final List<JobProtocol.Report> reports = new ArrayList<>();
+  private final JobProcess job = new JobProcess(reports::add);
+
+  private JobProtocol.Ended follow(String script) throws IOException {
+    return job.follow(ORDER, new ProcessBuilder("sh", "-c", script).start());
+  }
+
+  @Test
+  void shouldKillAProcessThatIgnoresTheRequestToStop() throws IOException {
+    job.stop("the run is cancelled");
+    assertThat(follow("while read -r line; do :; done")).isEqualTo(new JobProtocol.Ended(7, false, null));
+  }
+
+  @Test
+  void shouldNotRepeatAJobThatTheKernelHasKilledButOneThatWasTerminated() throws IOException {
+    assertThat(follow("kill -KILL $$").failure().kind()).isEqualTo(FailureKind.OUT_OF_MEMORY);
+    assertThat(follow("kill -TERM $$").failure().kind()).isEqualTo(FailureKind.LOSS);
+  }
+
+  @Test
+  void shouldPassOnReportsAndIgnoreMessagesOfTheJvm() throws IOException {
+    JobProtocol.Printed printed = new JobProtocol.Printed(7, "a line");
+    JobProtocol.Ended ended = new JobProtocol.Ended(7, true, null);
+    assertThat(follow("echo '[warning] of the JVM'; echo '%s'; echo '%s'".formatted(Json.exactText(printed), Json.exactText(ended))))
+        .isEqualTo(ended);
+    assertThat(reports).containsExactly(printed);
+  }
+}
