@@ -139,11 +139,16 @@ public record InitSources(
   }
 
   boolean allFilesExist() {
+    return files().stream().allMatch(Files::exists);
+  }
+
+  /** All files that the sources name. */
+  public List<Path> files() {
     List<Path> files = new ArrayList<>();
     InitSources _ = withFiles(Path.of(""), file -> {
       files.add(file);
       return file;
     });
-    return files.stream().allMatch(Files::exists);
+    return files;
   }
 }

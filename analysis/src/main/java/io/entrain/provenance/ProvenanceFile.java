@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -122,10 +123,16 @@ public final class ProvenanceFile {
     if (stored.isEmpty()) {
       return ofEarlierRelease(directory);
     }
-    Provenance provenance = stored.get().withFiles(real(directory), Path::normalize);
+    Provenance provenance = stored.get().withFiles(real(directory), located(directory));
     return provenance.sources() == null || provenance.sources().allFilesExist()
         ? provenance
         : options(directory).filter(InitSources::allFilesExist).map(provenance::withSources).orElse(provenance);
+  }
+
+  /** Says where a file is that the provenance of a directory names. */
+  private static UnaryOperator<Path> located(Path directory) {
+    Optional<SentDirectory> sent = SentDirectory.around(real(directory));
+    return file -> sent.map(confined -> confined.confine(file.normalize())).orElse(file.normalize());
   }
 
   private static Provenance ofEarlierRelease(Path directory) {
@@ -144,7 +151,7 @@ public final class ProvenanceFile {
     }
     try {
       List<String> lines = Files.readAllLines(file).stream().filter(line -> !line.isBlank()).toList();
-      return Optional.of(InitSources.ofLines(lines).withFiles(real(directory), Path::normalize));
+      return Optional.of(InitSources.ofLines(lines).withFiles(real(directory), located(directory)));
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     } catch (IllegalArgumentException e) {

@@ -1,0 +1,40 @@
+package io.entrain.provenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SentDirectoryTest {
+  @TempDir
+  Path folder;
+
+  private Path recordingOf(Path directory, Path named) throws IOException {
+    Files.createDirectories(directory);
+    ProvenanceFile.replace(Provenance.of(InitSources.ofRates(named, null, null), new Provenance.Recording(named, "0"), 1), directory);
+    Provenance read = ProvenanceFile.read(directory);
+    assertThat(read.sources().targetFiles()).containsExactly(read.recording().file());
+    return read.recording().file();
+  }
+
+  @Test
+  void shouldLeadToNoFileOutsideOfTheRootAndNoHiddenOne() throws IOException {
+    Path real = folder.toRealPath();
+    Path sent = Files.createDirectories(real.resolve("root/@anna/net"));
+    Path outside = Files.createFile(real.resolve("session.h5"));
+    assertThat(recordingOf(sent, outside)).as("before it is sent").isEqualTo(outside);
+
+    Files.createFile(sent.resolve(SentDirectory.MARK));
+    assertThat(recordingOf(sent, outside)).isEqualTo(sent.resolve("session.h5"));
+    assertThat(recordingOf(sent.resolve("fold1"), outside)).isEqualTo(sent.resolve("session.h5"));
+    Path hidden = Files.createFile(Files.createDirectory(real.resolve("root/.entrain")).resolve("secret.h5"));
+    assertThat(recordingOf(sent, hidden)).isEqualTo(sent.resolve("secret.h5"));
+    Path link = Files.createSymbolicLink(real.resolve("root/link.h5"), outside);
+    assertThat(recordingOf(sent, link)).isEqualTo(sent.resolve("link.h5"));
+    Path inRoot = Files.createFile(real.resolve("root/shared.h5"));
+    assertThat(recordingOf(sent, inRoot)).isEqualTo(inRoot);
+  }
+}
