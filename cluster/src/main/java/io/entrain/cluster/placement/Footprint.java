@@ -22,11 +22,11 @@ import java.util.function.IntToLongFunction;
  * The memory that a network needs on the nodes.
  *
  * @param neuronBytes heap that a neuron needs on processors
- * @param sharedBytes heap that a node needs for any number of them
+ * @param threadBytes heap that each thread needs for any number of them
  * @param gpusPossible whether GPUs can simulate the network
  * @param gpuBytes memory that a GPU needs for a number of neurons; a part of it depends on the whole network
  */
-public record Footprint(int neurons, long neuronBytes, long sharedBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
+public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
   /** A network whose parameters cannot be read. It is assumed to fit on every node. */
   public static final Footprint UNKNOWN = new Footprint(1, 0, true, _ -> 0);
 
@@ -61,13 +61,13 @@ public record Footprint(int neurons, long neuronBytes, long sharedBytes, boolean
     boolean possible = gpus.flatMap(backend -> backend.unsupported(config, stimulated)).isEmpty();
     NeuronMemory memory = NeuronMemory.of(size, tasks);
     return new Footprint(
-        size.neurons(), memory.bytes(), memory.sharedBytes(), possible,
+        size.neurons(), memory.bytes(), memory.threadBytes(), possible,
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L));
   }
 
-  /** The heap that the whole network needs in one process. */
+  /** The heap that the whole network needs on one thread. */
   public long bytes() {
-    return sharedBytes + neurons * neuronBytes;
+    return threadBytes + neurons * neuronBytes;
   }
 
   /**
@@ -76,7 +76,7 @@ public record Footprint(int neurons, long neuronBytes, long sharedBytes, boolean
    * @param count the number of them that it may use; 0: all
    */
   Optional<String> shortage(List<NodeFacts> nodes, int count) {
-    NeuronMemory memory = new NeuronMemory(neuronBytes, sharedBytes);
+    NeuronMemory memory = new NeuronMemory(neuronBytes, threadBytes);
     int used = count == 0 ? nodes.size() : count;
     long room = nodes.stream().map(node -> Math.min(neurons, Math.max(fittingOnGpus(node), memory.limit(node))))
         .sorted(Comparator.reverseOrder()).limit(used).mapToLong(Long::longValue).sum();
@@ -85,7 +85,7 @@ public record Footprint(int neurons, long neuronBytes, long sharedBytes, boolean
     }
     long heap = nodes.stream().mapToLong(node -> Objects.requireNonNull(node.membership()).process().heapBytes()).max().orElseThrow();
     String where = used == 1 ? " on one node" : " on the largest of " + used + " nodes";
-    String shared = used > 1 && sharedBytes >= 1 << 20 ? ", " + (sharedBytes >> 20) + " MiB of them on each node" : "";
+    String shared = threadBytes >= 1 << 20 ? ", " + (threadBytes >> 20) + " MiB of them for each thread" : "";
     return Optional.of(Failure.outOfMemory(heap, where + ", but the network needs about " + (bytes() >> 20) + " MiB" + shared));
   }
 
@@ -118,6 +118,6 @@ public record Footprint(int neurons, long neuronBytes, long sharedBytes, boolean
 
   /** Number of such neurons that the processors of a node may simulate.  */
   long fittingOnProcessors(NodeFacts node) {
-    return node.capacity().gpusRequired() ? 0 : new NeuronMemory(neuronBytes, sharedBytes).fitting(node);
+    return node.capacity().gpusRequired() ? 0 : new NeuronMemory(neuronBytes, threadBytes).fitting(node);
   }
 }

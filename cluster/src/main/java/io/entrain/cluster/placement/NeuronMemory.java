@@ -1,9 +1,12 @@
 package io.entrain.cluster.placement;
 
 import io.entrain.cluster.protocol.NodeFacts;
+import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.NumericsConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.config.catalog.ArgumentCatalog;
+import io.entrain.network.NeuronRange;
 import io.entrain.simulation.NetworkMemory;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.training.DataSizes;
@@ -13,9 +16,9 @@ import java.util.stream.Stream;
  * How many neurons of a network fit into the heap of a node.
  *
  * @param bytes memory that a neuron needs
- * @param sharedBytes memory that a node needs for any number of them: one covariance P, however many neurons share it
+ * @param threadBytes memory that each thread needs for any number of them: one covariance P, however many neurons share it
  */
-record NeuronMemory(long bytes, long sharedBytes) {
+record NeuronMemory(long bytes, long threadBytes) {
   /** Heap that a node needs without neurons. */
   static final long BASE = 96L << 20;
   /** Ratio of the heap to the data in it with which the JVM still works well. */
@@ -29,8 +32,22 @@ record NeuronMemory(long bytes, long sharedBytes) {
     NetworkMemory memory =
         DataSizes.of(size.learns() ? size : new NetworkSize(size.config(), size.plasticInputs(), 0, false), tasks).memory();
     long covariances = size.learns() ? memory.covariances() : 0;
-    long shared = covariances / Math.max(1, size.inputLists());
-    return new NeuronMemory((memory.total() - memory.covariances() + covariances - shared) / size.neurons(), shared);
+    long others = covariances - covariances / Math.max(1, size.inputLists());
+    return new NeuronMemory((memory.total() - memory.covariances() + others) / size.neurons(), size.learns() ? firstCovariance(size) : 0);
+  }
+
+  /**
+   * A single P is stored as a square, or in all lanes of a batch if it has another format than the state. It is built from two triangles.
+   */
+  private static long firstCovariance(NetworkSize size) {
+    NumericsConfig numerics = size.config().numerics();
+    if (!(numerics.covariance() instanceof CovarianceConfig.Stored stored)) {
+      return 0;
+    }
+    long triangle = (long) size.plasticInputs() * (size.plasticInputs() + 1) / 2;
+    int state = numerics.state().bytes();
+    int format = stored.format().bytes();
+    return triangle * ((format == state ? 2 : NeuronRange.LANES) * format + Double.BYTES + state);
   }
 
   /** Estimates the size of a network from its parameters. Plastic inputs are known only if the wiring has the usual arguments. */
@@ -55,6 +72,7 @@ record NeuronMemory(long bytes, long sharedBytes) {
   private long fitting(NodeFacts node, long base, double room) {
     return node.membership() == null
         ? Long.MAX_VALUE
-        : (long) (Math.max(0, (node.membership().process().heapBytes() - base) / room - sharedBytes) / Math.max(1, bytes));
+        : (long) (Math.max(0, (node.membership().process().heapBytes() - base) / room - threadBytes * node.capacity().threads())
+            / Math.max(1, bytes));
   }
 }

@@ -72,9 +72,9 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldCountASharedCovarianceOnEachNode() {
+  void shouldCountASharedCovarianceForEachThread() {
     allocation.demand(List.of(demand("shared", 100, 980, false)));
-    assertThat(refusals(ask("shared", "a", "b"))).singleElement().asString().contains("980 MiB of them on each node");
+    assertThat(refusals(ask("shared", "a", "b"))).singleElement().asString().contains("980 MiB of them for each thread");
   }
 
   @Test
