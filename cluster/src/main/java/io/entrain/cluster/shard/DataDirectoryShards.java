@@ -73,7 +73,8 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
 
   private EpochShards initialPassShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
     Backend backend = hardware.backend(Part.of(order), () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false), false);
-    InitialPassRunner runner = InitialPassRunner.draw(backend, directory, order.own().shards(), threadsEach(order), links.remote());
+    InitialPassRunner runner = InitialPassRunner
+        .draw(backend, directory, order.own().shards(), threadsEach(order, directory.loaded().experiment()), links.remote());
     return new InitialPassShards(runner, hardware.isGpus(backend), links);
   }
 
@@ -94,7 +95,7 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
     Backend backend = hardware.backend(
         Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning(),
         experiment.hasStimulations());
-    NetworkCut cut = new NetworkCut(order.own().shards(), backend.partitions(threadsEach(order)));
+    NetworkCut cut = new NetworkCut(order.own().shards(), backend.partitions(threadsEach(order, experiment.config())));
     ShardTrials trials = new ShardTrials(Objects.requireNonNull(order.trials()), experiment, backend, cut, links.remote());
     return new TrialShards(trials, cut.shards().size(), hardware.isGpus(backend), links);
   }
@@ -105,11 +106,14 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
   private Placed place(EpochOrder order, Experiment experiment, EpochLinks links) {
     Backend backend = hardware.backend(
         Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), experiment.hasStimulations());
-    NetworkTrainer trainer = NetworkTrainer.of(backend, experiment, order.own().shards(), threadsEach(order), links.remote());
+    NetworkTrainer trainer =
+        NetworkTrainer.of(backend, experiment, order.own().shards(), threadsEach(order, experiment.config()), links.remote());
     return new Placed(trainer, hardware.isGpus(backend));
   }
 
-  private int threadsEach(EpochOrder order) {
-    return Math.max(1, hardware.threads() / order.own().shards().size());
+  /** A node leaves threads unused that would slow a small network down. A command has chosen its number already. */
+  private int threadsEach(EpochOrder order, ExperimentConfig config) {
+    int threads = acceptor == null ? hardware.threads() : Math.min(hardware.threads(), NetworkTrainer.usefulThreads(config));
+    return Math.max(1, threads / order.own().shards().size());
   }
 }
