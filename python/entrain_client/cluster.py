@@ -1,6 +1,5 @@
 """Runs on a cluster, over the control API."""
 
-import hashlib
 import http.client
 import json
 import os
@@ -11,11 +10,11 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
-from typing import Any, Callable, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, TypeVar, Union
+from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
-from . import arguments, transfer
+from . import arguments, command, transfer
 from .command import EntrainError
 from .record import Record
 
@@ -23,7 +22,6 @@ _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
 _TIMEOUT_S = 30
 _WAIT_S = 15
 _RETRY_S = 60
-_T = TypeVar("_T")
 
 
 def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, None] = None, ca: Union[str, Path, None] = None) -> "Cluster":
@@ -36,9 +34,8 @@ def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, No
     url = url or os.environ.get("ENTRAIN_ADDRESS") or "http://127.0.0.1:25580"
     token = token or Path(os.environ.get("ENTRAIN_TOKEN") or Path.home() / ".entrain" / "token")
     ca = ca or os.environ.get("ENTRAIN_CA")
-    cluster = Cluster(
-        url.split(",") if isinstance(url, str) else url, _secret(token), ssl.create_default_context(cafile=ca) if ca else None
-    )
+    context = ssl.create_default_context(cafile=ca) if ca else None
+    cluster = Cluster(url.split(",") if isinstance(url, str) else url, _secret(token), context, ca)
     cluster.nodes()  # reports a wrong address or token here
     return cluster
 
@@ -56,10 +53,11 @@ def _secret(token: Union[str, Path]) -> str:
 class Cluster:
     """A cluster of nodes. Created by :func:`connect`."""
 
-    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext]) -> None:
+    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext], ca: Union[str, Path, None] = None) -> None:
         self._addresses = [address.strip().rstrip("/") for address in addresses]
         self._token = token
         self._context = context
+        self._ca = None if ca is None else os.path.abspath(ca)
 
     def __repr__(self) -> str:
         return f"cluster at {self._addresses[0]}"
@@ -91,14 +89,28 @@ class Cluster:
         if (loops is None) == (until is None):
             raise EntrainError("submit: needs either loops or until")
         settings = {"loops": loops, **settings} if until is None else {"loops": until, "total": True, **settings}
-        name = transfer.provide(self, str(directory), send_as, bool(settings.get("init_tasks")))
-        body: "dict[str, object]" = {"directory": name, "settings": settings}
-        if priority is not None:
-            body["priority"] = priority
-        if nodes is not None:
-            body["nodes"] = nodes
-        run = self.request("POST", "runs", body, key)
-        return Run(self, run["id"])
+        return self._submit(directory, settings, priority or 0, nodes, send_as, key)
+
+    def _submit(
+        self,
+        directory: Union[str, Path],
+        settings: Mapping[str, Any],
+        priority: int,
+        nodes: Optional[int],
+        send_as: Optional[str],
+        key: Optional[str],
+    ) -> "Run":
+        """Only a submission that may have something to send needs the ``entrain`` command."""
+        job = settings.get("job", {})
+        paths = [str(directory), job.get("recording"), job.get("perturbations")]
+        if send_as is None and not any(path and os.path.exists(path) for path in paths):
+            body = {"directory": str(directory), "settings": settings, "priority": priority, "nodes": nodes}
+            return Run(self, self.request("POST", "runs", body, key)["id"])
+        options = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
+        return Run(self, self._transfer("submit", directory, *command.options(options, joined=True))["id"])
+
+    def _transfer(self, *words: object) -> Record:
+        return transfer.run(transfer.Access(self._addresses, self._token, self._ca), *words)
 
     def submit_fit(
         self,
@@ -115,19 +127,21 @@ class Cluster:
         no_couplings: bool = False,
         set: Union[str, Sequence[str], None] = None,  # noqa: A002
         priority: int = 0,
+        nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
     ) -> "Run":
-        """Lets a node do what :func:`fit` does, and returns the run. The recording is sent if only this machine has it.
+        """Lets the cluster do what :func:`fit` does, and returns the run. The recording is sent if only this machine has it.
 
-        ``priority``, ``send_as`` and ``key`` are those of :meth:`submit`.
+        ``priority``, ``nodes``, ``send_as`` and ``key`` are those of :meth:`submit`.
 
         >>> run = cluster.submit_fit("areas", "two-areas.h5", seed=1)
         >>> run.wait()
         >>> network = entrain.open(run.fetch())
         """
         options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, set)
-        return self._submit_fits(directory, recording, {"kind": "fit", "fold": fold, **options}, priority, send_as, key)
+        job = {"kind": "fit", "recording": os.fspath(recording), "fold": fold, **options}
+        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     def submit_cross_validation(
         self,
@@ -136,26 +150,35 @@ class Cluster:
         *,
         seeds: Optional[int] = None,
         priority: int = 0,
+        nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
         **options: Any,
     ) -> "Run":
-        """Lets a node do what :func:`cross_validate` does, and returns the run. Other options are those of :meth:`submit_fit`."""
-        job = {"kind": "cross-validate", "seeds": seeds, **_fit_options(**options)}
-        return self._submit_fits(directory, recording, job, priority, send_as, key)
+        """Lets the cluster do what :func:`cross_validate` does, and returns the run. Other options are those of :meth:`submit_fit`."""
+        job = {"kind": "cross-validate", "recording": os.fspath(recording), "seeds": seeds, **_fit_options(**options)}
+        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
-    def _submit_fits(
+    def submit_sweep(
         self,
         directory: Union[str, Path],
-        recording: Union[str, "os.PathLike[str]"],
-        job: Dict[str, Any],
-        priority: int,
-        send_as: Optional[str],
-        key: Optional[str],
+        values: Optional[Mapping[str, Sequence[object]]] = None,
+        *,
+        seeds: Optional[int] = None,
+        nloops: Optional[int] = None,
+        trials: Optional[int] = None,
+        priority: int = 0,
+        nodes: Optional[int] = None,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
     ) -> "Run":
-        name = transfer.provide_for_fit(self, str(directory), send_as, os.fspath(recording))
-        job["recording"] = transfer.provide_file(self, os.fspath(recording), name)
-        return self._submit_job(name, job, priority, key)
+        """Lets the nodes share the networks of a sweep, and returns the run.
+
+        ``values``: for each parameter, its values, written as in entrain.conf. The other arguments are those of ``entrain sweep``.
+        """
+        lines = [f"{name} = {', '.join(map(str, each))}" for name, each in (values or {}).items()]
+        job = {"kind": "sweep", "set": lines, "seeds": seeds, "loops": nloops, "trials": trials}
+        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     def submit_test(
         self,
@@ -165,15 +188,16 @@ class Cluster:
         restore: Union[int, str, None] = None,
         spikes: Optional[str] = None,
         priority: int = 0,
+        nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
     ) -> "Run":
-        """Lets a node simulate trials with frozen weights, and returns the run. After a fetch, ``Experiment.results`` has the results.
+        """Lets the cluster simulate trials with frozen weights, and returns the run. After a fetch, ``Experiment.results`` has the results.
 
         ``restore``: the checkpoint. ``spikes="all"`` keeps the spikes. The other arguments are those of :meth:`submit`.
         """
         job = {"kind": "test", "trials": trials, "restore": _text(restore), "spikes": spikes, "no_plot": True}
-        return self._submit_job(transfer.provide(self, str(directory), send_as, init=False), job, priority, key)
+        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     def submit_perturb(
         self,
@@ -189,15 +213,15 @@ class Cluster:
         restore: Union[int, str, None] = None,
         recording: Union[str, "os.PathLike[str]", None] = None,
         priority: int = 0,
+        nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
     ) -> "Run":
-        """Lets a node do what ``entrain perturb`` does, and returns the run. Its events have the table of verdicts.
+        """Lets the cluster do what ``entrain perturb`` does, and returns the run. Its events have the table of verdicts.
 
         The perturbation is given as for :meth:`Experiment.perturb`, with filter expressions for neurons, or as a CSV file of
-        ``perturbations``. ``recording``: the converted recording, if the directory on the cluster was not fitted there.
+        ``perturbations``. ``recording``: the converted recording, if it has moved since the fit.
         """
-        name = transfer.provide(self, str(directory), send_as, init=False)
         changes = {"silence": silence, "drive": None if drive is None else f"{drive[0]}: {drive[1]}", "cut": cut}
         begin, end = (None, None) if during_s is None else during_s
         job: "dict[str, object]" = {
@@ -205,11 +229,20 @@ class Cluster:
             "from": arguments.time(begin), "to": arguments.time(end), "controls": controls, "restore": _text(restore),
         }  # fmt: skip
         for field, file in (("perturbations", perturbations), ("recording", recording)):
-            job[field] = None if file is None else transfer.provide_file(self, os.fspath(file), name)
-        return self._submit_job(name, job, priority, key)
+            job[field] = None if file is None else os.fspath(file)
+        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
-    def _submit_job(self, directory: str, job: Mapping[str, object], priority: int, key: Optional[str]) -> "Run":
-        return Run(self, self.request("POST", "runs", {"directory": directory, "settings": {"job": job}, "priority": priority}, key)["id"])
+    def directories(self, everybody: bool = False) -> List[Record]:
+        """Your directories on the cluster, or those of everybody: their ``name``, ``owner``, ``bytes`` and ``shared_with``."""
+        return self.request("GET", "directories" + ("?all=1" if everybody else ""))["directories"]
+
+    def share(self, directory: str, person: str, revoke: bool = False) -> None:
+        """Lets another person submit runs in one of your directories, or no longer."""
+        self.request("POST", "directories/share", {"directory": directory, "person": person, "revoke": revoke})
+
+    def remove(self, directory: str) -> None:
+        """Deletes one of your directories on the cluster, with its runs. Raises an error if a run that has not ended uses it."""
+        self.request("POST", "directories/remove", {"directory": directory})
 
     def run(self, name: str) -> "Run":
         """The run with this name."""
@@ -225,27 +258,16 @@ class Cluster:
 
         Requests that change something carry a key, so that they take effect once even if they are sent to several nodes.
         """
-        headers = {"Content-Type": "application/json"}
+        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
-        return self._send(method, path, headers, None if body is None else json.dumps(body, default=_number).encode(), _record)
-
-    def _post_part(self, path: str, part: bytes) -> None:
-        self._send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
-
-    def _get_part(self, path: str) -> bytes:
-        return self._send("GET", path, {}, None, _checked)
-
-    def _send(
-        self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes], read: Callable[[http.client.HTTPResponse], _T]
-    ) -> _T:
-        headers = {"Authorization": f"Bearer {self._token}", **headers}
+        data = None if body is None else json.dumps(body, default=_number).encode()
         problems = []
         for address in list(self._addresses):
             request = urllib.request.Request(f"{address}/api/v1/{path}", data=data, headers=headers, method=method)
             try:
                 with urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context) as response:
-                    answer = read(response)
+                    answer: Record = json.load(response, object_hook=Record)
             except urllib.error.HTTPError as e:
                 if e.code < 500:
                     raise (transfer.RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
@@ -287,22 +309,11 @@ def _text(given: object) -> Optional[str]:
     return None if given is None else str(given)
 
 
-def _record(response: http.client.HTTPResponse) -> Record:
-    return json.load(response, object_hook=Record)
-
-
 def _number(value: object) -> object:
     """Converts the numbers of NumPy, such as the seeds of ``np.arange``."""
     if isinstance(value, np.generic):
         return value.item()
     raise TypeError(f"{value!r}: cannot be sent to a cluster")
-
-
-def _checked(response: http.client.HTTPResponse) -> bytes:
-    part = response.read()
-    if hashlib.sha256(part).hexdigest() != response.headers["Entrain-Sha256"]:
-        raise ValueError("a part of a file has arrived with a wrong checksum")
-    return part
 
 
 def _detail(error: urllib.error.HTTPError) -> str:
@@ -379,10 +390,16 @@ class Run:
         """Copies the data directory of the run to this machine, and returns the copy. No file changes until all have arrived.
 
         ``to``: a new directory, or one with the same network, such as the one that was sent (default: the name of the data directory of
-        the run, in the working directory). ``replace``: replace local files that differ, and delete local checkpoints that the cluster
-        lacks. Other files are kept.
+        the run, in the working directory). ``replace``: replace local files that have changed on both sides, and displace a local
+        training. Checkpoints are never deleted: they move to a folder ``earlier-N``.
         """
-        return transfer.fetch(self._cluster, self._path, None if to is None else Path(to), replace)
+        fetched = self._cluster._transfer("fetch", self.name, *command.options({"to": to, "replace": replace}, joined=True))
+        return Path(os.path.abspath(fetched.directory))
+
+    def result(self) -> Record:
+        """Waits until a job has ended, and returns its main numbers, such as the ``score`` of a fit."""
+        self.wait()
+        return self._cluster.request("GET", self._path + "/outcome")
 
     def prioritise(self, priority: int) -> Record:
         """Changes the priority of a queued run, and returns its state."""

@@ -4,7 +4,6 @@ import os
 import tempfile
 import unittest
 from pathlib import Path
-from unittest import mock
 
 import entrain_client as entrain
 
@@ -36,7 +35,7 @@ class TransferTest(unittest.TestCase):
         self.assertEqual(entrain.open(run.fetch(sent)).learning_curve().digest.tolist(), digests)
         self.assertEqual((run.fetch(self.folder / "copy") / "notes" / "two parts+ä.bin").read_bytes(), large)
 
-    def test_replaces_files_only_if_it_is_allowed(self) -> None:
+    def test_replaces_changed_files_only_if_it_is_allowed(self) -> None:
         sent = self.network("py-twice")
         run = self.cluster.submit(sent, 1, init_tasks=1)
         run.wait()
@@ -44,6 +43,12 @@ class TransferTest(unittest.TestCase):
         (sent / "mine.txt").write_text("kept")
         with self.assertWarnsRegex(entrain.EntrainWarning, "nothing is sent"):
             self.cluster.submit(sent, until=2).wait()
+        with self.assertWarnsRegex(entrain.EntrainWarning, "later run"):
+            self.assertEqual(entrain.open(run.fetch(sent)).learning_curve().loop.tolist(), [1, 2])
+        (sent / "events.jsonl").write_text("mine")
+        with self.assertWarnsRegex(entrain.EntrainWarning, "nothing is sent"):
+            run = self.cluster.submit(sent, until=2)
+        run.wait()
         with self.assertRaisesRegex(entrain.EntrainError, "would be replaced.*replace=True"):
             run.fetch(sent)
         self.assertEqual(entrain.open(run.fetch(sent, replace=True)).learning_curve().loop.tolist(), [1, 2])
@@ -54,12 +59,13 @@ class TransferTest(unittest.TestCase):
         with self.assertRaisesRegex(entrain.EntrainError, "another network than the run"):
             run.fetch(sent, replace=True)
 
-    def test_leaves_nothing_if_a_checksum_is_wrong(self) -> None:
-        run = self.cluster.submit(self.network("data"), 1, init_tasks=1, send_as="py-damaged")
-        run.wait()
-        with mock.patch("entrain_client.cluster.hashlib"), self.assertRaisesRegex(entrain.EntrainError, "wrong checksum"):
-            run.fetch(self.folder / "copy")
-        self.assertFalse((self.folder / "copy").exists())
+    def test_sweeps_shares_and_removes_a_directory(self) -> None:
+        run = self.cluster.submit_sweep(self.network("data"), {"penlambda": [0.4, 0.8]}, nloops=1, trials=2, send_as="py-swept")
+        self.assertEqual([network.name for network in run.result().networks], ["penlambda=0.4,seed=1", "penlambda=0.8,seed=1"])
+        self.cluster.share("py-swept", "ben")
+        self.assertIn(("py-swept", ["ben"]), [(each.name, each.shared_with) for each in self.cluster.directories()])
+        self.cluster.remove("py-swept")
+        self.assertEqual(self.cluster.runs("py-swept"), [])
 
     def test_sends_neither_links_nor_plugins(self) -> None:
         sent = self.network("py-refused")

@@ -33,7 +33,10 @@ const people = ({ owner, changed_by, state }) => {
   return text.some(Boolean) && html`<br /><span class="soft">${text.filter(Boolean).join(", ")}</span>`;
 };
 
-const RunTable = ({ runs, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
+/** Whether the token of the page may control a run. */
+const mayControl = ({ name, access }, run) => access === "command" || (access === "own" && run.owner === name);
+
+const RunTable = ({ runs, caller, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
     columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true },
     { name: "loops" }, { name: "correlation", number: true }, { name: "recoveries", number: true }, { name: "", plain: true }]}
     rows=${runs.map(run => [
@@ -42,7 +45,8 @@ const RunTable = ({ runs, chosen, choose, command }) => html`<${Table} chosen=${
       html`${run.last_loop ? html`<progress max=${run.last_loop} value=${run.completed_loop}></progress> ` : ""}
         ${run.completed_loop}${run.last_loop ? " of " + run.last_loop : ""}${timeLeft(run)}`,
       fixed(run.last_loop_result?.correlation, 3), run.recoveries,
-      (COMMANDS[run.state] ?? []).map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
+      ((mayControl(caller, run) && COMMANDS[run.state]) || [])
+        .map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
     ])} />`;
 
 /** What needs attention. */
@@ -57,7 +61,7 @@ const OtherNodes = ({ nodes }) => {
     html`<a href=${node.api}>${node.name}</a> `)}</p>`;
 };
 
-const Nodes = ({ nodes, runs, drain }) => {
+const Nodes = ({ nodes, runs, caller, drain }) => {
   const gpus = nodes.some(node => node.used_gpus);
   return html`<h2>Nodes</h2>
   <${Table} columns=${[{ name: "node", plain: true }, { name: "status" }, { name: "threads", number: true },
@@ -66,7 +70,8 @@ const Nodes = ({ nodes, runs, drain }) => {
     rows=${nodes.map(node => [node.name + (node.supervises ? " (leads)" : ""), node.status, node.threads,
       ...(gpus ? [node.used_gpus ?? 0] : []), runs.find(run => run.id === node.run)?.directory ?? "",
       node.shards.join(", ").replaceAll("-", " to "), percent(node.waited_for),
-      node.status === "up" && nodes.length > 1 && html`<button class="action" onClick=${() => drain(node)}>drain</button>`])} />`;
+      caller.access === "command" && node.status === "up" && nodes.length > 1
+        && html`<button class="action" onClick=${() => drain(node)}>drain</button>`])} />`;
 };
 
 /** The last warnings and errors of all nodes, also of lost ones. They are read while they are shown. */
@@ -123,7 +128,7 @@ const Cluster = () => {
 };
 
 const Overview = ({ close }) => {
-  const [{ runs, nodes, problems }, setLists] = useState({ runs: [], nodes: [], problems: [] });
+  const [{ runs, nodes, problems, caller }, setLists] = useState({ runs: [], nodes: [], problems: [], caller: {} });
   const [chosen, setChosen] = useState(linkedRun ?? sessionStorage.getItem("run"));
   const [, setNumber] = useState(0);
   const [problem, setProblem] = useState("");
@@ -132,7 +137,7 @@ const Overview = ({ close }) => {
   const read = async () => {
     const { runs, last_event } = await ask("/api/v1/runs");
     const { nodes, problems } = await ask("/api/v1/nodes");
-    setLists({ runs: runs.reverse(), nodes, problems });
+    setLists({ runs: runs.reverse(), nodes, problems, caller: await ask("/api/v1/caller") });
     return last_event;
   };
   useEffect(() => {
@@ -179,6 +184,8 @@ const Overview = ({ close }) => {
   const command = (run, name) => post(`/api/v1/runs/${encodeURIComponent(run.id)}`, run.directory, name);
   const drain = node => post(`/api/v1/nodes/${encodeURIComponent(node.name)}`, node.name, "drain");
   return html`<${Problem} text=${problem || answer} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
-    <${Warnings} nodes=${nodes} problems=${problems} /><${Runs} runs=${runs} chosen=${chosen} choose=${choose} command=${command} />
-    <${Nodes} nodes=${nodes} runs=${runs} drain=${drain} /><${Logs} />${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
+    <${Warnings} nodes=${nodes} problems=${problems} />
+    <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} />
+    <${Nodes} nodes=${nodes} runs=${runs} caller=${caller} drain=${drain} />
+    <${Logs} />${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
 };

@@ -52,7 +52,8 @@ final class EntrainCommand implements Runnable {
           new Group(
               "Train on a cluster", SubmitCommand.class, PriorityCommand.class, ShowCommands.ListRuns.class, ShowCommands.Status.class,
               ShowCommands.Watch.class,
-              ShowCommands.Logs.class, FetchCommand.class, LinkCommand.class, OperationCommand.Pause.class, OperationCommand.Resume.class,
+              ShowCommands.Logs.class, FetchCommand.class, DirectoryCommands.ListDirectories.class, DirectoryCommands.ShareDirectory.class,
+              DirectoryCommands.Remove.class, LinkCommand.class, OperationCommand.Pause.class, OperationCommand.Resume.class,
               OperationCommand.Checkpoint.class,
               OperationCommand.Stop.class, OperationCommand.Cancel.class),
           new Group("Installation", VerifyCommand.class, DevicesCommand.class, Completion.class));

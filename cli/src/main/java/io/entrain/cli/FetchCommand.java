@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
     name = "fetch",
     description = {
       "Copy the data directory of a run from a cluster to this machine.",
-      "No local file changes until all files have arrived with the right checksums. The run need not have ended."
+      "No local file changes until all files have arrived with the right checksums. The run need not have ended. If the connection is "
+          + "lost, the same command continues."
     },
     exitCodeList = "1:there is no such run, or local files are in the way",
     footerHeading = "%nExamples:%n",
@@ -33,14 +34,18 @@ final class FetchCommand extends ClientCommand {
 
   @Option(
       names = "--replace",
-      description = "Replace local files that differ, and delete local checkpoints that the cluster lacks. Other files are kept.")
+      description = "Replace local files that have changed on both sides, and displace a local training. Checkpoints are never deleted: "
+          + "they move to a folder earlier-N.")
   private boolean replace;
+
+  @Mixin
+  private TransferProgress.Options progressOption;
 
   @Override
   public Integer call() {
     ControlClient client = connect();
     DirectoryFetcher.Fetched fetched;
-    try (TransferProgress progress = new TransferProgress(screen(json()))) {
+    try (TransferProgress progress = progressOption.on(screen(json()))) {
       fetched = new DirectoryFetcher(client, progress).fetch(run.idOfDirectory(client), to, replace);
     }
     String amount = DirectorySender.amount(fetched.files(), fetched.bytes());

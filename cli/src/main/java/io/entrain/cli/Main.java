@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.simulation.KernelWarmUp;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Entry point of the {@code entrain} command. */
@@ -70,10 +72,18 @@ public final class Main {
       return ExitCode.BAD_INPUT;
     }
     try {
-      return checkOutput(line, line.execute(OriginalUsage.withOwnOptions(args)));
+      return checkOutput(line, line.execute(withoutFolderExpansion(OriginalUsage.withOwnOptions(args))));
     } catch (Error e) {
       return ErrorReport.failure(e, line);
     }
+  }
+
+  /**
+   * Picocli reads arguments from a file that follows {@code @}. If that is a folder, the word names a directory of a person on a cluster.
+   */
+  private static String[] withoutFolderExpansion(String[] args) {
+    return Stream.of(args).map(word -> word.startsWith("@") && new File(word.substring(1)).isDirectory() ? "@" + word : word)
+        .toArray(String[]::new);
   }
 
   private static int checkOutput(CommandLine line, int code) {

@@ -1,12 +1,13 @@
 package io.entrain.cli;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.client.ControlClient;
-import io.entrain.client.DirectorySender;
+import io.entrain.client.JobSubmitter;
+import io.entrain.client.Submission;
 import io.entrain.cluster.run.SubmitKey;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Submit a run to a cluster.",
       "It is queued, and trained by the cluster even after this command has ended.",
-      "If only this machine has DIR, it is sent to the cluster first: up to 16 GiB, without links and plugins. 'entrain fetch' brings "
+      "If only this machine has DIR, or a newer checkpoint of it, that is sent first: up to 16 GiB, without links and plugins. 'entrain "
+          + "fetch' brings "
           + "the results back."
     },
     exitCodeList = {
@@ -91,15 +93,25 @@ final class SubmitCommand extends ClientCommand {
   @Option(names = "--wait", description = "Show the progress until the run ends. Ctrl-C ends this command, but not the run.")
   private boolean wait;
 
+  @Option(
+      names = "--settings",
+      paramLabel = "JSON",
+      description = "For programs: the settings of a training or a job as the control API takes them, in place of the options of the "
+          + "training.")
+  private @Nullable String settings;
+
+  @Mixin
+  private TransferProgress.Options progressOption;
+
   @Override
   public Integer call() {
-    ObjectNode body = body();
-    String idempotencyKey = key == null ? UUID.randomUUID().toString() : new SubmitKey(key).value();
+    ObjectNode body = settings();
+    Submission submission = new Submission(as, priority, key == null ? null : new SubmitKey(key).value(), nodes == null ? 0 : nodes);
     ControlClient client = connect();
-    try (TransferProgress progress = new TransferProgress(screen(json()))) {
-      body.put("directory", new DirectorySender(client, progress).provide(directory, as, init));
+    JsonNode run;
+    try (TransferProgress progress = progressOption.on(screen(json()))) {
+      run = new JobSubmitter(client, progress).submit(directory, body, submission);
     }
-    JsonNode run = client.post("/api/v1/runs", idempotencyKey, body);
     runOutput().printSubmitted(run, wait);
     return wait ? runOutput().follow(client, run.path("id").asText(), 0) : ExitCode.OK;
   }
@@ -111,9 +123,13 @@ final class SubmitCommand extends ClientCommand {
     return init ? tasks == null ? 1 : tasks : 0;
   }
 
-  private ObjectNode body() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("priority", priority);
-    body.set("settings", SharedOptions.runOptions(training, initTasks()).toJson());
-    return nodes == null ? body : body.put("nodes", nodes);
+  private ObjectNode settings() {
+    try {
+      return settings == null
+          ? SharedOptions.runOptions(training, initTasks()).toJson()
+          : new ObjectMapper().readValue(settings, ObjectNode.class);
+    } catch (JsonProcessingException e) {
+      throw new ParameterException(spec().commandLine(), "--settings: must be a JSON object", e);
+    }
   }
 }

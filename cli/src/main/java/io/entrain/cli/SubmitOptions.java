@@ -3,6 +3,7 @@ package io.entrain.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlClient;
 import io.entrain.client.JobSubmitter;
+import io.entrain.client.Submission;
 import io.entrain.cluster.run.Job;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +69,7 @@ final class SubmitOptions extends ClusterConnection {
     ControlClient client = connect(command.spec());
     JsonNode run;
     try (TransferProgress progress = new TransferProgress(command.screen(json))) {
-      run = new JobSubmitter(client, progress).submit(directory.toString(), job, new JobSubmitter.Options(as, priority, key, nodes));
+      run = new JobSubmitter(client, progress).submit(directory.toString(), job, new Submission(as, priority, key, nodes));
     }
     RunOutput output = new RunOutput(command.out(), command.err(), json);
     output.printSubmitted(run, wait);

@@ -19,11 +19,14 @@ import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -37,6 +40,12 @@ public final class ControlClient {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int CONNECT_MILLIS = 5_000;
   private static final int READ_MILLIS = 30_000;
+  /** Longer than the nodes allow for the body of a request, most of which may still be in buffers when the client begins to wait. */
+  private static final int TRANSFER_READ_MILLIS = 150_000;
+  private static final int MAX_ATTEMPTS = 10;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+  private static final int NO_CONTENT = 204;
   private static final String KEY = "Idempotency-Key";
   private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
@@ -49,6 +58,8 @@ public final class ControlClient {
   private final List<URI> addresses;
   private final AccessToken token;
   private final @Nullable ClientTrust trust;
+  private boolean answered;
+  private LongConsumer pause = LockSupport::parkNanos;
 
   private ControlClient(List<URI> addresses, AccessToken token, @Nullable ClientTrust trust) {
     this.addresses = new ArrayList<>(addresses);
@@ -57,7 +68,11 @@ public final class ControlClient {
   }
 
   /** A request to any node. {@code body}: null for GET. */
-  private record Request(String path, Map<String, String> headers, byte @Nullable [] body) {}
+  private record Request(String path, Map<String, String> headers, byte @Nullable [] body, int readMillis) {
+    Request(String path, Map<String, String> headers, byte @Nullable [] body) {
+      this(path, headers, body, READ_MILLIS);
+    }
+  }
 
   /** {@code checksum}: of a part of a file; null for other bodies. */
   private record Answer(int status, byte[] body, @Nullable String checksum) {}
@@ -122,13 +137,43 @@ public final class ControlClient {
   }
 
   /** Sends a part of a file. */
-  void postPart(String path, byte[] part) {
-    send(new Request(path, Map.of("Content-Type", "application/octet-stream"), part));
+  JsonNode postPart(String path, byte[] part) {
+    return retrying(() -> send(new Request(path, Map.of("Content-Type", "application/octet-stream"), part, TRANSFER_READ_MILLIS)));
   }
 
-  /** Fetches a part of a file, and compares it with its checksum. */
-  byte[] getPart(String path) {
-    return send(new Request(path, Map.of(), null), answer -> {
+  /**
+   * Makes a request of a transfer, and repeats it for about half a minute if the connection fails. A cluster that has never answered is
+   * reported at once.
+   */
+  <T> T retrying(Supplier<T> request) {
+    for (int attempt = 1;; attempt++) {
+      try {
+        return request.get();
+      } catch (ControlException e) {
+        if (e.kind() != Kind.UNREACHABLE || !answered || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+        pause.accept(Math.min(FIRST_PAUSE.toNanos() << (attempt - 1), MAX_PAUSE.toNanos()));
+      }
+    }
+  }
+
+  /** Replaces the pauses between such attempts. {@code other}: waits for this number of nanoseconds. */
+  void pauseWith(LongConsumer other) {
+    pause = other;
+  }
+
+  /**
+   * Fetches a part of a file, and compares it with its checksum.
+   *
+   * @param known what this machine has in its place, and what is returned without a transfer if it is the same; may be empty
+   */
+  byte[] getPart(String path, byte[] known) {
+    String checksum = Parts.checksum(known);
+    return send(new Request(path, known.length == 0 ? Map.of() : Map.of(Parts.KNOWN_HEADER, checksum), null), answer -> {
+      if (answer.status == NO_CONTENT && checksum.equals(answer.checksum)) {
+        return known;
+      }
       if (!Parts.checksum(answer.body).equals(answer.checksum)) {
         throw new IOException("a part of a file has arrived with a wrong checksum");
       }
@@ -161,6 +206,7 @@ public final class ControlClient {
       try {
         Answer answer = exchange(address, request);
         if (answer.status < SERVER_ERROR) {
+          answered = true;
           prefer(address);
           requireSuccess(answer);
           return reading.of(answer);
@@ -180,7 +226,7 @@ public final class ControlClient {
       secure.setSSLSocketFactory(trust.sockets());
     }
     connection.setConnectTimeout(CONNECT_MILLIS);
-    connection.setReadTimeout(READ_MILLIS);
+    connection.setReadTimeout(request.readMillis);
     connection.setInstanceFollowRedirects(false); // the token is for this address only
     connection.setRequestProperty("Accept", "*/*");
     connection.setRequestProperty("Authorization", "Bearer " + token.reveal());

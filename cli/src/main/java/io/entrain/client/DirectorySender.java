@@ -2,15 +2,20 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
+import io.entrain.cluster.transfer.CheckpointHistory;
+import io.entrain.cluster.transfer.CheckpointHistory.Weights;
+import io.entrain.cluster.transfer.DirectoryMerge;
 import io.entrain.cluster.transfer.FileTree;
-import io.entrain.cluster.transfer.Parts;
 import io.entrain.cluster.transfer.Upload;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
+import io.entrain.job.CrossValidationJob;
+import io.entrain.table.FoldTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -18,23 +23,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the data directory and the files that a user submits on the nodes, and sends them if only this machine has them. */
+/** Finds the data directory and the files that a user submits on the nodes, and sends what only this machine has. */
 public final class DirectorySender {
   static final String DESCRIPTION = "/api/v1/directory?name=";
-  private static final String UPLOADS = "/api/v1/uploads";
+  /** Files of a fetched directory that belong to the runs of the cluster, and never go back. */
+  private static final Pattern OF_RUNS = Pattern.compile("events\\.jsonl|run\\.json.*");
+  /** The table of a complete cross-validation, which stands for its fits. */
+  private static final String SCORES = FoldTables.SCORES;
 
   private final ControlClient client;
   private final TransferListener listener;
+  private final Uploader uploader;
 
   public DirectorySender(ControlClient client, TransferListener listener) {
     this.client = client;
     this.listener = listener;
+    uploader = new Uploader(client, listener);
   }
 
   /**
@@ -43,9 +55,15 @@ public final class DirectorySender {
    * @param given directory below the root of the nodes, or on this machine
    * @param as name for the local directory on the cluster; null: its own name
    * @param init whether the nodes may initialise it
-   * @throws ControlException if the name belongs to another network, or the directory cannot be sent
+   * @throws ControlException if the name belongs to another network, if both copies were trained differently, or if the directory cannot be
+   *     sent
    */
   public String provide(String given, @Nullable String as, boolean init) {
+    return provide(given, as, init, List.of());
+  }
+
+  /** The same, with further files of this machine, which the directory on the cluster gets under their last names. */
+  String provide(String given, @Nullable String as, boolean init, List<Path> sources) {
     Optional<Path> found = local(given);
     if (found.isEmpty()) {
       if (as != null) {
@@ -61,7 +79,7 @@ public final class DirectorySender {
           return given; // nodes of an earlier release
         }
         if (there.get().path("exists").asBoolean()) {
-          return existing(local, name, there.get(), true);
+          return existing(local, name, there.get(), true, sources);
         }
       }
     }
@@ -69,12 +87,16 @@ public final class DirectorySender {
     Upload.requireDirectory(name);
     JsonNode there = describeOrRefuse(name);
     if (there.path("exists").asBoolean()) {
-      return existing(local, name, there, false);
+      return existing(local, name, there, false, sources);
     }
-    if (!init && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
+    if (!init && !CrossValidationJob.isIn(local) && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
       throw new ConfigException(given + ": is not initialised; run 'entrain init " + SafeText.shellWord(given) + "' first, or add --init");
     }
-    send(given, local::resolve, FileTree.of(local), name);
+    SortedMap<String, Path> files = Uploader.filesOf(given, local);
+    sources.forEach(file -> files.putIfAbsent(lastName(file.toString()), file));
+    String amount = uploader.send(given, files, name, there.path("max_upload_bytes").asLong(), null);
+    new TransferRecord(Map.of()).after(files.keySet(), files::get).write(local);
+    listener.sent("sent " + given + " to the cluster" + (name.equals(given) ? "" : " as " + name) + " (" + amount + ")");
     return name;
   }
 
@@ -83,7 +105,7 @@ public final class DirectorySender {
    * recording in it, so that it is complete when it is fetched.
    */
   public String provideForFit(String given, @Nullable String as, String recording) {
-    if (local(given).isPresent()) {
+    if (local(given).filter(local -> Files.exists(local.resolve(ConfigLoader.FILE_NAME))).isPresent()) {
       return provide(given, as, true);
     }
     String name = as == null ? lastName(given) : as;
@@ -131,10 +153,10 @@ public final class DirectorySender {
   /** Sends a file into a new directory, and returns its name on the nodes. The file may be a link. */
   private String sendFile(String given, String directory) {
     try {
-      Path real = Path.of(given).toRealPath();
-      FileTree.Entry entry = new FileTree.Entry(lastName(given), Files.size(real), 0);
-      send(given, _ -> real, new FileTree(List.of(entry), List.of()), directory);
-      return directory + "/" + entry.name();
+      SortedMap<String, Path> file = new TreeMap<>(Map.of(lastName(given), Path.of(given).toRealPath()));
+      String amount = uploader.send(given, file, directory, describeOrRefuse(directory).path("max_upload_bytes").asLong(), null);
+      listener.sent("sent " + given + " to the cluster, into " + directory + " (" + amount + ")");
+      return directory + "/" + lastName(given);
     } catch (IOException e) {
       throw IoFailures.reading(Path.of(given), e);
     }
@@ -148,10 +170,16 @@ public final class DirectorySender {
     return describe(name).orElseThrow(() -> new ControlException(Kind.REFUSED, "the nodes are too old to receive files"));
   }
 
-  private static Optional<Path> local(String given) {
+  /** Whether a directory has parameters, or the fits of a cross-validation. */
+  static boolean isDataDirectory(Path directory) {
+    return Files.isRegularFile(directory.resolve(ConfigLoader.FILE_NAME)) || CrossValidationJob.isIn(directory);
+  }
+
+  /** The real path of a data directory on this machine; empty if there is none of this name. */
+  static Optional<Path> local(String given) {
     try {
       Path path = Path.of(given);
-      return !given.isBlank() && Files.isRegularFile(path.resolve(ConfigLoader.FILE_NAME))
+      return !given.isBlank() && isDataDirectory(path)
           ? Optional.of(path.toRealPath())
           : Optional.empty();
     } catch (InvalidPathException _) {
@@ -163,16 +191,20 @@ public final class DirectorySender {
 
   /** Empty if the nodes do not know the request. */
   private Optional<JsonNode> describe(String name) {
-    return ControlClient.unlessRefused(() -> client.get(DESCRIPTION + ControlClient.value(name)));
+    return ControlClient.unlessRefused(() -> client.retrying(() -> client.get(DESCRIPTION + ControlClient.value(name))));
   }
 
   /** {@code named}: whether the user may have meant the directory of the nodes. */
-  private String existing(Path local, String name, JsonNode there, boolean named) {
-    String differing = String.join(", ", differences(local, there));
+  private String existing(Path local, String name, JsonNode there, boolean named, List<Path> sources) {
+    List<String> names = new ArrayList<>(differences(local, there));
+    if (Files.exists(local.resolve(SCORES)) && !hasEqual(name + "/" + SCORES, local.resolve(SCORES))) {
+      names.add(SCORES);
+    }
+    String differing = String.join(", ", names);
     boolean sent = there.path("sent").asBoolean();
     if (differing.isEmpty()) {
-      if (sent || !named) {
-        listener.notice("the cluster has " + name + " already, and uses its own copy; nothing is sent");
+      if (!(there.has("checkpoint") && update(local, name, there, sources)) && (sent || !named)) {
+        listener.notice("the cluster has " + name + " already, and uses its own copy" + progress(local, there) + "; nothing is sent");
       }
       return name;
     }
@@ -184,66 +216,85 @@ public final class DirectorySender {
     return name;
   }
 
+  private boolean hasEqual(String name, Path file) {
+    return describeOrRefuse(name).path("file").asText().equals(FileTree.fingerprint(file));
+  }
+
+  private static Optional<Weights> newest(JsonNode described) {
+    return Optional.of(described.path("checkpoint")).filter(JsonNode::isObject).map(checkpoint -> Json.read(checkpoint, Weights.class));
+  }
+
+  /** Says how far the copy of the cluster is, if it is ahead. */
+  private static String progress(Path local, JsonNode there) {
+    int own = CheckpointHistory.newest(local).map(Weights::loop).orElse(0);
+    return newest(there).filter(theirs -> theirs.loop() > own)
+        .map(theirs -> ", which is at loop " + theirs.loop() + " (yours: " + own + ")").orElse("");
+  }
+
+  /** Sends what is newer in a local copy of the same network, and returns whether there was something. */
+  private boolean update(Path local, String name, JsonNode there, List<Path> sources) {
+    Optional<Weights> own = CheckpointHistory.newest(local);
+    Optional<Weights> theirs = newest(there);
+    boolean ahead = own.isPresent() && !own.equals(theirs)
+        && !describeOrRefuse(name, own.get().loop()).path("digest").asText().equals(own.get().digest());
+    String loops = "%s is at loop %d, and the cluster's copy at loop %d"
+        .formatted(local, own.map(Weights::loop).orElse(0), theirs.map(Weights::loop).orElse(0));
+    if (ahead && theirs.isPresent() && !CheckpointHistory.includes(local, theirs.get())) {
+      throw new ControlException(
+          Kind.REFUSED,
+          loops + ", but with weights of another training; send yours under another name with --as NAME, or fetch with --replace");
+    }
+    TransferRecord before = TransferRecord.read(local);
+    SortedMap<String, Path> files = ahead ? newerFiles(local, before) : new TreeMap<>();
+    Path neurons = local.resolve(NeuronAttributes.FILE);
+    if (Files.exists(neurons) && Files.exists(local.resolve(ParameterSnapshot.FILE_NAME)) && !before.matches(NeuronAttributes.FILE, neurons)
+        && !hasEqual(name + "/" + NeuronAttributes.FILE, neurons)) {
+      files.put(NeuronAttributes.FILE, neurons);
+    }
+    boolean sent = there.path("sent").asBoolean() && !name.contains("/");
+    if (!files.isEmpty() && !sent) {
+      throw new ControlException(
+          Kind.REFUSED,
+          (ahead ? loops : local + " has another " + NeuronAttributes.FILE) + "; that copy was not sent, so send yours with --as NAME");
+    }
+    sources.stream().filter(file -> sent && !hasEqual(name + "/" + file.getFileName(), file))
+        .forEach(file -> files.putIfAbsent(lastName(file.toString()), file));
+    if (files.isEmpty()) {
+      return false;
+    }
+    try {
+      String amount =
+          uploader.send(local.toString(), files, name, there.path("max_upload_bytes").asLong(), theirs.map(Weights::digest).orElse(""));
+      before.after(files.keySet(), files::get).write(local);
+      listener.sent((ahead ? loops + ": sent the newer checkpoint" : "sent " + String.join(", ", files.keySet())) + " (" + amount + ")");
+      return true;
+    } catch (ControlException e) {
+      throw ahead && e.kind() == Kind.REFUSED ? new ControlException(Kind.REFUSED, loops + ", but " + e.getMessage()) : e;
+    }
+  }
+
+  private JsonNode describeOrRefuse(String name, int loop) {
+    return client.retrying(() -> client.get(DESCRIPTION + ControlClient.value(name) + "&loop=" + loop));
+  }
+
+  /** The checkpoints of a directory, and the files beside them that have changed since the last transfer. */
+  private static SortedMap<String, Path> newerFiles(Path local, TransferRecord before) {
+    SortedMap<String, Path> files = Uploader.filesOf(local.toString(), local);
+    files.entrySet().removeIf(file -> {
+      String name = file.getKey();
+      boolean ofTraining = DirectoryMerge.isCheckpoint(name) || DirectoryMerge.CURVE.contains(name);
+      return name.contains("/") || FileTree.isOfNetwork(name) || OF_RUNS.matcher(name).matches()
+          || !ofTraining && before.matches(name, file.getValue());
+    });
+    return files;
+  }
+
   /** The files that show that a local directory has another network than the one that the nodes describe. */
   static List<String> differences(Path local, JsonNode described) {
-    List<String> names = new ArrayList<>();
-    FileTree.network(local).forEach((name, checksum) -> {
-      if (!described.path("network").path(name).asText().equals(checksum)) {
-        names.add(name);
-      }
-    });
-    return names;
-  }
-
-  /** Sends files into a new directory. {@code given}: what the user has named; {@code paths}: finds a file by its name in the tree. */
-  private void send(String given, Function<String, Path> paths, FileTree tree, String name) {
-    Upload upload = upload(given, paths, tree, name);
-    send(paths, upload);
-    listener.notice(
-        "sent " + given + " to the cluster" + (name.equals(given) ? "" : (Files.isDirectory(Path.of(given)) ? " as " : ", into ") + name)
-            + " (" + amount(upload.files().size(), upload.bytes()) + ")");
-  }
-
-  /** Sends the parts that the nodes lack. */
-  private void send(Function<String, Path> paths, Upload upload) {
-    List<Upload.Part> parts = upload.parts();
-    JsonNode state = client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload));
-    while (!state.path("missing").isEmpty()) {
-      long done = upload.bytes() - state.path("missing").valueStream().mapToLong(number -> parts.get(number.asInt()).length()).sum();
-      for (JsonNode number : state.path("missing")) {
-        listener.advanced("sending", done, upload.bytes());
-        Upload.Part part = parts.get(number.asInt());
-        String path = UPLOADS + "/" + state.path("id").asText() + "/parts/" + number.asInt();
-        client.postPart(path, Parts.read(paths.apply(part.file()), part.offset(), part.length()));
-        done += part.length();
-      }
-      state = client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload));
-    }
-  }
-
-  /** Refuses what cannot be sent before it reads any file. */
-  private Upload upload(String given, Function<String, Path> paths, FileTree tree, String name) {
-    long limit = describeOrRefuse(name).path("max_upload_bytes").asLong();
-    if (!tree.skipped().isEmpty()) {
-      throw new ConfigException(
-          given + ": only plain files can be sent, no links: " + SafeText.list(tree.skipped(), 5, SafeText::printable));
-    }
-    tree.files().forEach(file -> Upload.requireName(file.name()));
-    if (tree.bytes() > limit) {
-      throw new ConfigException(given + ": has " + size(tree.bytes()) + ": must have at most " + size(limit) + " to be sent");
-    }
-    List<Upload.SentFile> files = new ArrayList<>();
-    long done = 0;
-    for (FileTree.Entry file : tree.files()) {
-      List<String> checksums = new ArrayList<>();
-      for (long offset = 0; offset < file.size(); offset += Parts.BYTES) {
-        listener.advanced("reading", done + offset, tree.bytes());
-        checksums.add(Parts.checksum(Parts.read(paths.apply(file.name()), offset, Parts.length(file.size(), offset))));
-      }
-      files.add(new Upload.SentFile(file.name(), file.size(), checksums));
-      done += file.size();
-    }
-    return new Upload(name, files);
+    boolean earlierRelease = !described.has("identity");
+    JsonNode theirs = described.path(earlierRelease ? "network" : "identity");
+    return (earlierRelease ? FileTree.network(local) : FileTree.identity(local)).entrySet().stream()
+        .filter(file -> !theirs.path(file.getKey()).asText().equals(file.getValue())).map(Map.Entry::getKey).toList();
   }
 
   /** Such as {@code 12 files, 3.5 MiB}. */
@@ -251,7 +302,8 @@ public final class DirectorySender {
     return files + (files == 1 ? " file, " : " files, ") + size(bytes);
   }
 
-  private static String size(long bytes) {
+  /** Such as {@code 3.5 MiB}. */
+  public static String size(long bytes) {
     int unit = Math.clamp((63 - Long.numberOfLeadingZeros(bytes)) / 10, 1, 3);
     return String.format(Locale.ROOT, "%.1f %ciB", (double) bytes / (1L << (10 * unit)), "KMG".charAt(unit - 1));
   }

@@ -2,42 +2,41 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
+import io.entrain.cluster.transfer.CheckpointHistory;
+import io.entrain.cluster.transfer.DirectoryMerge;
 import io.entrain.cluster.transfer.FileTree;
-import io.entrain.cluster.transfer.FileTree.Entry;
-import io.entrain.config.loading.ConfigLoader;
-import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The local directory into which files are fetched. They are collected in a hidden folder in it, and renamed when all have arrived. Local
- * files that the cluster lacks are kept, except checkpoints, because those of two trainings must not mix.
+ * The local directory into which files are fetched. They are collected in a hidden folder in it, and renamed when all have arrived. That
+ * folder stays if the fetch fails, so that the next one continues. Local files that the cluster lacks are kept.
  */
 final class FetchDestination implements AutoCloseable {
   private static final String STAGING = ".fetching";
-  private static final Pattern CHECKPOINT = Pattern.compile("ckpt[^/]*\\.json|(wpWeightIn|P)-ckpt[^/]*\\.h5");
+  private static final int MAX_NAMED = 5;
 
   private final Path directory;
-  private final boolean replace;
+  private final Path staging;
+  private final TransferListener listener;
   private final RunLock lock;
-  private boolean created;
 
-  private FetchDestination(Path directory, boolean replace, RunLock lock, boolean created) {
+  private FetchDestination(Path directory, TransferListener listener) {
     this.directory = directory;
-    this.replace = replace;
-    this.lock = lock;
-    this.created = created;
+    this.listener = listener;
+    staging = directory.resolve(STAGING);
+    lock = RunLock.forCommand(directory, listener::notice);
   }
 
   /**
@@ -46,94 +45,111 @@ final class FetchDestination implements AutoCloseable {
    * @param described the directory of the run, as the nodes describe it
    * @throws ControlException if the directory holds anything but the same network
    */
-  static FetchDestination open(Path directory, JsonNode described, boolean replace, TransferListener listener) {
-    boolean created = !Files.exists(directory);
-    if (!created && !FileTree.of(directory).files().isEmpty()) {
-      if (!Files.isRegularFile(directory.resolve(ConfigLoader.FILE_NAME))) {
-        throw refused(directory, "is neither empty nor a data directory; choose another one with --to");
-      }
-      String differing = String.join(", ", DirectorySender.differences(directory, described));
-      if (!differing.isEmpty()) {
-        throw refused(directory, "has another network than the run (they differ in " + differing + "); choose another one with --to");
-      }
+  static FetchDestination open(Path directory, JsonNode described, TransferListener listener) {
+    boolean known = DirectorySender.isDataDirectory(directory) || !TransferRecord.read(directory).fingerprints().isEmpty();
+    if (!known && Files.exists(directory) && !FileTree.of(directory).files().isEmpty()) {
+      throw refused(directory, "is neither empty nor a data directory; choose another one with --to");
+    }
+    String differing = String.join(", ", DirectorySender.differences(directory, described));
+    if (!differing.isEmpty()) {
+      throw refused(directory, "has another network than the run (they differ in " + differing + "); choose another one with --to");
     }
     Directories.create(directory);
-    return new FetchDestination(directory, replace, RunLock.forCommand(directory, listener::notice), created);
+    return new FetchDestination(directory, listener);
   }
 
-  /** An empty folder for the files. */
-  Path staging() throws IOException {
-    Directories.deleteRecursively(directory.resolve(STAGING));
-    return Files.createDirectory(directory.resolve(STAGING));
+  /** Where a file is collected. */
+  Path staged(String name) {
+    return FileTree.resolve(staging, name);
   }
 
-  /** Refuses before the download what the names and sizes already show. */
-  void requireNoLoss(List<Entry> files) {
-    Map<String, Long> sizes = files.stream().collect(Collectors.toMap(Entry::name, Entry::size));
-    List<String> lost = new ArrayList<>();
-    for (Entry own : FileTree.of(directory).files()) {
-      Long size = sizes.get(own.name());
-      if (size == null ? CHECKPOINT.matcher(own.name()).matches() : size != own.size()) {
-        lost.add(own.name());
+  /** The local file of this name, which may be missing. */
+  Path local(String name) {
+    return FileTree.resolve(directory, name);
+  }
+
+  /**
+   * Moves the staged files into place. A file that has changed only on this machine is kept.
+   *
+   * @param replace whether the files of the cluster take the place of all local ones
+   * @throws ControlException if local work would be lost or displaced, and this is not allowed
+   */
+  void publish(List<String> fetched, boolean replace) throws IOException {
+    Set<String> arriving = new LinkedHashSet<>(fetched);
+    for (FileTree.Entry left : Files.exists(staging) ? FileTree.of(staging).files() : List.<FileTree.Entry>of()) {
+      if (!arriving.contains(left.name())) {
+        Files.delete(staged(left.name()));
       }
     }
-    requireAllowed(lost);
+    TransferRecord before = TransferRecord.read(directory);
+    TransferRecord after = before.after(fetched, this::staged);
+    if (!replace) {
+      Set<String> trained = fetched.stream().filter(DirectoryMerge::isCheckpoint).map(DirectoryMerge::folder).collect(Collectors.toSet());
+      trained.forEach(folder -> requireNoLocalTraining(folder, before));
+      arriving.removeAll(keptLocally(fetched, trained, before));
+    }
+    DirectoryMerge.publish(staging, arriving, directory)
+        .forEach(earlier -> listener.notice("the local checkpoints that the cluster does not have are now in " + earlier));
+    after.write(directory);
+    Directories.deleteRecursively(staging);
   }
 
-  private void requireAllowed(List<String> lost) {
-    if (!replace && !lost.isEmpty()) {
-      String names = SafeText.list(lost, 5, SafeText::printable);
-      throw refused(directory, "has files that would be replaced or deleted (" + names + "); allow this with --replace, or use --to");
+  /** Refuses if a folder was trained on this machine to weights that the training on the cluster has not passed through. */
+  private void requireNoLocalTraining(String folder, TransferRecord before) {
+    Optional<CheckpointHistory.Weights> own = CheckpointHistory.newest(directory.resolve(folder));
+    boolean transferred = Directories.names(directory.resolve(folder)).stream()
+        .filter(name -> DirectoryMerge.isCheckpoint(name) && name.endsWith(".json"))
+        .allMatch(name -> before.matches(folder + name, local(folder + name)));
+    if (own.isPresent() && !transferred && !CheckpointHistory.includes(staging.resolve(folder), own.get())) {
+      int theirs = CheckpointHistory.newest(staging.resolve(folder)).map(CheckpointHistory.Weights::loop).orElse(0);
+      throw refused(
+          directory.resolve(folder),
+          ("was trained here up to loop %d, and the cluster's copy, at loop %d, does not continue that; use --to, or --replace, which "
+              + "moves "
+              + "your checkpoints to a folder earlier-N").formatted(own.get().loop(), theirs));
     }
   }
 
-  /** Moves the staged files into place. Manifests of checkpoints leave first and arrive last, so that none is without its data. */
-  void publish(List<Entry> files) throws IOException {
-    Path staging = directory.resolve(STAGING);
-    List<String> fetched = files.stream().map(Entry::name).sorted(Comparator.comparingInt(FetchDestination::order)).toList();
-    List<String> lost = new ArrayList<>();
-    for (Entry own : FileTree.of(directory).files()) {
-      if (fetched.contains(own.name())
-          ? Files.mismatch(directory.resolve(own.name()), staging.resolve(own.name())) >= 0
-          : CHECKPOINT.matcher(own.name()).matches()) {
-        lost.add(own.name());
-      }
-    }
-    requireAllowed(lost);
-    created = false;
-    for (String name : lost.stream().sorted(Comparator.comparingInt(FetchDestination::order).reversed()).toList()) {
-      if (CHECKPOINT.matcher(name).matches()) {
-        Files.delete(directory.resolve(name));
-      }
-    }
+  /**
+   * The files that have changed only on this machine. Refuses if others have changed on both sides.
+   *
+   * @param trained the folders that get checkpoints; their learning curves are copied with the checkpoints that are displaced
+   */
+  private Set<String> keptLocally(List<String> fetched, Set<String> trained, TransferRecord before) throws IOException {
+    Set<String> kept = new HashSet<>();
+    List<String> conflicts = new ArrayList<>();
     for (String name : fetched) {
-      if (Files.exists(directory.resolve(name)) && !lost.contains(name)) {
+      Path own = local(name);
+      boolean ofTraining = DirectoryMerge.isCheckpoint(name)
+          || trained.contains(DirectoryMerge.folder(name)) && DirectoryMerge.CURVE.contains(DirectoryMerge.fileName(name));
+      if (ofTraining || !Files.exists(own) || isBeginningOf(own, staged(name)) || before.matches(name, own)) {
         continue;
       }
-      Files.createDirectories(Directories.of(directory.resolve(name)));
-      Files.move(staging.resolve(name), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      // Parameter files that differ are known to differ only in their comments.
+      if (before.matches(name, staged(name)) || FileTree.isOfNetwork(name)) {
+        kept.add(name);
+      } else {
+        conflicts.add(name);
+      }
     }
-    AtomicFile.forceDirectory(directory);
+    if (!conflicts.isEmpty()) {
+      String names = SafeText.list(conflicts, MAX_NAMED, SafeText::printable);
+      throw refused(directory, "has changed files that would be replaced (" + names + "); allow this with --replace, or use --to");
+    }
+    return kept;
   }
 
-  /** The parameters come first, so that a fetch that is interrupted between two files can be repeated. */
-  private static int order(String name) {
-    return name.equals(ConfigLoader.FILE_NAME) ? 0 : name.endsWith(".json") ? 2 : 1;
+  private static boolean isBeginningOf(Path file, Path other) throws IOException {
+    long mismatch = Files.mismatch(file, other);
+    return mismatch < 0 || mismatch == Files.size(file);
   }
 
   private static ControlException refused(Path directory, String problem) {
     return new ControlException(Kind.REFUSED, directory + ": " + problem);
   }
 
-  /** Removes what was staged, and the directory itself if it was created in vain. */
   @Override
-  public void close() throws IOException {
-    try (lock) {
-      Directories.deleteRecursively(directory.resolve(STAGING));
-    }
-    if (created) {
-      Files.deleteIfExists(directory.resolve(FileTree.LOCK));
-      Files.deleteIfExists(directory);
-    }
+  public void close() {
+    lock.close();
   }
 }

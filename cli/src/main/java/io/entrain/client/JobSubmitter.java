@@ -1,29 +1,37 @@
 package io.entrain.client;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.SubmitKey;
+import io.entrain.cluster.transfer.FileTree;
+import io.entrain.config.ConfigException;
+import io.entrain.files.Directories;
+import io.entrain.job.CrossValidationJob;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.ProvenanceFile;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Submits a job to a cluster, and first sends the files that only this machine has. */
+/** Submits a training or a job to a cluster, and first sends the files that only this machine has. */
 public final class JobSubmitter {
   private final ControlClient client;
   private final DirectorySender sender;
 
-  /**
-   * How a job is submitted.
-   *
-   * @param as name of the data directory on the cluster; null: its own name
-   * @param priority runs with a higher priority go first
-   * @param key submissions with the same key start only one run; null: a new key
-   * @param nodes fixed number of nodes; 0: none
-   */
-  public record Options(@Nullable String as, int priority, @Nullable String key, int nodes) {
-    public static final Options DEFAULT = new Options(null, 0, null, 0);
+  /** The first three components of a {@link Submission}, for programs that were written for release 0.4.0. */
+  public record Options(@Nullable String as, int priority, @Nullable String key) {
+    public static final Options DEFAULT = new Options(null, 0, null);
   }
 
   public JobSubmitter(ControlClient client, TransferListener listener) {
@@ -38,15 +46,67 @@ public final class JobSubmitter {
    * @param job its files are on this machine, or below the root
    * @throws ControlException if the cluster refuses the job or its files
    */
+  public JsonNode submit(String directory, Job job, Submission submission) {
+    String key = key(submission);
+    Optional<Path> local = DirectorySender.local(directory);
+    String name = switch (job) {
+      case Job.OfRecording fit -> sender.provideForFit(directory, submission.as(), fit.recording());
+      case Job.Init _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
+      case Job.Sweep _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
+      default -> sender.provide(directory, submission.as(), job instanceof Job.Init);
+    };
+    Job complete = job instanceof Job.Perturb perturb && perturb.recording() == null
+        ? local.flatMap(JobSubmitter::learnedRecording).map(file -> perturb.withRecording(file.toString())).orElse(perturb)
+        : job;
+    return post(name, RunOptions.of(complete.withFiles(file -> sender.provideFile(file, name))).toJson(), submission, key);
+  }
+
+  /** As the other method, without a fixed number of nodes. */
   public JsonNode submit(String directory, Job job, Options options) {
-    String given = options.key();
-    String key = given == null ? UUID.randomUUID().toString() : new SubmitKey(given).value();
-    String name = job instanceof Job.OfRecording fit
-        ? sender.provideForFit(directory, options.as(), fit.recording())
-        : sender.provide(directory, options.as(), job instanceof Job.Init || job instanceof Job.Sweep);
-    ObjectNode body =
-        JsonNodeFactory.instance.objectNode().put("directory", name).put("priority", options.priority()).put("nodes", options.nodes());
-    body.set("settings", RunOptions.of(job.withFiles(file -> sender.provideFile(file, name))).toJson());
-    return client.post("/api/v1/runs", key, body);
+    return submit(directory, job, new Submission(options.as, options.priority, options.key, 0));
+  }
+
+  /** As the other methods, for settings as the control API takes them: those of a training, or a job. */
+  public JsonNode submit(String directory, ObjectNode settings, Submission submission) {
+    if (settings.path("job").isObject()) {
+      try {
+        return submit(directory, Objects.requireNonNull(RunOptions.ofJson(settings).job()), submission);
+      } catch (JsonProcessingException e) {
+        throw e.getCause() instanceof ConfigException invalid ? invalid : new ConfigException("settings: " + e.getOriginalMessage(), e);
+      }
+    }
+    String key = key(submission);
+    return post(sender.provide(directory, submission.as(), settings.path("init_tasks").asInt() > 0), settings, submission, key);
+  }
+
+  private static String key(Submission submission) {
+    String given = submission.key();
+    return given == null ? UUID.randomUUID().toString() : new SubmitKey(given).value();
+  }
+
+  private JsonNode post(String directory, ObjectNode settings, Submission submission, String key) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", directory).put("priority", submission.priority());
+    body.set("settings", settings);
+    return client.retrying(() -> client.post("/api/v1/runs", key, submission.nodes() == 0 ? body : body.put("nodes", submission.nodes())));
+  }
+
+  /** The recording that the network in a directory has learned, or the fits of its cross-validation, if it is still there. */
+  private static Optional<Path> learnedRecording(Path directory) {
+    Stream<Path> fits =
+        CrossValidationJob.isIn(directory) ? Directories.names(directory).stream().map(directory::resolve) : Stream.of(directory);
+    return fits.filter(Files::isDirectory).flatMap(fit -> Stream.ofNullable(ProvenanceFile.read(fit).recording())).findFirst()
+        .filter(recording -> Files.isRegularFile(recording.file()) && FileTree.fingerprint(recording.file()).equals(recording.sha256()))
+        .map(recording -> recording.file());
+  }
+
+  /** The files outside of a directory from which its network was made. */
+  private static List<Path> sourcesOutside(Path directory) {
+    List<Path> files = new ArrayList<>();
+    for (Path file : Optional.ofNullable(ProvenanceFile.read(directory).sources()).map(InitSources::files).orElse(List.of())) {
+      if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !file.startsWith(directory)) {
+        files.add(file);
+      }
+    }
+    return files;
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
+import io.entrain.provenance.SentDirectory;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,7 +40,9 @@ public final class RunChoice {
     if (named != null && NAME.matcher(named).matches()) {
       return named;
     }
-    List<JsonNode> runs = runs(client, named == null ? "" : "&directory=" + ControlClient.value(named));
+    // The files of another person's directory must be asked for by name.
+    List<JsonNode> runs = runs(client, named == null ? "" : "&directory=" + ControlClient.value(named)).stream()
+        .filter(run -> named != null || !anyOfDirectory || !run.path("directory").asText().startsWith(SentDirectory.PERSONAL)).toList();
     List<JsonNode> open = runs.stream().filter(run -> !ended(run.path("state").asText())).toList();
     List<JsonNode> matching = open.isEmpty() ? runs : open;
     if (matching.size() == 1) {

@@ -2,6 +2,8 @@ package io.entrain.cli;
 
 import io.entrain.cell.Cell;
 import io.entrain.cell.ScalarCellModel;
+import io.entrain.client.ClusterClient;
+import io.entrain.client.ControlException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.files.Directories;
 import io.entrain.input.EventResponses;
@@ -65,6 +67,7 @@ final class JavaApi {
   /** Lines of methods that a subclass must implement begin with {@code abstract}. */
   static SortedSet<String> lines() throws ClassNotFoundException {
     List<Class<?>> roots = new ArrayList<>(FOR_PLUGINS);
+    roots.addAll(List.of(ClusterClient.class, ControlException.class));
     for (Path folder : PACKAGES) {
       for (String file : Directories.names(folder)) {
         if (file.endsWith(".java") && !file.equals("package-info.java")) {

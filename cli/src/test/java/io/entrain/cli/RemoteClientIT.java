@@ -1,22 +1,24 @@
 package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
-import io.entrain.cluster.node.ApiServerFactory;
-import io.entrain.cluster.node.EntrainNode;
+import io.entrain.client.ClusterClient;
+import io.entrain.client.ClusterRun;
+import io.entrain.client.Submission;
+import io.entrain.cluster.job.JobResult;
+import io.entrain.cluster.run.Job;
+import io.entrain.cluster.transfer.CheckpointHistory;
+import io.entrain.cluster.transfer.FileTree;
 import io.entrain.cluster.transfer.Parts;
-import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,41 +33,23 @@ import org.junit.jupiter.api.io.TempDir;
 class RemoteClientIT {
   @TempDir
   static Path host;
-  private static EntrainNode node;
-  private static String address;
+  private static LabNode node;
 
   @TempDir
   Path laptop;
 
   @BeforeAll
-  static void start() throws IOException, InterruptedException, ExecutionException, TimeoutException {
-    Path token = host.resolve("token");
-    for (List<String> person : List.of(List.of("anna"), List.of("ben"), List.of("chief", "--all"), List.of("reader", "--read"))) {
-      Stream<Object> options = Stream.of("--token", token, "--save", host.resolve(person.getFirst()));
-      CommandRun.succeed(Stream.of(Stream.of("access"), person.stream(), options).flatMap(words -> words).toArray());
-    }
-    String root = Files.createDirectory(host.resolve("root")).toString();
-    Map<String, Object> settings =
-        Map.of("root", root, "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1, "name", "n1");
-    node = EntrainNode.start(
-        ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
-    address = node.started().get(5, TimeUnit.MINUTES).membership().api();
+  static void start() throws IOException {
+    node = new LabNode(host);
   }
 
   @AfterAll
   static void stop() {
-    node.leave();
-    node.awaitEnd();
-  }
-
-  private static Map<String, String> environment(String person) {
-    return Map.of("ENTRAIN_ADDRESS", address, "ENTRAIN_TOKEN", host.resolve(person).toString());
+    node.close();
   }
 
   private static CommandRun as(String person, int code, Object... words) {
-    CommandRun run = CommandRun.in(environment(person), words);
-    assertThat(run.code()).as(run.out() + run.err()).isEqualTo(code);
-    return run;
+    return node.as(person, code, words);
   }
 
   private static CommandRun anna(Object... words) {
@@ -88,7 +72,7 @@ class RemoteClientIT {
     assertThat(anna("status", "sent").out()).containsPattern("owner +anna").containsPattern("nodes +1");
 
     Path copy = laptop.resolve("copy");
-    as("reader", ExitCode.OK, "fetch", "sent", "--to", copy);
+    as("reader", ExitCode.OK, "fetch", "@anna/sent", "--to", copy);
     assertThat(copy.resolve("my notes/a+b&c.bin")).hasBinaryContent(large);
     CommandRun.succeed("train", sent, "-n", 3, "--threads", 1);
     assertThat(CommandRun.succeed("verify", copy, sent).strip()).endsWith("identical");
@@ -116,9 +100,9 @@ class RemoteClientIT {
     for (String row : List.of("first", "second", "first")) {
       Files.writeString(table, "name,silence\n" + row + ",10%\n");
       anna("perturb", data, "--perturbations", table, "-n", 2, "--no-plot", "--submit", "--wait");
-      assertThat(host.resolve("root/perturbed/perturbations/" + row + ".h5")).exists();
+      assertThat(host.resolve("root/@anna/perturbed/perturbations/" + row + ".h5")).exists();
     }
-    try (Stream<Path> folders = Files.list(host.resolve("root"))) {
+    try (Stream<Path> folders = Files.list(host.resolve("root/@anna"))) {
       assertThat(folders.filter(folder -> Files.exists(folder.resolve("rows.csv")))).hasSize(2);
     }
   }
@@ -128,45 +112,128 @@ class RemoteClientIT {
     Path data = initialised("owned");
     as("reader", ExitCode.NOT_AUTHORISED, "submit", data);
     anna("submit", data, "-n", 100_000);
-    assertThat(as("ben", ExitCode.NOT_AUTHORISED, "cancel", "owned").err()).contains("submitted by anna");
-    as("ben", ExitCode.NOT_AUTHORISED, "priority", "owned", "--set", 1);
+    assertThat(as("ben", ExitCode.NOT_AUTHORISED, "cancel", "@anna/owned").err()).contains("submitted by anna");
+    as("ben", ExitCode.NOT_AUTHORISED, "priority", "@anna/owned", "--set", 1);
     as("anna", ExitCode.NOT_AUTHORISED, "drain", "n1");
-    as("chief", ExitCode.OK, "cancel", "owned");
+    assertThat(as("anna", ExitCode.FAILED, "remove", "owned").err()).contains("is in use by run");
+    as("chief", ExitCode.OK, "cancel", "@anna/owned");
     assertThat(anna("list").out()).containsPattern("anna \\(cancelled by chief\\) +owned");
     assertThat(anna("logs", "owned").out()).contains("(by anna)", "cancelled (by chief)");
   }
 
   @Test
-  @Tag("slow")
-  void shouldReplaceLocalFilesOnlyIfItIsAllowed() throws IOException {
+  void shouldSendANewerCheckpointAndFetchWithoutLosingAnything() throws IOException {
     Path data = initialised("twice");
     anna("submit", data, "-n", 1, "--wait");
     anna("fetch", "twice", "--to", data);
-    Files.writeString(data.resolve("mine.txt"), "kept");
+    Files.writeString(data.resolve("entrain.conf"), "# a comment\n", StandardOpenOption.APPEND);
     CommandRun.succeed("train", data, "--until", 3, "--threads", 1);
-    assertThat(anna("submit", data, "--until", 2, "--wait").err()).contains("nothing is sent");
-    assertThat(as("anna", ExitCode.FAILED, "fetch", "twice", "--to", data).err()).contains("--replace");
-    assertThat(data).isDirectoryContaining("glob:**/ckpt3*.json");
+    assertThat(as("anna", ExitCode.FAILED, "fetch", "twice", "--to", data).err()).contains("up to loop 3", "at loop 1");
 
+    CommandRun continued = anna("submit", data, "-n", 3, "-r", "latest", "--checkpoint-loops", 1, "--wait");
+    assertThat(continued.err()).contains("is at loop 3, and the cluster's copy at loop 1: sent the newer checkpoint");
+    assertThat(anna("submit", data, "--until", 6, "--wait").err()).contains("which is at loop 6 (yours: 3)");
+    assertThat(anna("fetch", "twice", "--to", data).err()).contains("earlier-");
+    assertThat(CheckpointHistory.newest(data).orElseThrow().loop()).isEqualTo(6);
+    assertThat(FileTree.of(data).files()).extracting(FileTree.Entry::name).anyMatch(name -> name.matches("earlier-./ckpt3.json"));
+    assertThat(data.resolve("entrain.conf")).content().endsWith("# a comment\n");
+    String first = continued.out().split(" ", 3)[1];
+    assertThat(anna("fetch", first, "--to", data).err()).contains("the later run", "has changed the directory");
+
+    Files.writeString(data.resolve("events.jsonl"), "mine");
+    anna("submit", data, "--until", 6, "--wait");
+    assertThat(as("anna", ExitCode.FAILED, "fetch", "twice", "--to", data).err()).contains("(events.jsonl); allow this with --replace");
     anna("fetch", "twice", "--to", data, "--replace");
-    assertThat(data).isDirectoryContaining("glob:**/ckpt2*.json").isDirectoryNotContaining("glob:**ckpt3*");
-    assertThat(data.resolve("mine.txt")).hasContent("kept");
     assertThat(as("anna", ExitCode.FAILED, "fetch", "twice", "--to", laptop, "--replace").err()).contains("nor a data directory");
-    assertThat(as("anna", ExitCode.FAILED, "fetch", "twice", "--to", host.resolve("root/twice")).err()).contains("in the root");
+    assertThat(as("anna", ExitCode.FAILED, "fetch", "twice", "--to", host.resolve("root/@anna/twice")).err()).contains("in the root");
+  }
+
+  @Test
+  void shouldKeepTheDirectoriesAndKeysOfPeopleApart() throws IOException {
+    Path data = TinyNetwork.in(laptop.resolve("common"), "");
+    assertThat(as("anna", ExitCode.BAD_INPUT, "submit", data).err()).contains("is not initialised");
+    anna("submit", data, "-n", 1, "--init", "--wait", "--key", "monday");
+    Path other = TinyNetwork.in(laptop.resolve("ben/common"), "seed = 12");
+    assertThat(as("anna", ExitCode.FAILED, "submit", other, "--init").err()).contains("differ in entrain.conf", "--as");
+    as("ben", ExitCode.BAD_INPUT, "submit", "common");
+    as("ben", ExitCode.FAILED, "fetch", "common", "--to", laptop.resolve("copy"));
+    as("ben", ExitCode.OK, "submit", other, "-n", 1, "--init", "--wait", "--key", "monday");
+    assertThat(as("ben", ExitCode.FAILED, "fetch", "@anna/common", "--to", other, "--replace").err()).contains("another network");
+    assertThat(host.resolve("root/@anna/common/entrain.conf")).hasSameTextualContentAs(data.resolve("entrain.conf"));
+    assertThat(host.resolve("root/@ben/common/entrain.conf")).hasSameTextualContentAs(other.resolve("entrain.conf"));
+
+    for (Object name : List.of("@anna/common", "./@anna/common", host.resolve("root/@anna/common"))) {
+      assertThat(as("ben", ExitCode.NOT_AUTHORISED, "submit", name).err()).contains("belongs to anna");
+    }
+    as("ben", ExitCode.NOT_AUTHORISED, "share", "@anna/common", "ben");
+    anna("share", "common", "ben");
+    as("ben", ExitCode.OK, "submit", "@anna/common", "--until", 2, "--wait");
+    as("ben", ExitCode.NOT_AUTHORISED, "remove", "@anna/common");
+    assertThat(anna("directories").out()).containsPattern("\ncommon +[0-9.]+ .iB +ben").doesNotContain("@ben");
+    assertThat(anna("directories", "--all").out()).contains("@ben/common");
+    anna("share", "common", "ben", "--revoke");
+    as("ben", ExitCode.NOT_AUTHORISED, "submit", "@anna/common");
+
+    assertThat(anna("remove", "common").out()).contains("removed common and 2 runs");
+    assertThat(host.resolve("root/@anna/common")).doesNotExist();
+    assertThat(host.resolve("root/.entrain/removed")).isEmptyDirectory();
+    assertThat(as("ben", ExitCode.OK, "list").out()).contains(" common").doesNotContain("@anna/common");
+  }
+
+  @Test
+  void shouldLetEverybodyUseADirectoryWithoutOwnerButNotOneOfTheClustersToken() throws IOException {
+    TinyNetwork.in(node.root().resolve("placed"), "");
+    as("ben", ExitCode.OK, "submit", "placed", "-n", 1, "--init", "--wait");
+    as("token", ExitCode.FAILED, "remove", "placed");
+    as("token", ExitCode.OK, "submit", initialised("official"), "-n", 1, "--wait");
+    as("ben", ExitCode.BAD_INPUT, "submit", "official");
+    assertThat(as("ben", ExitCode.NOT_AUTHORISED, "submit", "@/official").err()).contains("the holder of the cluster's token");
+    as("ben", ExitCode.OK, "fetch", "@/official", "--to", laptop.resolve("copy"));
+  }
+
+  @Test
+  void shouldNotRunAJobWhoseInitialisationIsCancelled() throws IOException {
+    String blocking = anna("submit", initialised("blocking"), "-n", 100_000).out().split(" ", 3)[1];
+    ClusterClient cluster = ClusterClient.connect(List.of(node.address()), node.token("anna"), null);
+    String data = initialised("waiting").toString();
+    ClusterRun init = cluster.submit(data, new Job.Init(List.of(), List.of(), null, null), Submission.DEFAULT);
+    ClusterRun test = cluster.submit(data, new Job.Test(1, null, null, null, null, true, null), Submission.DEFAULT);
+    init.cancel();
+    assertThatThrownBy(test::awaitResult).hasMessageContaining("it has waited for run " + init.id() + ", which is cancelled");
+    cluster.run(blocking).cancel();
+    anna("resume", test.id());
+    assertThat(test.awaitResult()).isInstanceOfSatisfying(JobResult.Tested.class, result -> assertThat(result.tasks()).hasSize(1));
+  }
+
+  @Test
+  void shouldFetchThroughAConnectionThatBreaksAndTransferLittleTwice() throws IOException {
+    Path data = initialised("far");
+    byte[] large = new byte[3 * Parts.BYTES];
+    new SplittableRandom(2).nextBytes(large);
+    Files.write(data.resolve("large.bin"), large);
+    anna("submit", data, "-n", 1, "--wait");
+    Path copy = laptop.resolve("copy");
+    try (Cable cable = new Cable(node.address().getPort())) {
+      cable.cutAfter(3_000_000);
+      anna("fetch", "far", "--to", copy, "--address", "http://127.0.0.1:" + cable.port());
+      assertThat(copy.resolve("large.bin")).hasBinaryContent(large);
+      long first = cable.bytes();
+      assertThat(first).isBetween((long) large.length, large.length * 3L / 2);
+      anna("fetch", "far", "--to", copy, "--address", "http://127.0.0.1:" + cable.port());
+      assertThat(cable.bytes() - first).isLessThan(100_000);
+    }
   }
 
   @Test
   @Tag("slow")
-  void shouldNotMistakeOneNetworkForAnotherOfTheSameName() throws IOException {
-    Path data = TinyNetwork.in(laptop.resolve("common"), "");
-    assertThat(as("anna", ExitCode.BAD_INPUT, "submit", data).err()).contains("is not initialised");
-    anna("submit", data, "-n", 1, "--init", "--wait");
-    Path other = TinyNetwork.in(laptop.resolve("ben/common"), "seed = 12");
-    assertThat(as("ben", ExitCode.FAILED, "submit", other, "--init").err()).contains("differ in entrain.conf", "--as");
-    assertThat(as("ben", ExitCode.FAILED, "fetch", "common", "--to", other, "--replace").err()).contains("another network");
-    as("ben", ExitCode.OK, "submit", other, "-n", 1, "--init", "--wait", "--as", "common-2");
-    assertThat(host.resolve("root/common/entrain.conf")).hasSameTextualContentAs(data.resolve("entrain.conf"));
-    assertThat(host.resolve("root/common-2/entrain.conf")).hasSameTextualContentAs(other.resolve("entrain.conf"));
+  void shouldSweepANetworkWhoseTargetsOnlyTheLaptopHas() throws IOException {
+    Path data = TinyNetwork.in(laptop.resolve("swept"), "");
+    Path targets = Files.copy(initialised("teacher").resolve("utarg.h5"), laptop.resolve("targets.h5"));
+    CommandRun.succeed("init", data, "--targets", targets);
+    anna("sweep", data, "--seeds", 2, "-n", 2, "--ntrials", 2, "--submit", "--wait");
+    anna("fetch", "swept", "--to", laptop.resolve("copy"));
+    CommandRun.succeed("sweep", data, "--seeds", 2, "-n", 2, "--ntrials", 2);
+    assertThat(laptop.resolve("copy/sweep/sweep.csv")).hasSameTextualContentAs(data.resolve("sweep/sweep.csv"));
   }
 
   @Test
@@ -176,7 +243,7 @@ class RemoteClientIT {
     assertThat(as("anna", ExitCode.BAD_INPUT, "submit", data, "--init").err()).contains("Mine.java: plugins cannot be sent");
     Files.createSymbolicLink(data.resolve("link"), data.resolve("entrain.conf"));
     assertThat(as("anna", ExitCode.BAD_INPUT, "submit", data, "--init").err()).contains("no links: link");
-    assertThat(host.resolve("root/refused")).doesNotExist();
+    assertThat(host.resolve("root/@anna/refused")).doesNotExist();
   }
 
   @Test
@@ -188,7 +255,7 @@ class RemoteClientIT {
             .formatted(ProcessHandle.current().info().command().orElseThrow(), classes, Main.class.getName());
     assertThat(Files.writeString(laptop.resolve("entrain"), script).toFile().setExecutable(true)).isTrue();
     ProcessBuilder python = new ProcessBuilder("/usr/bin/python3", "-B", "../python/tests/test_cluster.py").redirectErrorStream(true);
-    python.environment().putAll(environment("anna"));
+    python.environment().putAll(node.environment("anna"));
     python.environment().putAll(Map.of("PYTHONPATH", "../python", "ENTRAIN_HOME", laptop.toString()));
     Process process = python.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

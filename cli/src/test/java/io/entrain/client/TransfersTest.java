@@ -3,6 +3,7 @@ package io.entrain.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.cluster.transfer.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ class TransfersTest implements TransferListener {
   private static final String RUN = "200 {\"directory\": \"data\", \"state\": \"running\"}";
   private static final String OTHER_NETWORK = "200 {\"exists\": true, \"sent\": false, \"network\": {}}";
 
+  private List<String> requests = List.of();
   private final List<String> notices = new ArrayList<>();
 
   @TempDir
@@ -37,7 +39,13 @@ class TransfersTest implements TransferListener {
 
   private void fetch(String... answers) throws IOException {
     try (StubNode node = new StubNode(answers)) {
-      new DirectoryFetcher(node.client(folder), this).fetch("r1", folder.resolve("copy"), false);
+      ControlClient client = node.client(folder);
+      client.pauseWith(_ -> {});
+      try {
+        new DirectoryFetcher(client, this).fetch("r1", folder.resolve("copy"), false);
+      } finally {
+        requests = node.requests();
+      }
     }
   }
 
@@ -59,10 +67,14 @@ class TransfersTest implements TransferListener {
   }
 
   @Test
-  void shouldLeaveNothingIfAPartIsDamaged() {
+  void shouldPublishNothingIfAPartStaysDamagedAndContinueLater() throws IOException {
     assertThatThrownBy(() -> fetch(RUN, listing("a", "b"), OTHER_NETWORK, "200 aaa", StubNode.DAMAGED))
         .hasMessageContaining("wrong checksum");
-    assertThat(folder.resolve("copy")).doesNotExist();
+    assertThat(FileTree.of(folder.resolve("copy")).files()).isEmpty();
+    assertThat(folder.resolve("copy/.fetching/a")).hasContent("aaa");
+    fetch(RUN, "200 {}", listing("a", "b"), OTHER_NETWORK, "200 aaa", StubNode.DAMAGED, "200 bbb");
+    assertThat(folder.resolve("copy/b")).hasContent("bbb");
+    assertThat(requests.getLast()).as("a shorter part after the failure").contains("&length=");
   }
 
   @Test

@@ -67,14 +67,15 @@ public final class ApiServer {
       ActorSystem<?> system, ActorRef<ControlProtocol.Request> scheduler, LocalNodeStatus localNode, ApiServerSetup setup) {
     SchedulerClient client = new SchedulerClient(system, scheduler, localNode, setup.limits().answer());
     SharedKillSwitch streams = KillSwitches.shared("control-streams");
-    MetricsPage metrics = new MetricsPage(client, localNode);
+    MetricsPage metrics = new MetricsPage(client, localNode, setup.roots().roots().getFirst());
     Executor files = system.dispatchers().lookup(DispatcherSelector.blocking());
     ResultsPage page = new ResultsPage(client, setup.roots(), "Entrain " + localNode.version(), files);
     Authentication authentication =
         new Authentication(setup.access(), new Sessions(System::nanoTime), setup.tls().isPresent());
     List<Route> routes =
         Routes.all(
-            authentication, new RunHandlers(client), new TransferHandlers(client, setup.roots(), files),
+            authentication, new RunHandlers(client, setup.roots(), files), new TransferHandlers(client, setup.roots(), files),
+            new DirectoryHandlers(client, setup.roots(), files),
             new EventStreams(client, setup.limits(), streams), page, metrics, localNode);
     RequestFilter filter = new RequestFilter(system, routes, setup, authentication, new AuditLog(AUDIT::info, System::nanoTime));
     ServerSettings settings = settings(ServerSettings.create(Adapter.toClassic(system)), setup.limits());

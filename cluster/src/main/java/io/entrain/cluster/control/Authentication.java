@@ -110,6 +110,13 @@ final class Authentication {
     return CompletableFuture.completedFuture(ApiJson.response(200, Map.of("code", code, "seconds", Sessions.CODE_LIFE.toSeconds())));
   }
 
+  /** Says who sends this request, and what this person may do. */
+  CompletionStage<HttpResponse> describe(ApiRequest request) {
+    Caller caller = request.caller();
+    return CompletableFuture
+        .completedFuture(ApiJson.response(200, Map.of("name", caller.name(), "access", caller.level().name().toLowerCase(Locale.ROOT))));
+  }
+
   /** Logs a browser in, with a token or a code. */
   CompletionStage<HttpResponse> login(ApiRequest request) {
     LoginBody body = ApiJson.read(request.body(), LoginBody.class);

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpResponse;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.RunState;
 import io.entrain.training.LoopView;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
@@ -17,6 +18,9 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,17 +42,18 @@ final class MetricsPage implements AutoCloseable {
   private final List<RunGauge> runGauges;
 
   /** A metric with one value for each run that has not ended, for the first {@value RunHandlers#MAX_LIMIT} of them. */
-  private record RunGauge(MultiGauge gauge, ToDoubleFunction<RunView.Progress> value) {
+  private record RunGauge(MultiGauge gauge, ToDoubleFunction<RunView> value) {
     void show(List<RunView> runs) {
       gauge.register(
           runs.stream()
-              .map(run -> MultiGauge.Row.of(Tags.of("run", run.id()), value.applyAsDouble(run.progress())))
+              .map(run -> MultiGauge.Row.of(Tags.of("run", run.id()), value.applyAsDouble(run)))
               .collect(Collectors.toList()),
           true);
     }
   }
 
-  MetricsPage(SchedulerClient scheduler, LocalNodeStatus localNode) {
+  /** {@code root}: the root of the runs. */
+  MetricsPage(SchedulerClient scheduler, LocalNodeStatus localNode, Path root) {
     this.scheduler = scheduler;
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
@@ -61,11 +66,16 @@ final class MetricsPage implements AutoCloseable {
     for (LocalNodeStatus.Gauge gauge : localNode.gauges()) {
       Gauge.builder(gauge.name(), () -> gauge.value().getAsDouble()).description(gauge.description()).register(registry);
     }
+    Gauge.builder("entrain.root.free.bytes", () -> root.toFile().getUsableSpace()).description("Free space for the root of the runs.")
+        .register(registry);
     schedulerUp = gauge("entrain.scheduler.up", "Whether the scheduler of runs answered.");
     runs = gauge("entrain.runs", "Runs by state.");
     nodes = gauge("entrain.nodes", "Nodes by status.");
     runGauges =
         List.of(
+            new RunGauge(
+                gauge("entrain.run.waiting.seconds", "Time for which the run has waited in the queue; 0 once it has started."),
+                MetricsPage::waited),
             ofRun("entrain.run.loop", "Last completed loop.", RunView.Progress::completedLoop),
             ofRun("entrain.run.last.loop", "Last loop of the run; 0: not known yet.", RunView.Progress::lastLoop),
             ofRun("entrain.run.checkpoint.loop", "Loop of the newest checkpoint.", RunView.Progress::checkpointLoop),
@@ -107,7 +117,11 @@ final class MetricsPage implements AutoCloseable {
   }
 
   private RunGauge ofRun(String name, String description, ToDoubleFunction<RunView.Progress> value) {
-    return new RunGauge(gauge(name, description), value);
+    return new RunGauge(gauge(name, description), run -> value.applyAsDouble(run.progress()));
+  }
+
+  private static double waited(RunView run) {
+    return run.state() == RunState.QUEUED ? Math.max(0, Duration.between(run.times().changed(), Instant.now()).toMillis() / 1000.0) : 0;
   }
 
   private MultiGauge gauge(String name, String description) {

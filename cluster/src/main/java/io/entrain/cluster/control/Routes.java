@@ -27,7 +27,8 @@ final class Routes {
   private Routes() {}
 
   static List<Route> all(
-      Authentication authentication, RunHandlers runs, TransferHandlers transfers, EventStreams streams, ResultsPage page,
+      Authentication authentication, RunHandlers runs, TransferHandlers transfers,
+      DirectoryHandlers directories, EventStreams streams, ResultsPage page,
       MetricsPage metrics, LocalNodeStatus localNode) {
     List<Route> routes = new ArrayList<>();
     routes.add(Route.post(RUNS, Body.JSON, runs::submit));
@@ -38,8 +39,12 @@ final class Routes {
     routes.add(Route.get(RUNS + "/{id}/results", page::results));
     routes.add(Route.get(RUNS + "/{id}/outcome", transfers::outcome));
     routes.add(Route.get(RUNS + "/{id}/files", transfers::list));
-    routes.add(Route.get(RUNS + "/{id}/file", transfers::read, "name", "size", "modified", "offset"));
-    routes.add(Route.get(BASE + "/directory", transfers::directory, "name"));
+    routes.add(Route.get(RUNS + "/{id}/file", transfers::read, "name", "size", "modified", "offset", "length"));
+    routes.add(Route.get(BASE + "/directory", transfers::directory, "name", "loop"));
+    routes.add(Route.get(BASE + "/directories", directories::list, "all"));
+    routes.add(Route.post(BASE + "/directories/share", Body.JSON, directories::share));
+    routes.add(Route.post(BASE + "/directories/remove", Body.JSON, directories::remove));
+    routes.add(Route.get(BASE + "/caller", authentication::describe));
     routes.add(Route.post(BASE + "/uploads", Body.LONG_JSON, transfers::offer));
     routes.add(Route.post(BASE + "/uploads/{id}/parts/{part}", Body.PART, transfers::receive));
     routes.add(Route.get(BASE + "/stream", streams::ofAll, "after"));

@@ -6,17 +6,24 @@ import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.Requester;
+import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
+import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.transfer.DirectoryOwners;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +37,8 @@ final class RunHandlers {
   private static final int MAX_RUNS = 100_000;
 
   private final SchedulerClient scheduler;
+  private final DirectoryOwners owners;
+  private final FileWork files;
 
   /**
    * Body of a request to submit a run.
@@ -49,8 +58,11 @@ final class RunHandlers {
     }
   }
 
-  RunHandlers(SchedulerClient scheduler) {
+  /** {@code files}: runs work that waits for files. */
+  RunHandlers(SchedulerClient scheduler, ConfinedRoots roots, Executor files) {
     this.scheduler = scheduler;
+    owners = new DirectoryOwners(roots);
+    this.files = new FileWork(files);
   }
 
   CompletionStage<HttpResponse> submit(ApiRequest request) {
@@ -58,11 +70,38 @@ final class RunHandlers {
     SubmitBody body = ApiJson.read(request.body(), SubmitBody.class);
     int priority = Objects.requireNonNullElse(body.priority(), 0);
     int nodes = Objects.requireNonNullElse(body.nodes(), 0);
-    return scheduler
-        .ask(
-            ControlProtocol.Submitted.class,
-            replyTo -> new ControlProtocol.Submit(key, body.directory(), body.settings(), priority, nodes, requester(request), replyTo))
-        .thenApply(reply -> withLocation(reply.created() ? 201 : 200, Routes.RUNS + "/" + reply.run().id(), reply.run()));
+    Caller caller = request.caller();
+    return files.run(() -> resolved(body, caller))
+        .thenCompose(
+            run -> scheduler.ask(
+                ControlProtocol.Submitted.class,
+                replyTo -> new ControlProtocol.Submit(key, run.directory(), run.settings(), priority, nodes, requester(request), replyTo)))
+        .thenCompose(
+            reply -> files.run(
+                () -> withLocation(reply.created() ? 201 : 200, Routes.RUNS + "/" + reply.run().id(), shown(reply.run(), caller))));
+  }
+
+  /** The submission with the paths that its caller means, if the caller may change that directory. */
+  private SubmitBody resolved(SubmitBody body, Caller caller) {
+    String directory = owners.resolve(body.directory(), caller);
+    if (caller.level() != Level.COMMAND) {
+      owners.requireChangeable(directory, caller);
+    }
+    Job job = body.settings().job();
+    RunOptions settings = job == null ? body.settings() : RunOptions.of(job.withFiles(file -> owners.resolve(file, caller)));
+    return new SubmitBody(directory, settings, body.priority(), body.nodes());
+  }
+
+  /** A run with its directory named as the caller would. */
+  private RunView shown(RunView run, Caller caller) {
+    return new RunView(
+        run.id(), run.key(), owners.nameOf(run.directory(), caller), run.state(), run.priority(), run.settings(), run.progress(),
+        run.times(),
+        run.sharing());
+  }
+
+  private CompletionStage<HttpResponse> show(ControlProtocol.Run reply, ApiRequest request) {
+    return files.run(() -> ApiJson.response(200, shown(reply.run(), request.caller())));
   }
 
   /** Body of a request to move a queued run. */
@@ -79,23 +118,25 @@ final class RunHandlers {
     return scheduler
         .ask(
             ControlProtocol.Run.class, replyTo -> new ControlProtocol.Prioritise(request.path("id"), priority, requester(request), replyTo))
-        .thenApply(reply -> ApiJson.response(200, reply.run()));
+        .thenCompose(reply -> show(reply, request));
   }
 
   CompletionStage<HttpResponse> list(ApiRequest request) {
     int limit = (int) request.number("limit", DEFAULT_LIMIT, 1, MAX_RUNS);
-    return scheduler
-        .ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(request.query().get("directory"), limit, replyTo))
-        .thenApply(reply -> {
+    return files.run(() -> Optional.ofNullable(request.query().get("directory")).map(name -> owners.resolve(name, request.caller())))
+        .thenCompose(
+            directory -> scheduler
+                .ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(directory.orElse(null), limit, replyTo)))
+        .thenCompose(reply -> files.run(() -> {
           long total = reply.counts().values().stream().mapToLong(Long::longValue).sum();
-          return ApiJson
-              .response(200, Map.of("runs", reply.runs(), "total", total, "problems", reply.problems(), "last_event", reply.lastEvent()));
-        });
+          List<RunView> runs = reply.runs().stream().map(run -> shown(run, request.caller())).toList();
+          return ApiJson.response(200, Map.of("runs", runs, "total", total, "problems", reply.problems(), "last_event", reply.lastEvent()));
+        }));
   }
 
   CompletionStage<HttpResponse> get(ApiRequest request) {
     return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(request.path("id"), replyTo))
-        .thenApply(reply -> ApiJson.response(200, reply.run()));
+        .thenCompose(reply -> show(reply, request));
   }
 
   CompletionStage<HttpResponse> events(ApiRequest request) {

@@ -2,19 +2,18 @@ package io.entrain.cluster.control;
 
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
 import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.ConfinedRoots;
-import io.entrain.cluster.security.PathRefusedException;
+import io.entrain.cluster.transfer.DirectoryOwners;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.cluster.transfer.Parts;
 import io.entrain.cluster.transfer.RootFiles;
-import io.entrain.cluster.transfer.TransferException;
 import io.entrain.cluster.transfer.Upload;
 import io.entrain.cluster.transfer.Uploads;
-import io.entrain.config.ConfigException;
-import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +21,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Handles requests of clients that cannot see the root, and send or fetch files. Every node reads and writes these itself. */
 final class TransferHandlers {
@@ -34,7 +33,8 @@ final class TransferHandlers {
   private final ConfinedRoots roots;
   private final Uploads uploads;
   private final RootFiles root;
-  private final Executor files;
+  private final DirectoryOwners owners;
+  private final FileWork files;
 
   /** {@code files}: runs work that waits for files. */
   TransferHandlers(SchedulerClient scheduler, ConfinedRoots roots, Executor files) {
@@ -42,24 +42,47 @@ final class TransferHandlers {
     this.roots = roots;
     uploads = new Uploads(roots);
     root = new RootFiles(roots);
-    this.files = files;
+    owners = new DirectoryOwners(roots);
+    this.files = new FileWork(files);
   }
 
   CompletionStage<HttpResponse> directory(ApiRequest request) {
     String name = request.required("name");
-    return withFiles(() -> ApiJson.response(200, root.describe(name)));
+    int loop = (int) request.number("loop", 0, 0, Integer.MAX_VALUE);
+    return files.run(() -> ApiJson.response(200, root.describe(owners.resolve(name, request.caller()), loop)));
   }
 
   CompletionStage<HttpResponse> offer(ApiRequest request) {
-    return withFiles(() -> {
-      Uploads.State state = uploads.offer(ApiJson.read(request.body(), Upload.class), Instant.now());
-      return ApiJson.response(state.missing().isEmpty() ? 201 : 200, state);
-    });
+    return files.run(() -> ApiJson.read(request.body(), Upload.class)).thenCompose(
+        upload -> target(upload, request.caller()).thenCompose(
+            directory -> files.run(() -> {
+              Uploads.State state = uploads.offer(upload, directory, Instant.now());
+              return ApiJson.response(state.missing().isEmpty() ? 201 : 200, state);
+            })));
+  }
+
+  /** The directory of an upload, relative to the root. One that is updated must not change under a run. */
+  private CompletionStage<String> target(Upload upload, Caller caller) {
+    if (upload.replaces() == null) {
+      return CompletableFuture.completedFuture(DirectoryOwners.ofCaller(upload.directory(), caller));
+    }
+    return files.run(() -> {
+      String directory = owners.resolve(upload.directory(), caller);
+      owners.requireChangeable(directory, caller);
+      return directory;
+    }).thenCompose(
+        directory -> scheduler.ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(directory, 1, replyTo))
+            .thenApply(reply -> {
+              reply.runs().stream().filter(run -> !run.state().ended()).findFirst().ifPresent(run -> {
+                throw Problem.of(409, "run " + run.id() + " still uses the copy on the cluster; wait for its end, or cancel it");
+              });
+              return directory;
+            }));
   }
 
   CompletionStage<HttpResponse> receive(ApiRequest request) {
     int part = (int) ApiRequest.number("part", request.path("part"), 0, Integer.MAX_VALUE);
-    return withFiles(() -> {
+    return files.run(() -> {
       uploads.receive(request.path("id"), part, request.body());
       return ApiJson.response(200, Map.of("part", part));
     });
@@ -87,38 +110,20 @@ final class TransferHandlers {
     long modified = ApiRequest.number("modified", request.required("modified"), 0, Long.MAX_VALUE);
     FileTree.Entry listed = new FileTree.Entry(request.required("name"), size, modified);
     long offset = request.number("offset", 0, 0, size);
+    int length = (int) request.number("length", Parts.BYTES, 1, Parts.BYTES);
+    Optional<String> known = request.header(Parts.KNOWN_HEADER);
     return inDirectoryOfRun(request, directory -> {
-      byte[] part = root.read(directory, listed, offset);
-      return HttpResponse.create()
-          .withEntity(ContentTypes.APPLICATION_OCTET_STREAM, part)
-          .addHeader(RawHeader.create(Parts.CHECKSUM_HEADER, Parts.checksum(part)));
+      byte[] part = root.read(directory, listed, offset, length);
+      String checksum = Parts.checksum(part);
+      HttpResponse response = known.equals(Optional.of(checksum))
+          ? HttpResponse.create().withStatus(StatusCodes.NO_CONTENT)
+          : HttpResponse.create().withEntity(ContentTypes.APPLICATION_OCTET_STREAM, part);
+      return response.addHeader(RawHeader.create(Parts.CHECKSUM_HEADER, checksum));
     });
   }
 
   private CompletionStage<HttpResponse> inDirectoryOfRun(ApiRequest request, Function<String, HttpResponse> work) {
     return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(request.path("id"), replyTo))
-        .thenCompose(reply -> withFiles(() -> work.apply(reply.run().directory())));
-  }
-
-  private CompletionStage<HttpResponse> withFiles(Supplier<HttpResponse> work) {
-    return CompletableFuture.supplyAsync(() -> {
-      try {
-        return work.get();
-      } catch (TransferException e) {
-        throw Problem.of(status(e.reason()), String.valueOf(e.getMessage()));
-      } catch (ConfigException | PathRefusedException e) {
-        throw Problem.of(400, String.valueOf(e.getMessage()));
-      } catch (DataFileException e) {
-        throw Problem.later(String.valueOf(e.getMessage()));
-      }
-    }, files);
-  }
-
-  private static int status(TransferException.Reason reason) {
-    return switch (reason) {
-      case NOT_FOUND -> 404;
-      case CONFLICT -> 409;
-      case TOO_LARGE -> 413;
-    };
+        .thenCompose(reply -> files.run(() -> work.apply(reply.run().directory())));
   }
 }

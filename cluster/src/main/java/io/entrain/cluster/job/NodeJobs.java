@@ -10,9 +10,11 @@ import io.entrain.files.Directories;
 import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import io.entrain.job.Share;
+import io.entrain.provenance.SentDirectory;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +60,7 @@ public final class NodeJobs {
     }
   }
 
-  /** Paths in texts become relative to the root, so that they are also right after a fetch. */
+  /** Paths in texts become relative to the root, or to the folder of their owner, so that they are also right after a fetch. */
   JobProtocol.Report forUsers(JobProtocol.Report report) {
     return switch (report) {
       case JobProtocol.Printed(int attempt, String line) -> new JobProtocol.Printed(attempt, forUsers(line));
@@ -69,7 +71,8 @@ public final class NodeJobs {
   }
 
   private String forUsers(String text) {
-    String relative = text.replace(roots.roots().getFirst() + File.separator, "");
+    String relative =
+        text.replaceAll(Pattern.quote(roots.roots().getFirst() + File.separator) + "(" + SentDirectory.PERSONAL + "[^/\\\\]+.)?", "");
     return relative.length() > MAX_LINE_LENGTH ? relative.substring(0, MAX_LINE_LENGTH) + " ..." : relative;
   }
 }

@@ -25,6 +25,7 @@ public final class ControlProtocol {
     @JsonSubTypes.Type(GetOperation.class),
     @JsonSubTypes.Type(GetEvents.class),
     @JsonSubTypes.Type(ListNodes.class),
+    @JsonSubTypes.Type(RemoveDirectory.class),
     @JsonSubTypes.Type(Drain.class)
   })
   public sealed interface Request extends WireMessage {
@@ -94,6 +95,9 @@ public final class ControlProtocol {
    */
   public record GetEvents(@Nullable String run, long after, int limit, long waitMs, ActorRef<Reply> replyTo) implements Request {}
 
+  /** Takes a directory out of the root and forgets its runs, unless a run that has not ended uses it. Answered by {@link Removed}. */
+  public record RemoveDirectory(String directory, ActorRef<Reply> replyTo) implements Request {}
+
   /** Requests all nodes of the cluster. */
   public record ListNodes(ActorRef<Reply> replyTo) implements Request {}
 
@@ -115,6 +119,7 @@ public final class ControlProtocol {
     @JsonSubTypes.Type(Events.class),
     @JsonSubTypes.Type(Nodes.class),
     @JsonSubTypes.Type(Draining.class),
+    @JsonSubTypes.Type(Removed.class),
     @JsonSubTypes.Type(Refused.class)
   })
   public sealed interface Reply extends WireMessage {
@@ -166,6 +171,9 @@ public final class ControlProtocol {
    * @param problems why nodes are left out or were refused, with their names, as messages for the user
    */
   public record Nodes(List<NodeView> nodes, List<String> problems) implements Reply {}
+
+  /** {@code runs}: the number that were forgotten. The files lie in {@code trash} below the root, until the receiver deletes them. */
+  public record Removed(int runs, String trash) implements Reply {}
 
   /** The node leaves the cluster as soon as it holds no shards. */
   public record Draining(String node) implements Reply {}

@@ -271,6 +271,11 @@ public sealed interface Job {
       return "perturb";
     }
 
+    /** The same job with the recording that its network has learned. */
+    public Perturb withRecording(String file) {
+      return new Perturb(change, perturbations, from, to, trials, controls, restore, file, noPlot, format);
+    }
+
     @Override
     public Perturb withFiles(UnaryOperator<String> rename) {
       return new Perturb(

@@ -24,15 +24,22 @@ import io.entrain.cluster.training.RunSetup;
 import io.entrain.cluster.training.SubmittedRun;
 import io.entrain.cluster.training.TrainingEvent;
 import io.entrain.cluster.training.TrainingSupervisor;
+import io.entrain.cluster.transfer.DirectoryOwners;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import io.entrain.files.LockOwner;
+import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.training.LoopView;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -42,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -51,6 +59,8 @@ import org.slf4j.LoggerFactory;
 /** The runs under the root, as the scheduler uses them. Does blocking I/O. Not thread-safe. */
 final class RunQueue {
   private static final Duration POSTPONE_TIME = Duration.ofMinutes(1);
+  /** Below the root: directories that were removed, until their files are deleted. */
+  private static final String TRASH = ".entrain/removed";
   private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
 
   private final SchedulerSettings settings;
@@ -64,6 +74,8 @@ final class RunQueue {
   private Set<String> problems = Set.of();
   /** Runs that could not be started, with the time (of a monotonic clock) when this happened. */
   private final Map<String, Long> postponed = new HashMap<>();
+
+  private Map<RunEntry, String> broken = Map.of();
 
   RunQueue(SchedulerSettings settings) {
     this.settings = settings;
@@ -92,6 +104,7 @@ final class RunQueue {
     Map<RunId, RunRegistry.RunStatus> runs = new HashMap<>();
     supervised.forEach(entry -> runs.put(entry.id(), new RunRegistry.RunStatus(entry, entry.queued())));
     overview.runs().forEach(run -> runs.put(run.entry().id(), new RunRegistry.RunStatus(run.entry(), recordStatus(run))));
+    broken = RunDependencies.broken(List.copyOf(runs.values()));
     postponed.values().removeIf(since -> System.nanoTime() - since >= POSTPONE_TIME.toNanos());
     return Candidates.of(
         runs.values().stream().sorted(Comparator.comparing(RunRegistry.RunStatus::entry, RunEntry.BY_ORDER)).toList(),
@@ -119,6 +132,38 @@ final class RunQueue {
       LOG.warn("run {} is {}, but this cannot be written to the index", run.entry().id(), run.record().state(), e);
       return run.record();
     }
+  }
+
+  /** The runs that must not start, as of the last call of {@link #candidates}, with the reasons. */
+  Map<RunEntry, String> broken() {
+    return broken;
+  }
+
+  /** Moves a directory to the trash and forgets its runs, unless it is in use. {@code supervised}: the runs that have a supervisor. */
+  ControlProtocol.Reply remove(String name, Set<RunId> supervised) {
+    String directory = relative(name);
+    Path root = roots.roots().getFirst();
+    List<RunRegistry.RunStatus> runs = registry.overview().runs();
+    Optional<RunRegistry.RunStatus> user =
+        runs.stream().filter(run -> !run.record().state().ended() || supervised.contains(run.entry().id()))
+            .filter(run -> RunDependencies.uses(run.entry(), root, directory)).findFirst();
+    if (user.isPresent()) {
+      return new ControlProtocol.Refused(
+          ControlProtocol.Reason.CONFLICT,
+          "%s: is in use by run %s; wait for its end, or cancel it".formatted(name, user.get().entry().id()));
+    }
+    String trash = TRASH + "/" + UUID.randomUUID();
+    Directories.create(root.resolve(TRASH));
+    try (RunLock _ = RunLock.acquire(root.resolve(directory), LockOwner.here(settings.node(), Instant.now()), LOG::warn)) {
+      Files.move(root.resolve(directory), root.resolve(trash), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw IoFailures.writing(root.resolve(directory), e);
+    }
+    List<RunId> ended =
+        runs.stream().map(RunRegistry.RunStatus::entry).filter(run -> RunDependencies.isIn(run, directory)).map(RunEntry::id).toList();
+    registry.index().remove(ended);
+    ended.forEach(this::forget);
+    return new ControlProtocol.Removed(ended.size(), trash);
   }
 
   /** Records that a run has failed, although this cannot be written to its data directory. */
@@ -178,6 +223,9 @@ final class RunQueue {
 
     RunRequest request = new RunRequest(
         new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
+    if (submit.settings().job() != null && request.owner().isEmpty()) {
+      new DirectoryOwners(roots).createForCluster(request.directory());
+    }
     return registry.submit(request, submit.priority(), Instant.now());
   }
 
@@ -329,9 +377,11 @@ final class RunQueue {
   }
 
   private void prune() {
-    registry.prune(settings.endedRuns()).forEach(run -> {
-      lastLoops.remove(run.value());
-      warnings.remove(run.value());
-    });
+    registry.prune(settings.endedRuns()).forEach(this::forget);
+  }
+
+  private void forget(RunId run) {
+    lastLoops.remove(run.value());
+    warnings.remove(run.value());
   }
 }

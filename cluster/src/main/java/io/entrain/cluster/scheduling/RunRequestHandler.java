@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +84,7 @@ final class RunRequestHandler {
       case ControlProtocol.Submit submit -> submit(submit);
       case ControlProtocol.Prioritise(String run, int priority, Requester requester, var _) ->
           new ControlProtocol.Run(queue.view(queue.prioritise(changeable(run, requester), priority, requester.name())));
+      case ControlProtocol.RemoveDirectory(String directory, var _) -> queue.remove(directory, active.keySet());
       case ControlProtocol.GetRun(String run, var _) -> new ControlProtocol.Run(queue.view(known(run)));
       case ControlProtocol.Operate operate -> new ControlProtocol.OperationIs(RunViews.of(operate(operate, active)));
       case ControlProtocol.GetOperation(String id, var _) ->
@@ -135,7 +137,7 @@ final class RunRequestHandler {
 
   private Operation operate(ControlProtocol.Operate operate, Map<RunId, ActiveRun> active) {
     RunEntry entry = changeable(operate.run(), operate.requester());
-    Operation operation = operations.begin(operate.idempotencyKey(), operate.kind(), entry.id(), Instant.now());
+    Operation operation = operations.begin(personalKey(operate), operate.kind(), entry.id(), Instant.now());
     if (operation.state() != Operation.State.PENDING) {
       return operation;
     }
@@ -148,6 +150,11 @@ final class RunRequestHandler {
       return operation;
     }
     return carryOut(operation, entry);
+  }
+
+  private static @Nullable String personalKey(ControlProtocol.Operate operate) {
+    String person = operate.requester().name();
+    return person.isEmpty() || operate.idempotencyKey() == null ? operate.idempotencyKey() : person + " " + operate.idempotencyKey();
   }
 
   /**
@@ -188,6 +195,9 @@ final class RunRequestHandler {
     LOG.warn("run {} cannot be started", entry.id(), reason);
     try {
       queue.change(entry, RunCommand.FAIL, String.valueOf(reason.getMessage()));
+      events.add(
+          entry, queue.directory(entry), Kind.ENDED, FailureKind.of(reason).cause(), RunState.FAILED, String.valueOf(reason.getMessage()),
+          null);
     } catch (RuntimeException e) {
       LOG.warn("run {} cannot be marked as failed in its data directory", entry.id(), e);
       if (FailureKind.of(reason).retried() || FailureKind.of(e).retried()) {

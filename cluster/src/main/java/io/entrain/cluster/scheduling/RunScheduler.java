@@ -25,6 +25,7 @@ import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.shard.NodeManager;
 import io.entrain.cluster.training.TrainingEvent;
 import io.entrain.cluster.training.TrainingSupervisor;
+import io.entrain.config.ConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -179,6 +180,12 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     }
     try {
       candidates = queue.candidates(active.values().stream().map(ActiveRun::entry).toList());
+      List<Map.Entry<RunEntry, String>> broken =
+          queue.broken().entrySet().stream().filter(run -> !active.containsKey(run.getKey().id())).toList();
+      if (!broken.isEmpty()) {
+        broken.forEach(run -> requests.fail(run.getKey(), new ConfigException(run.getValue())));
+        candidates = queue.candidates(active.values().stream().map(ActiveRun::entry).toList());
+      }
     } catch (RuntimeException e) {
       getContext().getLog().warn("the runs under the root cannot be read", e);
       return;

@@ -1,6 +1,7 @@
 package io.entrain.cluster.security;
 
 import io.entrain.config.ConfigException;
+import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -108,14 +109,23 @@ public final class AccessList {
   }
 
   /**
+   * Checks the name of a person.
+   *
+   * @throws ConfigException if it has another form
+   */
+  public static void requireName(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new ConfigException("name = " + SafeText.printable(name) + ": must have 1 to 64 letters, digits, '.', '_' or '-'");
+    }
+  }
+
+  /**
    * Gives a person a token, which replaces an earlier one.
    *
    * @throws ConfigException if the name has another form, or the list cannot be read or written
    */
   public static void admit(Path tokenFile, String name, Level level, AccessToken created) {
-    if (!NAME.matcher(name).matches()) {
-      throw new ConfigException("name = " + name + ": must have 1 to 64 letters, digits, '.', '_' or '-'");
-    }
+    requireName(name);
     List<Person> others = others(tokenFile, name);
     others.add(new Person(new Caller(name, level), hash(created.reveal())));
     write(tokenFile, others);

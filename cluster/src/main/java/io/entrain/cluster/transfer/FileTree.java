@@ -1,6 +1,9 @@
 package io.entrain.cluster.transfer;
 
+import com.typesafe.config.ConfigRenderOptions;
 import io.entrain.config.ConfigException;
+import io.entrain.config.parsing.ParameterFile;
+import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
@@ -32,7 +35,7 @@ public record FileTree(List<Entry> files, List<String> skipped) {
   public static final String LOCK = "run.lock";
 
   /** The files that tell one network from another. Training changes none of them. */
-  private static final List<String> NETWORK = List.of("entrain.conf", "init-set.conf", "seed.conf", "param.json", "experiment.id");
+  static final List<String> NETWORK = List.of("entrain.conf", "init-set.conf", "seed.conf", "param.json", "experiment.id");
 
   private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_PATH_LENGTH = 1000;
@@ -74,6 +77,26 @@ public record FileTree(List<Entry> files, List<String> skipped) {
         checksums.put(name, Parts.checksum(Parts.read(file, 0, Parts.BYTES)));
       }
     }
+    return checksums;
+  }
+
+  /** Whether a file of a data directory is one of those that tell its network from others. */
+  public static boolean isOfNetwork(String name) {
+    return NETWORK.contains(name);
+  }
+
+  /** As {@link #network}, but comments, order and layout of parameter files do not count. */
+  public static Map<String, String> identity(Path directory) {
+    Map<String, String> checksums = network(directory);
+    checksums.replaceAll((name, checksum) -> {
+      try {
+        return name.endsWith(".conf")
+            ? Sha256.fingerprint(ParameterFile.read(directory.resolve(name), directory).root().render(ConfigRenderOptions.concise()))
+            : checksum;
+      } catch (ConfigException | DataFileException _) {
+        return checksum; // whoever uses the parameters reports what is wrong with them
+      }
+    });
     return checksums;
   }
 

@@ -18,6 +18,9 @@ public final class Parts {
   /** Header of a response with the checksum of its part. */
   public static final String CHECKSUM_HEADER = "Entrain-Sha256";
 
+  /** Header of a request with the checksum of what the client has in place of a part. If it is the same, the response has no content. */
+  public static final String KNOWN_HEADER = "Entrain-Known-Sha256";
+
   private Parts() {}
 
   /** Number of parts of a file. An empty file has none. */

@@ -12,11 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** What clients can read of the directories below the root. */
 public final class RootFiles {
+  private static final int MAX_FINGERPRINTS = 1000;
+
   private final ConfinedRoots roots;
 
   /**
@@ -27,24 +33,56 @@ public final class RootFiles {
    * @param network as {@link FileTree#network}
    * @param maxUploadBytes maximum size of an upload
    * @param file the fingerprint of the file that has this name; empty if there is none
+   * @param identity as {@link FileTree#identity}
+   * @param checkpoint the newest one; null: none
+   * @param digest that of the weights after the loop that the client has asked for, as {@link CheckpointHistory#digestAfter}
    */
-  public record Directory(boolean exists, boolean sent, Map<String, String> network, long maxUploadBytes, String file) {}
+  public record Directory(
+      boolean exists, boolean sent, Map<String, String> network, long maxUploadBytes, String file, Map<String, String> identity,
+      CheckpointHistory.@Nullable Weights checkpoint, String digest) {}
+
+  /** Fingerprints by the path, size and time of their files, because a large recording takes longer to read than clients wait. */
+  private final Map<List<Object>, CompletableFuture<String>> fingerprints = new ConcurrentHashMap<>();
 
   public RootFiles(ConfinedRoots roots) {
     this.roots = roots;
   }
 
-  /** Describes a directory. {@code name}: any text; what is not below the root does not exist. */
-  public Directory describe(String name) {
-    Directory absent = new Directory(false, false, Map.of(), Upload.MAX_BYTES, file(name).map(FileTree::fingerprint).orElse(""));
+  /** Describes a directory. {@code name}: any text; what is not below the root does not exist. {@code loop}: 0 for none. */
+  public Directory describe(String name, int loop) {
+    Directory absent =
+        new Directory(false, false, Map.of(), Upload.MAX_BYTES, file(name).map(this::fingerprint).orElse(""), Map.of(), null, "");
     try {
       Path directory = roots.resolve(name);
-      return Files.isDirectory(directory)
-          ? new Directory(true, Uploads.wasSent(directory), FileTree.network(directory), Upload.MAX_BYTES, "")
-          : absent;
+      return !Files.isDirectory(directory)
+          ? absent
+          : new Directory(
+              true, Uploads.wasSent(directory), FileTree.network(directory), Upload.MAX_BYTES, "", FileTree.identity(directory),
+              CheckpointHistory.newest(directory).orElse(null), loop == 0 ? "" : CheckpointHistory.digestAfter(directory, loop));
     } catch (PathRefusedException _) {
       return absent;
     }
+  }
+
+  /** A request that is repeated waits for the fingerprint that the first one computes. */
+  private String fingerprint(Path file) {
+    if (fingerprints.size() > MAX_FINGERPRINTS) {
+      fingerprints.clear();
+    }
+    List<Object> version = List.of(file, file.toFile().length(), file.toFile().lastModified());
+    CompletableFuture<String> own = new CompletableFuture<>();
+    CompletableFuture<String> earlier = fingerprints.putIfAbsent(version, own);
+    if (earlier != null) {
+      return earlier.join();
+    }
+    try {
+      own.complete(FileTree.fingerprint(file));
+    } catch (DataFileException e) {
+      fingerprints.remove(version);
+      own.completeExceptionally(e);
+      throw e;
+    }
+    return own.join();
   }
 
   /** The real path of a file that a job may read. {@code name}: any text; what is hidden or not below the root does not exist. */
@@ -83,8 +121,13 @@ public final class RootFiles {
    * @throws TransferException if the directory has no such file any more
    */
   public byte[] read(String directory, FileTree.Entry listed, long offset) {
+    return read(directory, listed, offset, Parts.BYTES);
+  }
+
+  /** The same for a part of at most this length. */
+  public byte[] read(String directory, FileTree.Entry listed, long offset, int maxLength) {
     Path file = FileTree.resolve(roots.resolve(directory), listed.name());
-    int length = Parts.length(listed.size(), offset);
+    int length = Math.min(maxLength, Parts.length(listed.size(), offset));
     try {
       boolean plain = Files.isRegularFile(file) && file.toRealPath().equals(file); // no link on the way
       if (plain && !FileTree.isLock(listed.name())) {

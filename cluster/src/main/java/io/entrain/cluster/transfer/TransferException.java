@@ -8,8 +8,10 @@ public final class TransferException extends RuntimeException {
 
   /** Why the request is refused. */
   public enum Reason {
-    /** There is no such upload. */
+    /** There is no such upload or directory. */
     NOT_FOUND,
+    /** The directory belongs to somebody else. */
+    FORBIDDEN,
     /** The name is taken, or the file has changed. */
     CONFLICT,
     /** The files exceed the limit, or the free space. */

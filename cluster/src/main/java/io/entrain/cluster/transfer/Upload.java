@@ -1,20 +1,24 @@
 package io.entrain.cluster.transfer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
+import io.entrain.provenance.SentDirectory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Files that a client wants to put into a new directory. They need not be a data directory; one recording would do.
- *
- * @param directory name of the new directory in the root
+ * Files that a client wants to put into a new directory, or into one that was sent before. They need not be a data directory; one recording
+ * would do.
+ * @param directory name of the directory
+ * @param replaces for an update of a directory that exists: the digest of its newest checkpoint, or empty if it has none. Null: it is new
  */
-public record Upload(String directory, List<SentFile> files) {
+public record Upload(String directory, List<SentFile> files, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replaces) {
   /** Maximum size of all files together. */
   public static final long MAX_BYTES = 16L << 30;
 
@@ -55,6 +59,14 @@ public record Upload(String directory, List<SentFile> files) {
       throw new ConfigException("files: must list 1 to " + MAX_FILES + " files");
     }
     requireDistinct(files);
+    if (replaces != null && files.stream().anyMatch(file -> file.name().contains("/") || FileTree.NETWORK.contains(file.name()))) {
+      throw new ConfigException("files: an update can have neither folders nor any of " + FileTree.NETWORK);
+    }
+  }
+
+  /** Files for a new directory. */
+  public Upload(String directory, List<SentFile> files) {
+    this(directory, files, null);
   }
 
   /**
@@ -63,9 +75,9 @@ public record Upload(String directory, List<SentFile> files) {
    * @throws ConfigException if it is not allowed
    */
   public static void requireDirectory(String name) {
-    if (name == null || !FileTree.isName(name) || name.contains("/")) {
+    if (name == null || !FileTree.isName(name) || name.contains("/") || name.startsWith(SentDirectory.PERSONAL)) {
       throw new ConfigException(
-          "directory = " + SafeText.quoted("" + name) + ": must be a name without '/' that does not begin with a dot");
+          "directory = " + SafeText.quoted("" + name) + ": must be a name without '/' that does not begin with a dot or '@'");
     }
   }
 

@@ -11,7 +11,9 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
+import io.entrain.provenance.SentDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,8 +49,7 @@ public final class Uploads {
   private static final String DESCRIPTION = "upload.json";
   private static final String FILES = "files";
   private static final String ARRIVED = "arrived";
-  /** In a directory that was sent: the id of its upload. */
-  private static final String MARK = ".upload";
+  private static final String MARK = SentDirectory.MARK;
 
   private final ConfinedRoots roots;
 
@@ -70,47 +71,87 @@ public final class Uploads {
 
   /**
    * Begins or continues an upload, or completes it if all parts have arrived. Can be repeated, also afterwards.
-   *
+   * @param directory where the files belong, relative to the root
    * @throws TransferException if the name is taken, or the files are too large
    * @throws ConfigException if the parameters of a data directory are invalid or not allowed; the upload is then deleted
    * @throws DataFileException if the root cannot be written
    */
-  public State offer(Upload upload, Instant now) {
+  public State offer(Upload upload, String directory, Instant now) {
     String description = Json.of(upload).toString();
-    String id = Parts.checksum(description.getBytes(StandardCharsets.UTF_8));
+    String id =
+        Parts.checksum((directory.equals(upload.directory()) ? description : directory + description).getBytes(StandardCharsets.UTF_8));
     Path folder = roots.resolve(STAGING).resolve(id);
-    Path target = FileTree.resolve(roots.roots().getFirst(), upload.directory());
+    Path target = FileTree.resolve(roots.roots().getFirst(), directory);
     removeAbandoned(now);
     try {
-      if (isPublished(target, id)) {
+      if (isPublished(upload, target, id)) {
         return new State(id, upload.directory(), List.of());
       }
       if (!Files.exists(folder.resolve(DESCRIPTION))) {
         requireRoom(upload);
         begin(upload, folder);
         AtomicFile.writeText(folder.resolve(FILES).resolve(MARK), id);
+        if (!directory.startsWith(SentDirectory.PERSONAL)) {
+          DirectoryOwners.markForCluster(folder.resolve(FILES));
+        }
         AtomicFile.writeText(folder.resolve(DESCRIPTION), description);
       }
       Set<String> arrived = Set.copyOf(Directories.names(folder.resolve(ARRIVED)));
       List<Integer> missing = IntStream.range(0, upload.parts().size()).filter(part -> !arrived.contains("" + part)).boxed().toList();
-      if (missing.isEmpty()) {
+      if (missing.isEmpty() && upload.replaces() == null) {
         publish(upload, folder, target);
+      } else if (missing.isEmpty()) {
+        update(upload, folder, target, id);
       }
       return new State(id, upload.directory(), missing);
-    } catch (IOException e) {
-      throw IoFailures.writing(folder, e);
+    } catch (IOException | DataFileException | ConfigException e) {
+      if (hasMark(target, id) && upload.replaces() == null) { // an equal upload was completed at the same time
+        return new State(id, upload.directory(), List.of());
+      }
+      throw e instanceof IOException failure ? IoFailures.writing(folder, failure) : (RuntimeException) e;
     }
   }
 
-  private static boolean isPublished(Path target, String id) throws IOException {
-    if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+  private static boolean hasMark(Path target, String id) {
+    try {
+      return Files.readString(target.resolve(MARK)).equals(id);
+    } catch (IOException _) {
       return false;
     }
-    if (wasSent(target) && Files.readString(target.resolve(MARK)).equals(id)) {
-      return true;
+  }
+
+  private static boolean isPublished(Upload upload, Path target, String id) {
+    boolean expected = upload.replaces() == null ? !Files.exists(target, LinkOption.NOFOLLOW_LINKS) : isUnchanged(upload, target);
+    if (expected || hasMark(target, id)) {
+      return !expected;
     }
+    String name = SafeText.quoted(upload.directory());
     throw new TransferException(
-        Reason.CONFLICT, "the cluster has another " + SafeText.quoted(String.valueOf(target.getFileName())) + "; choose another name");
+        Reason.CONFLICT, upload.replaces() == null
+            ? "the cluster has another " + name + "; choose another name"
+            : name + " was not sent, or has changed on the cluster meanwhile; submit again");
+  }
+
+  private static boolean isUnchanged(Upload upload, Path target) {
+    return wasSent(target) && CheckpointHistory.newest(target).map(CheckpointHistory.Weights::digest).orElse("").equals(upload.replaces());
+  }
+
+  /** The parameter file stays, but it may include a file that arrives. If that is not allowed, the directory becomes unusable. */
+  private static void update(Upload upload, Path folder, Path target, String id) throws IOException {
+    SentParameters.check(target, GivenSettings.NONE);
+    try (RunLock _ = RunLock.forCommand(target, LOG::warn)) {
+      Files.delete(folder.resolve(DESCRIPTION)); // the staged files are about to leave
+      DirectoryMerge.publish(folder.resolve(FILES), upload.files().stream().map(Upload.SentFile::name).toList(), target);
+      try {
+        SentParameters.check(target, GivenSettings.NONE);
+      } catch (ConfigException e) {
+        Files.move(target.resolve(ConfigLoader.FILE_NAME), target.resolve("refused.conf"), StandardCopyOption.REPLACE_EXISTING);
+        throw e;
+      }
+      AtomicFile.writeText(target.resolve(MARK), id);
+    } finally {
+      discard(folder);
+    }
   }
 
   private void requireRoom(Upload upload) throws IOException {
@@ -145,6 +186,7 @@ public final class Uploads {
     for (Path directory : paths.stream().map(Directories::of).distinct().toList()) {
       AtomicFile.forceDirectory(directory);
     }
+    Files.createDirectories(Directories.of(target));
     Files.move(files, target, StandardCopyOption.ATOMIC_MOVE); // can replace only an empty folder
     AtomicFile.forceDirectory(Directories.of(target));
     discard(folder);

@@ -20,6 +20,7 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.Operation;
 import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.transfer.DirectoryOwners;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.cluster.transfer.RootFiles;
 import io.entrain.cluster.transfer.Upload;
@@ -29,6 +30,7 @@ import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -60,10 +62,11 @@ class ApiDescriptionTest {
 
   /** All routes. Their handlers have no scheduler and cannot be called. */
   private static List<Route> routes() {
-    MetricsPage metrics = new MetricsPage(null, new NodeInTest(() -> false));
+    MetricsPage metrics = new MetricsPage(null, new NodeInTest(() -> false), Path.of(""));
     metrics.close();
     return Routes.all(
-        new Authentication(null, null, true), new RunHandlers(null), new TransferHandlers(null, null, Runnable::run),
+        new Authentication(null, null, true), new RunHandlers(null, null, Runnable::run), new TransferHandlers(null, null, Runnable::run),
+        new DirectoryHandlers(null, null, Runnable::run),
         new EventStreams(null, null, null),
         new ResultsPage(null, null, "", Runnable::run), metrics, new NodeInTest(() -> false));
   }
@@ -135,6 +138,8 @@ class ApiDescriptionTest {
         Arguments.of("NodeLog", NodeLogs.NodeLog.class),
         Arguments.of("Directory", RootFiles.Directory.class),
         Arguments.of("Upload", Upload.class),
+        Arguments.of("ListedDirectory", DirectoryOwners.Listed.class),
+        Arguments.of("Sharing", DirectoryHandlers.SharingBody.class),
         Arguments.of("SentFile", Upload.SentFile.class),
         Arguments.of("UploadState", Uploads.State.class),
         Arguments.of("FileList", FileTree.class),

@@ -9,6 +9,7 @@ import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.Route.Access;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,10 +30,11 @@ class RoutesTest {
   private static List<String> routes() {
     SchedulerClient scheduler = new SchedulerClient(null, null, NODE, Duration.ZERO);
     EventStreams streams = new EventStreams(scheduler, Limits.DEFAULT, KillSwitches.shared("test"));
-    try (MetricsPage metrics = new MetricsPage(scheduler, NODE)) {
+    try (MetricsPage metrics = new MetricsPage(scheduler, NODE, Path.of(""))) {
       return Routes
           .all(
-              new Authentication(null, null, true), new RunHandlers(scheduler), new TransferHandlers(scheduler, null, Runnable::run),
+              new Authentication(null, null, true), new RunHandlers(scheduler, null, Runnable::run),
+              new TransferHandlers(scheduler, null, Runnable::run), new DirectoryHandlers(scheduler, null, Runnable::run),
               streams,
               new ResultsPage(scheduler, null, "", Runnable::run), metrics, NODE)
           .stream()

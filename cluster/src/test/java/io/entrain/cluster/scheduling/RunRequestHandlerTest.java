@@ -135,9 +135,10 @@ class RunRequestHandlerTest {
   }
 
   @Test
-  void shouldKeepOwnerAndNodesOfTheFirstSubmission() {
+  void shouldKeepTheNodesOfTheFirstSubmissionAndTheKeysOfPeopleApart() {
     submitAs("ada", 2);
-    ControlProtocol.Submitted again = submitAs("bob", 1);
+    assertThat(submitAs("bob", 1).created()).isTrue();
+    ControlProtocol.Submitted again = submitAs("ada", 1);
     assertThat(again.created()).isFalse();
     assertThat(again.run().sharing()).extracting("owner", "nodes").containsExactly("ada", 2);
   }

@@ -84,7 +84,7 @@ class RootFilesTest {
   @Test
   void shouldDescribeOnlyDirectoriesBelowTheRoot() throws IOException {
     write("entrain.conf", "seed = 1");
-    assertThat(files.describe("data").network()).containsOnlyKeys("entrain.conf");
-    assertThat(files.describe(root.getParent().toString()).exists()).isFalse();
+    assertThat(files.describe("data", 0).network()).containsOnlyKeys("entrain.conf");
+    assertThat(files.describe(root.getParent().toString(), 0).exists()).isFalse();
   }
 }

@@ -41,7 +41,7 @@ class UploadsTest {
   }
 
   private Uploads.State offer(Upload upload) {
-    return node().offer(upload, Instant.now());
+    return node().offer(upload, upload.directory(), Instant.now());
   }
 
   private void send(String name, byte[] content) {
@@ -96,7 +96,7 @@ class UploadsTest {
     Upload other = new Upload("new", List.of(file("a", TEXT)));
     offer(other);
     assertThat(staged).exists();
-    node().offer(other, Instant.now().plus(Uploads.ABANDONED_AFTER.multipliedBy(2)));
+    node().offer(other, other.directory(), Instant.now().plus(Uploads.ABANDONED_AFTER.multipliedBy(2)));
     assertThat(staged).doesNotExist();
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,10 +34,14 @@ final class Laptop {
   private final Path folder;
   private final ProcessCluster cluster;
   private List<String> jvm = List.of();
+  private Path token = ProcessCluster.TOKEN;
 
   Laptop(Path folder, ProcessCluster cluster) throws IOException {
     this.folder = Files.createDirectories(folder);
     this.cluster = cluster;
+    String java = JavaCommand.of(List.of(), List.of()).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+    Path forPython = Files.writeString(folder.resolve("entrain"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
+    assertThat(forPython.toFile().setExecutable(true)).isTrue();
     record();
     entrain("convert", "spikes.csv", RECORDING, "--trials", "trials.csv", "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
   }
@@ -84,6 +89,19 @@ final class Laptop {
     return succeed(JavaCommand.of(jvm, List.of(arguments)));
   }
 
+  /** Lets later commands use a new personal token. */
+  Laptop of(String person) {
+    Path own = folder.resolve(person + ".token");
+    entrain("access", person, "--save", own.toString());
+    token = own;
+    return this;
+  }
+
+  /** Runs a command that must fail, and returns its output. */
+  String refused(String... arguments) {
+    return run(JavaCommand.of(jvm, List.of(arguments)), false);
+  }
+
   /** Gives later commands a heap of this size. */
   void useHeap(String size) {
     jvm = List.of("-Xmx" + size);
@@ -95,15 +113,19 @@ final class Laptop {
   }
 
   private String succeed(List<String> command) {
+    return run(command, true);
+  }
+
+  private String run(List<String> command, boolean succeeds) {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
     builder.environment().putAll(
         Map.of(
-            "ENTRAIN_ADDRESS", cluster.apiAddresses(), "ENTRAIN_TOKEN", ProcessCluster.TOKEN.toString(), "PYTHONPATH",
+            "ENTRAIN_ADDRESS", cluster.apiAddresses(), "ENTRAIN_TOKEN", token.toString(), "ENTRAIN_HOME", folder.toString(), "PYTHONPATH",
             Path.of("../../python").toAbsolutePath().toString()));
     try {
       Process process = builder.start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(process.waitFor()).as(output).isZero();
+      assertThat(process.waitFor() == 0).as(output).isEqualTo(succeeds);
       return output;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

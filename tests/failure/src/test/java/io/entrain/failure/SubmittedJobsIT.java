@@ -38,7 +38,7 @@ class SubmittedJobsIT {
 
     laptop.run(Laptop.TEST, "by-command", "--submit");
     String verdicts = laptop.run(Laptop.PERTURB, "by-command", "--submit", "--wait");
-    laptop.entrain("fetch", "by-command", "--replace");
+    laptop.entrain("fetch", "by-command");
     laptop.run(Laptop.TEST, "local");
     assertThat(verdicts).contains(laptop.run(Laptop.PERTURB, "local").lines().filter(line -> !line.startsWith("... ")).toList());
     laptop.assertSameResults("by-command", "local");
@@ -51,6 +51,7 @@ class SubmittedJobsIT {
     String run = laptop.python(connect + "print(cluster.submit_cross_validation('study', 'session.h5', nloops=10).name)").strip();
     Patience.await("the first fit to be calibrated").until(() -> Files.exists(cluster.root().resolve("study/fold1-seed1/param.json")));
     killHolderOf(cluster, run);
+    assertThat(cluster.events(run)).as("all nodes share the folds").contains("started on node1", "started on node2", "started on node3");
     laptop.run(Laptop.PERTURB, "study", "--submit", "--wait");
     laptop.entrain("fetch", "study");
     laptop.entrain("cross-validate", "local", Laptop.RECORDING, "-n", "10");
@@ -75,7 +76,8 @@ class SubmittedJobsIT {
             run = cluster.submit_perturb("by-python", silence="25%", during_s=(0.1, 0.3))
             run.wait()
             assert any("VERDICT" in event.text for event in run.events())
-            run.fetch(replace=True)
+            assert run.result().effects[0].group == "others"
+            run.fetch()
             """);
     laptop.run(Laptop.TEST, "local");
     laptop.run(Laptop.PERTURB, "local");

@@ -3,7 +3,6 @@ package io.entrain.cluster.run.store;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
-import io.entrain.cluster.run.SubmitKey;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DamagedFileException;
@@ -82,8 +81,15 @@ public final class RunIndex {
     Directories.create(Directories.of(directory));
     Directories.create(directory);
     RunEntry entry = new RunEntry(RunId.create(now, random), request, nextOrder(), now).withPriority(priority);
+    // Keys are personal. Earlier releases named the files of all people after the key alone.
+    Optional<RunEntry> earlier = unlessDamaged(directory.resolve(fileName(request.key().value(), 1)))
+        .filter(before -> before.request().owner().equals(request.owner()));
+    if (earlier.isPresent()) {
+      return same(earlier.get(), request);
+    }
+    String key = request.owner().isEmpty() ? request.key().value() : request.owner() + " " + request.key().value();
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-      Path file = directory.resolve(fileName(request.key(), attempt));
+      Path file = directory.resolve(fileName(key, attempt));
       if (ExclusiveFile.create(file, entry.render())) {
         return new Submission(entry, true);
       }
@@ -249,7 +255,7 @@ public final class RunIndex {
   }
 
   /** {@code attempt} is greater than 1 only if the earlier files are damaged. */
-  private static String fileName(SubmitKey key, int attempt) {
-    return HexFormat.of().formatHex(Sha256.of(key.value()), 0, 16) + "-" + attempt + ".json";
+  private static String fileName(String key, int attempt) {
+    return HexFormat.of().formatHex(Sha256.of(key), 0, 16) + "-" + attempt + ".json";
   }
 }

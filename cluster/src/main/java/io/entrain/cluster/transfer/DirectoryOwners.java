@@ -1,0 +1,178 @@
+package io.entrain.cluster.transfer;
+
+import io.entrain.cluster.security.AccessList;
+import io.entrain.cluster.security.AccessList.Caller;
+import io.entrain.cluster.security.AccessList.Level;
+import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Directories;
+import io.entrain.files.SafeText;
+import io.entrain.provenance.SentDirectory;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who owns the directories of the root, and which one a name means. What a person sends or creates lies in the folder {@code @NAME}, and
+ * that person need not write this. Directories of the cluster's token lie in the root itself, with a mark; people reach them as
+ * {@code @/DIRECTORY}. All others, such as those of earlier releases, have no owner. Does blocking I/O. Thread-safe.
+ */
+public final class DirectoryOwners {
+  private static final String PERSONAL = SentDirectory.PERSONAL;
+  private static final String IN_ROOT = PERSONAL + "/";
+  /** Marks a directory of the cluster's token. */
+  private static final String OWNED = ".owned";
+  /** Has an empty file for each person who may change the directory besides its owner. */
+  private static final String WRITERS = ".writers";
+
+  private final ConfinedRoots roots;
+
+  /**
+   * A directory that was sent, or that a job has created.
+   *
+   * @param name as the caller names it
+   * @param owner a person; empty: the cluster's token; null: nobody
+   * @param sharedWith the other people who may change it
+   */
+  public record Listed(String name, @Nullable String owner, long bytes, List<String> sharedWith) {}
+
+  public DirectoryOwners(ConfinedRoots roots) {
+    this.roots = roots;
+  }
+
+  private Path root() {
+    return roots.roots().getFirst();
+  }
+
+  /** The path below the root that a caller means by the name of a directory or a file. It need not exist, and is not checked. */
+  public String resolve(String name, Caller caller) {
+    if (name.startsWith(IN_ROOT)) {
+      return name.substring(IN_ROOT.length());
+    }
+    String plain = name.replaceFirst("^(\\./+)+", "");
+    String first = plain.split("/", 2)[0];
+    if (caller.name().isEmpty() || first.startsWith(PERSONAL) || !FileTree.isName(first)) {
+      return name;
+    }
+    boolean common = Files.exists(root().resolve(first)) && !Files.exists(root().resolve(first).resolve(OWNED));
+    return common && !Files.exists(root().resolve(ofCaller(first, caller))) ? name : ofCaller(plain, caller);
+  }
+
+  /** The path of a new directory of a caller. */
+  public static String ofCaller(String name, Caller caller) {
+    return caller.name().isEmpty() ? name : PERSONAL + caller.name() + "/" + name;
+  }
+
+  /** The inverse of {@link #resolve}: how a caller names a directory. {@code directory}: relative to the root. */
+  public String nameOf(String directory, Caller caller) {
+    String own = ofCaller("", caller);
+    if (!own.isEmpty() && directory.startsWith(own)) {
+      return directory.substring(own.length());
+    }
+    return resolve(directory, caller).equals(directory) ? directory : IN_ROOT + directory;
+  }
+
+  /** The directory that was sent or created, and that is or contains this one. */
+  private Path top(String directory) {
+    Path relative = root().relativize(roots.resolve(directory));
+    return root().resolve(relative.subpath(0, Math.min(relative.getNameCount(), relative.toString().startsWith(PERSONAL) ? 2 : 1)));
+  }
+
+  private Optional<String> owner(Path top) {
+    String first = root().relativize(top).getName(0).toString();
+    return first.startsWith(PERSONAL)
+        ? Optional.of(first.substring(PERSONAL.length()))
+        : Optional.of("").filter(_ -> Files.exists(top.resolve(OWNED)));
+  }
+
+  /**
+   * Checks that a caller may submit runs in a directory, or send files into it.
+   *
+   * @throws TransferException if it belongs to somebody who has not agreed
+   */
+  public void requireChangeable(String directory, Caller caller) {
+    Path top = top(directory);
+    Optional<String> owner = owner(top).filter(name -> !name.equals(caller.name()));
+    if (owner.isPresent() && caller.level() != Level.COMMAND && !Files.exists(top.resolve(WRITERS).resolve(caller.name()))) {
+      throw new TransferException(
+          TransferException.Reason.FORBIDDEN,
+          "%s belongs to %s, who can let %s change it with 'entrain share'; or fetch it, and submit your own copy"
+              .formatted(
+                  nameOf(root().relativize(top).toString(), caller),
+                  owner.get().isEmpty() ? "the holder of the cluster's token" : owner.get(), caller.name()));
+    }
+  }
+
+  /** Creates the directory of a job of the cluster's token as one that belongs to it, unless it exists or lies in another one. */
+  public void createForCluster(String directory) {
+    Path top = top(directory);
+    if (!Files.exists(top) && owner(top).isEmpty()) {
+      Directories.create(top);
+      markForCluster(top);
+    }
+  }
+
+  static void markForCluster(Path directory) {
+    AtomicFile.writeText(directory.resolve(OWNED), "");
+  }
+
+  /**
+   * Checks that a caller may remove or share a directory, and returns its path.
+   *
+   * @throws TransferException if it is not one that was sent or created, or belongs to somebody else
+   */
+  public Path requireOwn(String directory, Caller caller) {
+    Path top = top(directory);
+    if (!top.equals(roots.resolve(directory)) || !tops().contains(top)) {
+      throw new TransferException(
+          TransferException.Reason.NOT_FOUND,
+          SafeText.quoted(nameOf(directory, caller)) + ": is not one of those that 'entrain directories' lists");
+    }
+    if (caller.level() != Level.COMMAND && !owner(top).equals(Optional.of(caller.name()))) {
+      throw new TransferException(TransferException.Reason.FORBIDDEN, nameOf(directory, caller) + ": does not belong to " + caller.name());
+    }
+    return top;
+  }
+
+  /** Lets a person change a directory of the caller, or no longer. */
+  public Listed share(String directory, Caller caller, String person, boolean allowed) {
+    Path top = requireOwn(directory, caller);
+    AccessList.requireName(person);
+    Path writers = top.resolve(WRITERS);
+    if (allowed) {
+      Directories.create(writers);
+      AtomicFile.writeText(writers.resolve(person), "");
+    } else {
+      Directories.remove(writers.resolve(person));
+    }
+    return describe(top, caller);
+  }
+
+  /** The directories that a caller owns, or those of everybody. Directories that were put into the root in another way are not listed. */
+  public List<Listed> list(Caller caller, boolean all) {
+    return tops().stream().filter(top -> all || owner(top).orElse("").equals(caller.name())).map(top -> describe(top, caller)).toList();
+  }
+
+  private List<Path> tops() {
+    return folders(root()).flatMap(
+        folder -> String.valueOf(folder.getFileName()).startsWith(PERSONAL)
+            ? folders(folder)
+            : Stream.of(folder).filter(top -> Uploads.wasSent(top) || owner(top).isPresent()))
+        .toList();
+  }
+
+  private static Stream<Path> folders(Path parent) {
+    return Directories.names(parent).stream().filter(FileTree::isName).sorted().map(parent::resolve)
+        .filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+  }
+
+  private Listed describe(Path top, Caller caller) {
+    return new Listed(
+        nameOf(root().relativize(top).toString(), caller), owner(top).orElse(null), FileTree.of(top).bytes(),
+        Directories.names(top.resolve(WRITERS)).stream().filter(FileTree::isName).sorted().toList());
+  }
+}
