@@ -5,6 +5,7 @@ import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.files.Json;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
@@ -42,6 +43,8 @@ final class JobProcess {
   /** The exit code of a process that SIGKILL has ended, and those of other signals with which a machine or a batch system ends it. */
   private static final int KILLED = 137;
   private static final Set<Integer> TERMINATED = Set.of(129, 130, 140, 143);
+  /** Set by the script {@code entrain}: the start-up cache of local fits, which may not exist. */
+  private static final String CACHE_PROPERTY = "entrain.job-cache";
   /** Options that belong to the node alone. */
   private static final Pattern OWN_OPTIONS =
       Pattern.compile(
@@ -71,20 +74,24 @@ final class JobProcess {
   /** Starts the process, and blocks until it has ended. */
   JobProtocol.Ended run(JobOrder order) {
     try {
-      return follow(order, new ProcessBuilder(command(order.hardware().heapBytes(), JobMain.class)).start());
+      return follow(order, new ProcessBuilder(command(order.hardware().heapBytes())).start());
     } catch (IOException e) {
       return failed(order, FailureKind.DEFECT, "the process of the job cannot be started: " + e.getMessage());
     }
   }
 
-  /** The command that runs a class as this process was started. {@code heapBytes}: 0 for the same heap. */
-  static List<String> command(long heapBytes, Class<?> main) {
+  /** {@code heapBytes}: 0 for the heap of this process. */
+  private static List<String> command(long heapBytes) {
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(OWN_OPTIONS.asMatchPredicate().negate()).forEach(command::add);
+    String cache = System.getProperty(CACHE_PROPERTY, "");
+    if (new File(cache).length() > 0) {
+      command.addAll(List.of("-Xlog:aot*=off", "-XX:AOTCache=" + cache));
+    }
     if (heapBytes > 0) {
       command.add("-Xmx" + heapBytes);
     }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), JobMain.class.getName()));
     return command;
   }
 
