@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -92,7 +92,7 @@ public final class DirectorySender {
     if (!init && !CrossValidationJob.isIn(local) && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
       throw new ConfigException(given + ": is not initialised; run 'entrain init " + SafeText.shellWord(given) + "' first, or add --init");
     }
-    SortedMap<String, Path> files = Uploader.filesOf(given, local);
+    NavigableMap<String, Path> files = Uploader.filesOf(given, local);
     sources.forEach(file -> files.putIfAbsent(lastName(file.toString()), file));
     String amount = uploader.send(given, files, name, there.path("max_upload_bytes").asLong(), null);
     new TransferRecord(Map.of()).after(files.keySet(), files::get).write(local);
@@ -153,7 +153,7 @@ public final class DirectorySender {
   /** Sends a file into a new directory, and returns its name on the nodes. The file may be a link. */
   private String sendFile(String given, String directory) {
     try {
-      SortedMap<String, Path> file = new TreeMap<>(Map.of(lastName(given), Path.of(given).toRealPath()));
+      NavigableMap<String, Path> file = new TreeMap<>(Map.of(lastName(given), Path.of(given).toRealPath()));
       String amount = uploader.send(given, file, directory, describeOrRefuse(directory).path("max_upload_bytes").asLong(), null);
       listener.sent("sent " + given + " to the cluster, into " + directory + " (" + amount + ")");
       return directory + "/" + lastName(given);
@@ -245,7 +245,7 @@ public final class DirectorySender {
           loops + ", but with weights of another training; send yours under another name with --as NAME, or fetch with --replace");
     }
     TransferRecord before = TransferRecord.read(local);
-    SortedMap<String, Path> files = ahead ? newerFiles(local, before) : new TreeMap<>();
+    NavigableMap<String, Path> files = ahead ? newerFiles(local, before) : new TreeMap<>();
     Path neurons = local.resolve(NeuronAttributes.FILE);
     if (Files.exists(neurons) && Files.exists(local.resolve(ParameterSnapshot.FILE_NAME)) && !before.matches(NeuronAttributes.FILE, neurons)
         && !hasEqual(name + "/" + NeuronAttributes.FILE, neurons)) {
@@ -278,8 +278,8 @@ public final class DirectorySender {
   }
 
   /** The checkpoints of a directory, and the files beside them that have changed since the last transfer. */
-  private static SortedMap<String, Path> newerFiles(Path local, TransferRecord before) {
-    SortedMap<String, Path> files = Uploader.filesOf(local.toString(), local);
+  private static NavigableMap<String, Path> newerFiles(Path local, TransferRecord before) {
+    NavigableMap<String, Path> files = Uploader.filesOf(local.toString(), local);
     files.entrySet().removeIf(file -> {
       String name = file.getKey();
       boolean ofTraining = DirectoryMerge.isCheckpoint(name) || DirectoryMerge.CURVE.contains(name);

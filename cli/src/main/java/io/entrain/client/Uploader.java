@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +35,13 @@ final class Uploader {
    *
    * @throws ConfigException if it has links
    */
-  static SortedMap<String, Path> filesOf(String given, Path directory) {
+  static NavigableMap<String, Path> filesOf(String given, Path directory) {
     FileTree tree = FileTree.of(directory);
     if (!tree.skipped().isEmpty()) {
       throw new ConfigException(
           given + ": only plain files can be sent, no links: " + SafeText.list(tree.skipped(), MAX_NAMED, SafeText::printable));
     }
-    SortedMap<String, Path> files = new TreeMap<>();
+    NavigableMap<String, Path> files = new TreeMap<>();
     tree.files().forEach(file -> files.put(file.name(), directory.resolve(file.name())));
     return files;
   }
@@ -54,7 +54,7 @@ final class Uploader {
    * @param limit the number of bytes that the nodes accept
    * @param replaces as in {@link Upload}
    */
-  String send(String given, SortedMap<String, Path> files, String directory, long limit, @Nullable String replaces) {
+  String send(String given, NavigableMap<String, Path> files, String directory, long limit, @Nullable String replaces) {
     files.keySet().forEach(Upload::requireName);
     long bytes = files.values().stream().mapToLong(file -> file.toFile().length()).sum();
     if (bytes > limit) {
@@ -83,7 +83,7 @@ final class Uploader {
     return client.retrying(() -> client.post(UPLOADS, UUID.randomUUID().toString(), Json.of(upload)));
   }
 
-  private List<Upload.SentFile> checksums(SortedMap<String, Path> files, long bytes) {
+  private List<Upload.SentFile> checksums(NavigableMap<String, Path> files, long bytes) {
     List<Upload.SentFile> sent = new ArrayList<>();
     long done = 0;
     for (Map.Entry<String, Path> file : files.entrySet()) {
