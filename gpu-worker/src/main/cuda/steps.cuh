@@ -105,7 +105,7 @@ __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
     external += a.perturbation.drive[i];
   }
   const Real current = a.currents.advance(step, i, noiseCurrent);
-  if (step >= a.guidance.first) {
+  if (step >= a.guidance.first && a.guidance.share[i] != 0) { // the target of a neuron that does not learn can be NaN
     external = fma(a.guidance.share[i], a.guidance.target[i] - current, external);
   }
   const Real input = external + current;

@@ -77,7 +77,11 @@ final class FloatGuidance {
     if (next != row) {
       row = next;
       float[] values = ((RealArray.Float32) targets.rows()[row]).values();
-      System.arraycopy(values, targets.column(currents.range.from()), target, BEGIN, currents.range.size());
+      int column = targets.column(currents.range.from());
+      for (int i = 0; i < currents.range.size(); i++) {
+        float value = values[column + i];
+        target[BEGIN + i] = Float.isNaN(value) ? 0 : value; // neurons without a target have a share of 0, but 0 times NaN is NaN
+      }
     }
     kernel.add(currents, block, step, holds && whileHeld != null ? whileHeld : share, target, external, guided);
     return guided;

@@ -120,4 +120,14 @@ class LocalNetworkPartTest {
         .isInstanceOf(NetworkPartLostException.class)
         .hasMessage("node 2 was lost");
   }
+
+  @Test
+  void shouldLeaveNeuronsWithoutTargetsAloneInGuidedLoops() {
+    RandomNetwork sparse = new RandomNetwork(8);
+    TrialInputs guided = ChangedInputs.guided(sparse.inputs(0), 0.5);
+    TrialInputs missing = ChangedInputs.withoutUnusedTargets(guided, sparse.model().plasticSynapses());
+    int[] spikes = OnProcessors.forTraining(sparse.model(), 1).run(TrialKind.TRAINING, missing, TrialObserver.NONE);
+    assertThat(IntStream.range(0, spikes.length)).anyMatch(neuron -> Double.isNaN(missing.targets().get(0, neuron)) && spikes[neuron] > 0);
+    assertThat(spikes).isEqualTo(OnProcessors.forTraining(sparse.model(), 1).run(TrialKind.TRAINING, guided, TrialObserver.NONE));
+  }
 }

@@ -1,13 +1,16 @@
 package io.entrain.verify;
 
+import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
+import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.simulation.StimulusRows;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.synapse.SpikeList;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The inputs of a trial, some of which a test replaces. */
 public class ChangedInputs implements TrialInputs {
@@ -23,6 +26,21 @@ public class ChangedInputs implements TrialInputs {
       @Override
       public double guidance() {
         return share;
+      }
+    };
+  }
+
+  /** The same inputs without targets for the neurons that have no plastic inputs. */
+  public static TrialInputs withoutUnusedTargets(TrialInputs inputs, SynapseTable plastic) {
+    RealArray[] rows = Arrays.stream(inputs.targets().rows()).map(row -> {
+      double[] values =
+          IntStream.range(0, row.length()).mapToDouble(i -> plastic.begin(i) == plastic.end(i) ? Double.NaN : row.get(i)).toArray();
+      return RealArray.copyOf(row.precision(), values, values.length);
+    }).toArray(RealArray[]::new);
+    return new ChangedInputs(inputs) {
+      @Override
+      public NeuronTable targets() {
+        return new NeuronTable(inputs.targets().neurons(), rows);
       }
     };
   }

@@ -121,6 +121,14 @@ class NetworkFeaturesIT {
     assertThat(train(network.model(), ChangedInputs.guided(network.inputs(0), 0.5))).isNotEqualTo(alone);
   }
 
+  @Test
+  void shouldLeaveNeuronsWithoutTargetsAloneInGuidedLoops() {
+    RandomNetwork network = network("");
+    TrialInputs guided = ChangedInputs.guided(network.inputs(0), 0.5);
+    assertThat(train(network.model(), ChangedInputs.withoutUnusedTargets(guided, network.model().plasticSynapses())))
+        .isEqualTo(train(network.model(), guided));
+  }
+
   /** Every third neuron is silenced, and the others receive different currents. */
   @ParameterizedTest
   @ValueSource(strings = {"lif", "glif"})
