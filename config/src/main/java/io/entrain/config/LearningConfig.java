@@ -3,7 +3,7 @@ package io.entrain.config;
 /**
  * Recursive least squares: the penalties that set the initial covariance, whether weights are frozen ({@code benchmark}), the current that
  * is correlated with the target, the order of the tasks, the rule by which weights and targets are computed, the spike traces of
- * feed-forward neurons, guided loops, and bounds of the weights.
+ * feed-forward neurons, guided loops, bounds of the weights, and whether a noise current counts as an error.
  */
 public record LearningConfig(
     double penlambda,
@@ -15,4 +15,12 @@ public record LearningConfig(
     LearningRule rule,
     FeedForwardTraces feedForwardTraces,
     GuidanceConfig guidance,
-    BoundsConfig bounds) {}
+    BoundsConfig bounds,
+    boolean noiseInError) {
+  /** The same with current noise in the error of learning. */
+  public LearningConfig(
+      double penlambda, double penlamFF, double penmu, boolean benchmark, SynapticCurrent correlatedCurrent, TaskOrder taskOrder,
+      LearningRule rule, FeedForwardTraces feedForwardTraces, GuidanceConfig guidance, BoundsConfig bounds) {
+    this(penlambda, penlamFF, penmu, benchmark, correlatedCurrent, taskOrder, rule, feedForwardTraces, guidance, bounds, true);
+  }
+}

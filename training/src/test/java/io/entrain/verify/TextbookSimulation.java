@@ -8,6 +8,7 @@ import io.entrain.config.TimeConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A direct implementation of the equations: one neuron at a time, in double precision, with full matrices, and not optimised. It checks the
@@ -167,7 +168,9 @@ final class TextbookSimulation implements CaseSimulation {
 
     private void learn() {
       int row = (task * time.targetRows() + errors.size()) * n;
-      errors.add(learning.update(r, ub, Arrays.copyOfRange(in.targets(), row, row + n)));
+      double[] balanced =
+          IntStream.range(0, n).mapToDouble(i -> config.dynamics().learning().noiseInError() ? ub[i] : ue[i] + ui[i]).toArray();
+      errors.add(learning.update(r, balanced, Arrays.copyOfRange(in.targets(), row, row + n)));
     }
 
     private void moveCurrents(int step) {

@@ -132,6 +132,7 @@ public final class ParameterCatalog {
     add("f_j", NUMBER_PER_CURRENT);
     add("delta_Ij", NUMBER_PER_CURRENT);
     add("benchmark", BOOLEAN);
+    add("noise_in_error", BOOLEAN);
     choice("correlation_var", List.of("automatic", "utotal", "uplastic"), Map.of());
     choice("learning", names(LearningRule.class), Map.of());
     choice("feedforward_traces", names(FeedForwardTraces.class), Map.of());

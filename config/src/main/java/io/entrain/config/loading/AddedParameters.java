@@ -17,7 +17,8 @@ record AddedParameters(Map<String, String> earlierValues) {
       new AddedParameters(
           Map.of(
               "learning", "original", "guided_loops", "0", "guidance", "0.5", ParameterCatalog.SIGN, "free", "weight_bound", "0 ms",
-              "sweep_parts", "0", "feedforward_traces", "spikes", "lead_in", "0 ms", "feedforward_every", "0 ms"));
+              "sweep_parts", "0", "feedforward_traces", "spikes", "lead_in", "0 ms", "feedforward_every", "0 ms", "noise_in_error",
+              "true"));
 
   AddedParameters {
     earlierValues = Map.copyOf(earlierValues);

@@ -113,7 +113,7 @@ final class ExperimentAssembler {
         number("penlambda"), number("penlamFF"), number("penmu"), evaluator.text("benchmark").equals("true"), correlatedCurrent(),
         taskOrder.value().<TaskOrder>map(TaskOrder.Custom::new).orElseGet(() -> evaluator.choice("choose_task", TaskOrder.BuiltIn.class)),
         evaluator.choice("learning", LearningRule.class), evaluator.choice("feedforward_traces", FeedForwardTraces.class),
-        new GuidanceConfig(integer("guided_loops"), number("guidance")), bounds());
+        new GuidanceConfig(integer("guided_loops"), number("guidance")), bounds(), evaluator.text("noise_in_error").equals("true"));
   }
 
   private BoundsConfig bounds() {

@@ -130,6 +130,8 @@ public final class ParameterFile {
     Config defaults = defaults();
     if (user.hasPath("learning") && user.getValue("learning").unwrapped().equals("original")) {
       defaults = ConfigFactory.parseMap(ORIGINAL_DEFAULTS, Provenance.DEFAULT).withFallback(defaults);
+    } else if (user.hasPath("noise_model") && user.getValue("noise_model").unwrapped().equals("current")) {
+      defaults = defaults.withValue("noise_in_error", ConfigValueFactory.fromAnyRef(false, Provenance.DEFAULT));
     }
     String format = user.hasPath("PPrecision") ? user.getValue("PPrecision").unwrapped().toString() : "";
     if (SCALES_OF_INTEGERS.containsKey(format)) {

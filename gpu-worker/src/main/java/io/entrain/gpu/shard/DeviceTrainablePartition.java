@@ -27,6 +27,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
 
   private final DeviceGain gain;
   private final WeightStep weightStep;
+  private final boolean omitsNoise;
   private final @Nullable DeviceBounds bounds;
   private RangeObserver observer = TrialObserver.NOTHING;
   private boolean training;
@@ -45,6 +46,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
         model.feedForward() > 0 && model.learning().feedForwardTraces() == FeedForwardTraces.EXPECTED ? new ExpectedTraces(model) : null;
     view.show(traces);
     weightStep = WeightStep.of(model.learning());
+    omitsNoise = !model.learning().noiseInError();
     bounds = model.learning().bounds().exist() ? new DeviceBounds(device, model, inputs) : null;
     table = NeuronTable.empty(range());
   }
@@ -98,6 +100,9 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
 
   private void learn(int step) {
     int row = time.targetRow(step);
+    if (omitsNoise) {
+      neurons.currents().clearNoise();
+    }
     gain.update(traces.values());
     DeviceBuffer learned = bounds == null ? inputs.weights().buffer() : bounds.unlimited();
     inputs.weights().update(step, learned, gain.vectors(), neurons.currents(), targets.address(table, row), weightStep);
