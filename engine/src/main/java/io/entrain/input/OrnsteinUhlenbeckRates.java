@@ -1,25 +1,46 @@
 package io.entrain.input;
 
+import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.random.RandomStream;
+import java.util.Arrays;
 
 /**
  * Independent rates: an Ornstein-Uhlenbeck path for each neuron, which begins at its mean, averaged over a moving window. Negative rates
  * become 0. Arguments: mu (mean, Hz), b (rate of return, 1/ms), sig (strength of the noise, Hz per square root of ms), wid (half width of
- * the window, ms).
+ * the window, ms), and optionally tasks: the neurons are divided among this many tasks, and fire only in their own, so that each task has
+ * its own weights from them.
  */
 public final class OrnsteinUhlenbeckRates implements FeedForwardRates {
   private final RandomStream random;
   private final OrnsteinUhlenbeckPath path;
   private final double mean;
   private final int halfWindow;
+  private final int tasks;
 
   public OrnsteinUhlenbeckRates(ExperimentConfig experiment, PluginConfig args) {
     random = RandomStream.of(experiment.seed(), "feed-forward-rates");
     mean = args.number("mu");
-    path = new OrnsteinUhlenbeckPath(0, args.number("b"), args.number("sig"), experiment.time().dtMs());
-    halfWindow = experiment.time().steps(args.number("wid"));
+    int steps = experiment.time().feedForwardInterval();
+    path = new OrnsteinUhlenbeckPath(0, args.number("b"), args.number("sig"), steps * experiment.time().dtMs());
+    halfWindow = experiment.time().steps(args.number("wid")) / steps;
+    tasks = args.args().containsKey("tasks") ? args.integer("tasks") : 1;
+    ConfigException.requireAtLeast(1, "feedforward_rates.args.tasks", tasks);
+  }
+
+  @Override
+  public boolean differsBetweenTasks() {
+    return tasks > 1;
+  }
+
+  @Override
+  public void draw(int task, int neuron, double[] rows) {
+    if (neuron % tasks == task % tasks) {
+      draw(neuron, rows);
+    } else {
+      Arrays.fill(rows, 0);
+    }
   }
 
   @Override

@@ -42,7 +42,7 @@ public final class ArgumentCatalog {
           TARGETS,
           specs(Map.of("Amp", NUMBER, "period", TIME, "biasType", CHOICE, "mu", NUMBER, "b", RATE, "sig", DIFFUSION)),
           FEED_FORWARD_RATES,
-          specs(Map.of("mu", FREQUENCY, "b", RATE, "sig", DIFFUSION, "wid", TIME)));
+          specs(Map.of("mu", FREQUENCY, "b", RATE, "sig", DIFFUSION, "wid", TIME, "tasks", INTEGER)));
 
   private ArgumentCatalog() {}
 
