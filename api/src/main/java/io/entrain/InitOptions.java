@@ -30,6 +30,7 @@ public final class InitOptions {
   private @Nullable String neuronMap;
   private @Nullable Integer fold;
   private boolean keepExternalInput;
+  private boolean embedded;
   private List<Path> feedForwardRates = List.of();
   private @Nullable EdgeList plasticSynapses;
   private @Nullable EdgeList staticSynapses;
@@ -88,6 +89,14 @@ public final class InitOptions {
   /** Names a dataset with the column in the files for each neuron, counted from 0; -1: the neuron is not trained. */
   public InitOptions neuronMap(Path file, String name) {
     neuronMap = file + (name.startsWith("/") ? ":" : ":/") + name;
+    return this;
+  }
+
+  /**
+   * Places the recorded neurons inside a larger balanced network: matches them to excitatory neurons by rate, and calibrates the targets.
+   */
+  public InitOptions embed() {
+    embedded = true;
     return this;
   }
 
@@ -157,7 +166,8 @@ public final class InitOptions {
         null,
         null, keepExternalInput && kind == Kind.RATES, tasks == 0 ? null : tasks, null,
         plasticSynapses == null ? null : EdgeFile.save(plasticSynapses, directory),
-        staticSynapses == null ? null : EdgeFile.save(staticSynapses, directory), excitatoryNeurons, permittedSynapses, chosenTasks);
+        staticSynapses == null ? null : EdgeFile.save(staticSynapses, directory), excitatoryNeurons, permittedSynapses, chosenTasks,
+        embedded);
   }
 
   private static List<String> names(List<Path> paths) {

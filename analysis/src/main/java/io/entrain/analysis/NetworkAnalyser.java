@@ -14,6 +14,7 @@ import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.ResponseSums;
+import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.simulation.LocalNetworkPart;
@@ -21,7 +22,13 @@ import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.TrialKind;
 import io.entrain.training.ParallelTrials;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleBiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Runs trials of a trained network without learning, and measures what it has learned. */
@@ -68,7 +75,37 @@ public final class NetworkAnalyser {
         WeightQuantiles.of(plastic, population::isExcitatory),
         LeadingEigenvalues.of(population.neurons(), matrix::multiply),
         currents(plastic, activity, groups),
-        TuningWeights.of(plastic, targets, population::isExcitatory));
+        TuningWeights.of(plastic, targets, population::isExcitatory), components(activity));
+  }
+
+  /** The reference is the recording of the trained neurons, if it is known, and otherwise their own activity. */
+  private List<PrincipalComponents> components(List<MeanActivity> activity) {
+    PopulationConfig population = experiment.config().population();
+    Map<String, List<Integer>> groups = IntStream.range(0, population.neurons()).boxed().collect(
+        Collectors.groupingBy(
+            neuron -> experiment.isTrained(neuron)
+                ? "trained"
+                : population.isExcitatory(neuron) ? "untrained excitatory" : "untrained inhibitory",
+            TreeMap::new, Collectors.toList()));
+    List<Integer> trained = groups.get("trained");
+    if (trained == null || groups.size() == 1) {
+      return List.of();
+    }
+    List<NeuronTable> recorded = directory.files().readRates();
+    return IntStream.range(0, activity.size()).boxed().flatMap(task -> {
+      double[][] perMs = activity.get(task).rates();
+      SequencedMap<String, double[][]> ratesHz = new LinkedHashMap<>();
+      if (!recorded.isEmpty()) {
+        ratesHz.put("recorded", table(perMs.length, trained, recorded.get(task)::get));
+      }
+      groups.forEach((name, neurons) -> ratesHz.put(name, table(perMs.length, neurons, (row, neuron) -> 1000 * perMs[row][neuron])));
+      return PrincipalComponents.of(task, ratesHz, experiment.config().time().learnEveryMs()).stream();
+    }).toList();
+  }
+
+  private static double[][] table(int rows, List<Integer> neurons, ToDoubleBiFunction<Integer, Integer> value) {
+    return IntStream.range(0, rows).mapToObj(row -> neurons.stream().mapToDouble(neuron -> value.applyAsDouble(row, neuron)).toArray())
+        .toArray(double[][]::new);
   }
 
   private static boolean[] excitatory(PopulationConfig population) {

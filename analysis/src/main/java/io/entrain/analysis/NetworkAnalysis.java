@@ -11,6 +11,7 @@ import java.util.List;
  * @param weights distribution of the plastic weights
  * @param eigenvalues the largest eigenvalues of the matrix of all weights, ms
  * @param tuning weights between groups of like tuning, to compare networks
+ * @param components those of trained and untrained populations in each task; empty if all neurons are trained
  */
 public record NetworkAnalysis(
     int loop,
@@ -20,7 +21,8 @@ public record NetworkAnalysis(
     WeightQuantiles weights,
     List<LeadingEigenvalues.Eigenvalue> eigenvalues,
     GroupCurrents currents,
-    TuningWeights tuning) {
+    TuningWeights tuning,
+    List<PrincipalComponents> components) {
   /**
    * Measures of each neuron, from 0. They are NaN where they are not known.
    *

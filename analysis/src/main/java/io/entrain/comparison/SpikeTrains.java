@@ -138,6 +138,21 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
         : new SpikeTrains(neurons, periodMs - beginMs, binMs, trials.stream().map(trial -> trial.from(beginMs)).toList());
   }
 
+  /**
+   * Some neurons of a network, with new numbers. Times in which neurons were not observed are not kept.
+   *
+   * @param chosen the old number of each neuron; -1 for one without spikes
+   */
+  public SpikeTrains ofNeurons(int[] chosen) {
+    int[] numbers = new int[neurons];
+    Arrays.fill(numbers, -1);
+    IntStream.range(0, chosen.length).filter(i -> chosen[i] >= 0).forEach(i -> numbers[chosen[i]] = i);
+    return new SpikeTrains(chosen.length, periodMs, binMs, Parallel.map(trials, trial -> {
+      Trial kept = trial.only(spike -> numbers[trial.neurons[spike]] >= 0);
+      return new Trial(trial.task, trial.fold, kept.timesMs, Arrays.stream(kept.neurons).map(old -> numbers[old]).toArray(), kept.counts);
+    }));
+  }
+
   /** Every n-th neuron, with new numbers. */
   SpikeTrains everyNth(int step) {
     return step == 1

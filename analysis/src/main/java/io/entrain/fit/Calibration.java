@@ -25,13 +25,15 @@ import org.jspecify.annotations.Nullable;
  * Corrects targets for what a network makes of them. A trained network misses the recorded rates in a systematic way: penalties blunt sharp
  * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained for a short time, and
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
- * needs. Networks with static synapses keep their targets: their noise is not known well enough to compare currents.
+ * needs. Networks with static synapses keep their targets, unless a recording is embedded in them; then there are two rounds.
  *
  * <p>The pilot run also validates the couplings, with the trials that are learned. It is repeated only for a {@link CouplingFallback}.
  * This class decides which networks are tried; its caller trains them.
  */
 public final class Calibration {
   private static final int MAX_LOOPS = 20;
+  /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
+  private static final int MAX_BALANCED_LOOPS = 50;
 
   /** Number of trials of all tasks together. */
   private static final int TRIALS = 100;
@@ -77,9 +79,14 @@ public final class Calibration {
    * @param afterMs time of the rates to be learned after the centres of their rows
    */
   public Calibration(Experiment draft, double afterMs) {
+    this(draft, afterMs, ConstantsFactory.noiseStrength(draft.config()));
+  }
+
+  /** {@code sigmas}: those with which the formula has given the targets. */
+  public Calibration(Experiment draft, double afterMs, double[] sigmas) {
     this.draft = draft;
     this.afterMs = afterMs;
-    transfers = TargetPlan.transfers(draft.config(), ConstantsFactory.noiseStrength(draft.config()));
+    transfers = TargetPlan.transfers(draft.config(), sigmas);
     double[] external = draft.model().constants().synapses().externalInput();
     targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
   }
@@ -91,7 +98,11 @@ public final class Calibration {
 
   /** The last loop of a pilot run, if the training will have this number of loops for each task. */
   public int lastLoop(int loopsPerTask) {
-    return Math.clamp(loopsPerTask, 1, MAX_LOOPS) * draft.trainedTasks().size();
+    return Math.clamp(loopsPerTask, 1, isBalanced() ? MAX_BALANCED_LOOPS : MAX_LOOPS) * draft.trainedTasks().size();
+  }
+
+  private boolean isBalanced() {
+    return draft.config().dynamics().synapses().k() > 0;
   }
 
   /** The number of trials of each task that follow it. */
@@ -104,7 +115,8 @@ public final class Calibration {
     ExperimentConfig config = draft.config();
     List<SpikeTrains.Trial> trials =
         simulated.stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
-    SpikeTrains spikes = new SpikeTrains(config.population().neurons(), config.time().trainDurationMs(), trials);
+    int[] trained = IntStream.range(0, transfers.length).map(neuron -> draft.isTrained(neuron) ? neuron : -1).toArray();
+    SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials).ofNeurons(trained);
     return PilotErrors.of(spikes, targetHz, draft.undisturbed().tasks().size(), config.time().learnEveryMs(), afterMs);
   }
 
@@ -120,6 +132,12 @@ public final class Calibration {
         new Round(
             rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), correction != null,
             () -> network(removal, correction)));
+    if (isBalanced()) {
+      Experiment once = network(Removal.NONE, counted.run(Removal.NONE, null));
+      // Only the mean rates are corrected again: the errors in single rows that are left cannot be learned, and would raise the rates.
+      double[] biases = pilot.apply(new Round(2, "none", true, () -> once)).biases();
+      return new Result(corrected(once, targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, 1 / STEP_SIZE), 2);
+    }
     if (fallback == null || draft.model().changePenalty() == null) {
       return new Result(network(Removal.NONE, counted.run(Removal.NONE, null)), rounds.get());
     }
@@ -129,13 +147,14 @@ public final class Calibration {
 
   private Experiment network(Removal removal, @Nullable PilotErrors correction) {
     Experiment network = draft.withPlasticSynapses(removal.applyTo(draft.model().plasticSynapses()));
-    if (correction == null) {
-      return network;
-    }
-    double[] biases = correction.biases();
+    return correction == null ? network : corrected(network, correction.excessHz(), correction.biases(), 1 / STEP_SIZE - 1);
+  }
+
+  /** {@code weight}: how often the bias of each neuron is added to its excess. */
+  private Experiment corrected(Experiment network, List<float[]> excess, double[] biases, double weight) {
     return new Experiment(draft.config(), network.model(), IntStream.range(0, targetHz.size()).mapToObj(task -> {
-      TaskTables tables = draft.tasks().get(task);
-      float[] excessHz = withWholeBias(correction.excessHz().get(task), targetHz.get(task), biases);
+      TaskTables tables = network.tasks().get(task);
+      float[] excessHz = withWholeBias(excess.get(task), targetHz.get(task), biases, weight);
       NeuronTable targets = refined(tables.targets(), targetHz.get(task), excessHz, transfers);
       return new TaskTables(tables.stimulus(), targets, tables.feedForwardRates(), tables.stimulation());
     }).toList());
@@ -145,10 +164,10 @@ public final class Calibration {
    * Enlarges an excess, so that one step removes all of the bias of each neuron. The step is small because the excess in a single row is
    * noisy, but the bias is known from all rows.
    */
-  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases) {
+  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases, double weight) {
     float[] enlarged = excessHz.clone();
     for (int i = 0; i < enlarged.length; i++) {
-      enlarged[i] += (float) ((1 / STEP_SIZE - 1) * biases[i % biases.length] * targetHz[i]);
+      enlarged[i] += (float) (weight * biases[i % biases.length] * targetHz[i]);
     }
     return enlarged;
   }

@@ -42,8 +42,8 @@ public final class CouplingStart {
 
   /**
    * The time constant of the spike traces for which couplings are needed, ms; empty if a network cannot begin with couplings: its neurons
-   * do not have all others as plastic inputs, with weights that begin at 0, as {@link RecordedNetwork} chooses it, or it does not keep
-   * covariances.
+   * do not have all others as plastic inputs, with weights that begin at 0, as {@link RecordedNetwork} chooses it, it does not keep
+   * covariances, or it bridges cues with slow synapses.
    */
   public static OptionalDouble tauMs(ExperimentConfig config) {
     CellConfig cell = config.dynamics().cell();
@@ -54,8 +54,9 @@ public final class CouplingStart {
             && config.numerics().covariance() instanceof CovarianceConfig.Stored
             && !config.dynamics().learning().bounds().exist();
     return possible && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
-        ? OptionalDouble.of(tauMs)
-        : OptionalDouble.empty();
+        && !RecordedNetwork.bridgesCues(config, tauMs)
+            ? OptionalDouble.of(tauMs)
+            : OptionalDouble.empty();
   }
 
   /** Whether every neuron has all neurons as inputs, with initial weights that couplings may replace. */

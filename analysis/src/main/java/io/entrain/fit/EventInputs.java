@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * <p>A network that keeps its couplings must build all of its currents from these neurons, also the constant one that sets the mean rate of
  * each neuron. Such a network gets a longer lead-in, and no random stimulus, whose effect would last into the window. Errors in the
  * constant current are proportional to the rates; if the responses are weak beside these, it also gets tonic neurons and more tiles.
+ * Networks with cues always get tonic neurons.
  */
 final class EventInputs {
   private static final String WINDOW_START = "window_start";
@@ -59,6 +60,9 @@ final class EventInputs {
   private static final double WEAK_RESPONSES = 0.1;
 
   private static final int TONIC_NEURONS = 20;
+  /** Neurons that respond to a cue, for each task. The more there are, the less their single spikes matter. */
+  private static final int CUE_NEURONS = 80;
+  private static final int MAX_CUE_NEURONS = 240;
   private static final double WEAK_DENSITY_FACTOR = 2;
 
   private static final String NO_STIMULUS = """
@@ -66,9 +70,9 @@ final class EventInputs {
       stimulus.args.sig = 0            # no random stimulus, whose effect would last into the activity to be learned
       """;
 
-  private static final String FOR_WEAK_RESPONSES = """
+  private static final String TONIC = """
 
-      # The responses are weak beside the mean rates, so these must be precise.
+      # The mean rates must be precise, because the responses are weak beside them, or because no input corrects them after a cue.
       feedforward_rates.args.tonic = "min(%d, floor(LX/3))" # of the LX neurons, so many always fire at the peak rate
       """.formatted(TONIC_NEURONS);
 
@@ -79,6 +83,7 @@ final class EventInputs {
   private final ResponseWidths widths;
   private final boolean keepsCouplings;
   private final boolean weak;
+  private final int tonic;
 
   /**
    * Chooses them for these rates.
@@ -94,6 +99,7 @@ final class EventInputs {
     ResponseSharpness sharpness = new ResponseSharpness(rates);
     keepsCouplings = coupled && inputs == Inputs.TILED;
     weak = keepsCouplings && sharpness.isWeakerThan(WEAK_RESPONSES);
+    tonic = weak || inputs == Inputs.CUES ? TONIC_NEURONS : 0;
     double widestMs = Math.rint(sharpness.widthMs(SHORTEST_MS, LONGEST_MS));
     widths = new ResponseWidths(Math.max(LEAST_WIDTH_MS, Math.rint(FIRST_WIDTH * widestMs)), widestMs);
   }
@@ -125,8 +131,8 @@ final class EventInputs {
         "times",
         IntStream.range(0, names.size()).mapToObj(i -> "    " + names.get(i) + " = " + times(events.get(i)) + reason(events.get(i)))
             .collect(Collectors.joining("\n")));
-    int responding = inputs == Inputs.TILED ? tiles() : Math.clamp(10L * rates.tasks(), 20, 100) * events.size();
-    values.put("count", String.valueOf(responding + (weak ? TONIC_NEURONS : 0)));
+    int responding = inputs == Inputs.TILED ? tiles() : cues();
+    values.put("count", String.valueOf(responding + tonic));
     values.put("lead", RecordedNetwork.ms(Math.rint((keepsCouplings ? COUPLED_LEAD_IN : LEAD_IN) * decayMs)));
     values.put("responses", inputs.name().toLowerCase(Locale.ROOT));
     values.put("narrowest", RecordedNetwork.ms(widths.narrowestMs()));
@@ -141,7 +147,11 @@ final class EventInputs {
   }
 
   private String text(Map<String, String> values) {
-    return ConfigTemplate.EVENTS.text(values) + (keepsCouplings ? NO_STIMULUS : "") + (weak ? FOR_WEAK_RESPONSES : "");
+    return ConfigTemplate.EVENTS.text(values) + (keepsCouplings ? NO_STIMULUS : "") + (tonic > 0 ? TONIC : "");
+  }
+
+  private int cues() {
+    return Math.min(Math.clamp((long) CUE_NEURONS * rates.tasks(), 2 * CUE_NEURONS, MAX_CUE_NEURONS) * events.size(), MOST);
   }
 
   /** The number of neurons with tiled responses: in proportion to the number of widths in the longest intervals between events. */
@@ -170,7 +180,7 @@ final class EventInputs {
     double kept = StrictMath.exp(-binMs / decayMs);
     double sum = 0;
     for (int task = 0; task < rates.tasks(); task++) {
-      for (int neuron = 0; neuron < config.population().feedForward() - (weak ? TONIC_NEURONS : 0); neuron++) {
+      for (int neuron = 0; neuron < config.population().feedForward() - tonic; neuron++) {
         DoubleUnaryOperator rateHz = responses.response(task, neuron);
         double trace = 0;
         for (int row = 0; row < rates.rows(); row++) {

@@ -18,6 +18,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -90,12 +91,15 @@ public final class RecordedNetwork {
   private static final double COUPLED_FACTOR = 1000;
 
   /**
-   * Limits of the time constant of the responses. The plastic current decays at most as slowly, or half as fast if it has to bridge cues.
-   */
+   * Limits of the time constant of the responses. The plastic current decays at most as slowly, unless it has to bridge cues. */
   private static final double SHORTEST_MS = 10;
 
   private static final double LONGEST_MS = 150;
 
+  /** The decay times with which a network without couplings may bridge cues, ms. The first one suits most recordings. */
+  private static final List<Double> CUE_DECAYS_MS = List.of(500.0, 250.0);
+  /** Its penalty is smaller, because its recurrent weights must do more. */
+  private static final double CUE_FACTOR = 0.7;
   /** Default of {@code wid}. */
   private static final double DEFAULT_WINDOW_MS = 50;
 
@@ -106,18 +110,22 @@ public final class RecordedNetwork {
   private final int maxInputs;
   private final double penaltyFactor;
 
-  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known) {
+  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known, double cueDecayMs) {
     if (rates.neurons() < 2) {
       throw new ConfigException("the recording has a single neuron: a network needs at least two");
     }
     this.rates = rates;
     timescaleMs = Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
-    decayMs = couplings.map(Couplings::tauMs).orElse(inputs == Inputs.CUES ? 2 * LONGEST_MS : Math.min(2 * timescaleMs, LONGEST_MS));
+    decayMs = couplings.map(Couplings::tauMs).orElse(inputs == Inputs.CUES ? cueDecayMs : Math.min(2 * timescaleMs, LONGEST_MS));
     excitatory =
         couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
     maxInputs = couplings.isPresent() || rates.neurons() <= MAX_FULLY_CONNECTED ? rates.neurons() : MAX_INPUTS;
-    penaltyFactor = couplings.isPresent() && inputs == Inputs.TILED ? COUPLED_FACTOR : RECURRENT_FACTOR;
+    penaltyFactor = switch (inputs) {
+      case TILED -> couplings.isPresent() ? COUPLED_FACTOR : RECURRENT_FACTOR;
+      case CUES -> couplings.isPresent() ? RECURRENT_FACTOR : CUE_FACTOR;
+      case NONE -> RECURRENT_FACTOR;
+    };
   }
 
   /** The parameter file of a network that learns these rates, with nothing known of its couplings. */
@@ -132,13 +140,28 @@ public final class RecordedNetwork {
    * @param excitatory number of excitatory neurons; empty: not known
    */
   public static String parameters(RatesToLearn all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory) {
+    return parameters(all, inputs, couplings, excitatory, CUE_DECAYS_MS.getFirst());
+  }
+
+  private static String parameters(
+      RatesToLearn all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory, double cueDecayMs) {
     RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
-    RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory);
+    RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory, cueDecayMs);
     String recurrent = network.recurrent(ratesHz) + network.window();
     return inputs == Inputs.NONE
         ? recurrent
         : recurrent + new EventInputs(rates, inputs, network.decayMs, couplings.isPresent()).parameters(recurrent);
+  }
+
+  /** The parameter files of networks without couplings whose synapses are slow enough to bridge cues; the usual one comes first. */
+  public static List<String> bridgingCues(RatesToLearn rates, OptionalInt excitatory) {
+    return CUE_DECAYS_MS.stream().map(decayMs -> parameters(rates, Inputs.CUES, Optional.empty(), excitatory, decayMs)).toList();
+  }
+
+  /** Whether a network has cues, and synapses that are as slow as in {@link #bridgingCues}. Couplings are too fast for them. */
+  static boolean bridgesCues(ExperimentConfig config, double decayMs) {
+    return inputs(config) == Inputs.CUES && decayMs >= Collections.min(CUE_DECAYS_MS);
   }
 
   private String recurrent(List<float[]> ratesHz) {

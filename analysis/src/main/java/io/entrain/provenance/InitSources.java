@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param fold fold of a converted recording that is held out, from 1
  * @param stimulusLimit size of the largest stimulus that is stored, GB
  * @param itasks the tasks of the files that are learned, in order, from 1 and separated by commas
+ * @param embed whether the recorded neurons are placed inside a larger balanced network
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record InitSources(
@@ -49,7 +50,8 @@ public record InitSources(
     @Nullable Path staticWiring,
     @Nullable String excitatory,
     @Nullable String connect,
-    @Nullable String itasks) {
+    @Nullable String itasks,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean embed) {
   /** The plugins that the parameters name generate everything. */
   public static final InitSources GENERATED = generated(null);
 
@@ -67,14 +69,15 @@ public record InitSources(
   /** The plugins generate this number of tasks; null: one. */
   public static InitSources generated(@Nullable Integer tasks) {
     return new InitSources(
-        List.of(), List.of(), List.of(), null, null, null, null, null, null, null, null, false, tasks, null, null, null, null, null, null);
+        List.of(), List.of(), List.of(), null, null, null, null, null, null, null, null, false, tasks, null, null, null, null, null, null,
+        false);
   }
 
   /** Firing rates from a file, and nothing else but perhaps a held-out fold and a condition on the excitatory neurons. */
   public static InitSources ofRates(Path file, @Nullable Integer fold, @Nullable String excitatory) {
     return new InitSources(
         List.of(), List.of(file.toString()), List.of(), null, null, null, null, fold, null, null, null, false, null, null, null, null,
-        excitatory, null, null);
+        excitatory, null, null, false);
   }
 
   /**
@@ -135,7 +138,7 @@ public record InitSources(
         neuronMap == null ? null : rename.apply(neuronMap), fold, trainOnly, holdOutNeurons,
         sigma != null && DatasetReference.isMeantBy(sigma) ? rename.apply(sigma) : sigma, keepExternalInput, tasks, stimulusLimit,
         wiring == null ? null : change.apply(base.resolve(wiring)), staticWiring == null ? null : change.apply(base.resolve(staticWiring)),
-        excitatory, connect, itasks);
+        excitatory, connect, itasks, embed);
   }
 
   boolean allFilesExist() {

@@ -3,6 +3,7 @@ package io.entrain.table;
 import io.entrain.analysis.Agreement;
 import io.entrain.analysis.GroupCurrents;
 import io.entrain.analysis.NetworkAnalysis;
+import io.entrain.analysis.PrincipalComponents;
 import io.entrain.analysis.WeightSimilarity;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -20,6 +21,9 @@ public final class AnalysisTables {
     tables.put("similarity", similarity(analysis));
     tables.put("eigenvalues", eigenvalues(analysis));
     tables.put("currents", currents(analysis.currents()));
+    if (!analysis.components().isEmpty()) {
+      tables.put("components", components(analysis.components()));
+    }
     return tables.entrySet().stream()
         .map(table -> table.getValue().write(directory.resolve("analysis-" + table.getKey() + ".csv"))).toList();
   }
@@ -84,6 +88,20 @@ public final class AnalysisTables {
           for (int row = 0; row < current.length; row++) {
             table.add(task + 1, (row + 1) * currents.rowMs(), current[row], currents.groups().get(onto), currents.groups().get(from));
           }
+        }
+      }
+    }
+    return table;
+  }
+
+  private static CsvTable components(List<PrincipalComponents> populations) {
+    CsvTable table = new CsvTable("task", "component", "time_ms", "score_hz", "variance_share", "correlation", "population");
+    for (PrincipalComponents each : populations) {
+      for (int k = 0; k < each.scores().length; k++) {
+        for (int bin = 0; bin < each.timesMs().length; bin++) {
+          table.add(
+              each.task() + 1, k + 1, each.timesMs()[bin], each.scores()[k][bin], each.shares()[k], each.correlations()[k],
+              each.population());
         }
       }
     }

@@ -3,6 +3,7 @@ package io.entrain.table;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.StimulationEffect.Change;
@@ -97,5 +98,16 @@ public final class ComparisonTables {
       }
     }
     return table;
+  }
+
+  /** Writes the scores against mean rates of the weights after a loop. */
+  public static Path write(List<MeanRateScore> scores, int loop, Path directory) {
+    CsvTable table = new CsvTable(
+        "checkpoint_loop", "task", "neurons", "network_hz", "recorded_hz", "explained", "explained_around_mean", "correlation", "role");
+    scores.forEach(
+        score -> table.add(
+            loop, score.task() + 1, score.neurons(), score.networkHz(), score.recordedHz(), score.explained(), score.explainedAroundMean(),
+            score.correlation(), score.role()));
+    return table.write(directory.resolve("comparison-mean-rates.csv"));
   }
 }

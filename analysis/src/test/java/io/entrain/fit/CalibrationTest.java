@@ -8,7 +8,7 @@ class CalibrationTest {
   /** Two rows of two neurons; only the first neuron has a bias. */
   @Test
   void shouldDoubleOnlyTheBiasOfEachNeuronForTheHalfStep() {
-    assertThat(Calibration.withWholeBias(new float[] {3, 1, 1, -1}, new float[] {10, 30, 30, 30}, new double[] {0.1, 0}))
+    assertThat(Calibration.withWholeBias(new float[] {3, 1, 1, -1}, new float[] {10, 30, 30, 30}, new double[] {0.1, 0}, 1))
         .containsExactly(4, 1, 4, -1);
   }
 }

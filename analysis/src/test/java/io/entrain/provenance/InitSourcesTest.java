@@ -41,7 +41,7 @@ class InitSourcesTest {
           texts(random), texts(random), texts(random), text(random), text(random), text(random), text(random), number(random), text(random),
           text(random), text(random), random.nextBoolean(), number(random), number(random),
           random.nextBoolean() ? null : Path.of("a b/c.csv"),
-          null, text(random), text(random), text(random));
+          null, text(random), text(random), text(random), random.nextBoolean());
       assertThat(InitSources.ofLines(sources.toLines())).isEqualTo(sources);
     }
   }

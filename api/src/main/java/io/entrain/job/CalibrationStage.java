@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
@@ -9,6 +10,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentCopy;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.experiment.TargetPlan;
 import io.entrain.files.Directories;
 import io.entrain.fit.Calibration;
 import io.entrain.fit.CouplingFallback;
@@ -30,9 +32,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Initialises a data directory with calibrated targets, for a fit or a network of its sweep. Each pilot run is the ordinary training of a
- * data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of one run at most. The first
- * of these directories is the draft, from which the others and the result are copied. The caller must hold the lock of the data directory.
+ * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run is
+ * the ordinary training of a data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of
+ * one run at most. The first of these directories is the draft, from which the others and the result are copied. The caller must hold the
+ * lock of the data directory.
  *
  * @param settings parameters besides those in {@code entrain.conf}
  */
@@ -90,14 +93,11 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
     Experiment draft = Experiment.read(ExperimentDirectory.open(pilot(1)));
     Calibration.Result result = new Calibration.Result(draft, 0);
-    if (Calibration.isPossible(draft.config())) {
-      Calibration calibration = new Calibration(draft, planned.afterMs());
+    if (Calibration.isPossible(draft.config()) || Objects.requireNonNull(provenance.sources()).embed()) {
+      double[] sigmas = TargetPlan.measuredSigmas(draft.config(), ExperimentDirectory.open(pilot(1)).files().readInitial());
+      Calibration calibration = new Calibration(draft, planned.afterMs(), sigmas);
       result = calibration.run(round -> {
-        Path file = pilot(round.number()).resolve(ERRORS);
-        if (!Files.exists(file)) {
-          runPilot(round, calibration, planned.loopsPerTask()).write(file, draft.config().digest());
-        }
-        PilotErrors errors = PilotErrors.read(file, draft.config().digest());
+        PilotErrors errors = errors(round, calibration, planned.loopsPerTask(), draft.config());
         decisions.accept(round.describe(errors));
         return errors;
       }, fallback);
@@ -107,6 +107,22 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     Provenance.Refinement done = new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), false, result.rounds());
     ExperimentCopy.write(pilot(1), result.network(), target(), ProvenanceFile.writer(provenance.calibrated(done), directory));
     new CheckpointStore(directory, draft.config().digest()).deleteOrphanedFiles();
+  }
+
+  /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
+  double unexplained() {
+    Provenance.Refinement planned = Objects.requireNonNull(ProvenanceFile.read(pilot(1)).pilotRun());
+    Experiment draft = Experiment.read(ExperimentDirectory.open(pilot(1)));
+    Calibration.Round first = new Calibration.Round(1, "none", false, () -> draft);
+    return errors(first, new Calibration(draft, planned.afterMs()), planned.loopsPerTask(), draft.config()).unexplained();
+  }
+
+  private PilotErrors errors(Calibration.Round round, Calibration calibration, int loopsPerTask, ExperimentConfig config) {
+    Path file = pilot(round.number()).resolve(ERRORS);
+    if (!Files.exists(file)) {
+      runPilot(round, calibration, loopsPerTask).write(file, config.digest());
+    }
+    return PilotErrors.read(file, config.digest());
   }
 
   private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int loopsPerTask) {
@@ -132,7 +148,7 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
   }
 
   /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */
-  private record PilotListener(Reporter reporter) implements JobListener {
+  record PilotListener(Reporter reporter) implements JobListener {
     @Override
     public void advanced(String phase, long done, long total) {
       reporter.advanced(Reporter.PILOT_RUN, done, total);

@@ -99,6 +99,7 @@ public final class CompareJob {
   private final Path directory;
   private final Path recording;
   private final int binMs;
+  private final Optional<int[]> embedded;
   private final Reporter reporter;
 
   private CompareJob(Request request, Reporter reporter) {
@@ -107,6 +108,7 @@ public final class CompareJob {
     directory = request.directory();
     recording = request.recording();
     binMs = request.binMs();
+    embedded = NeuronAttributes.embedded(directory);
   }
 
   public static Result run(Request request, JobContext context) {
@@ -123,9 +125,8 @@ public final class CompareJob {
   }
 
   private Result compareTest(Optional<CouplingEstimate> couplings) {
-    Path spikes = spikesIn(directory, "a test with `spikes` all creates it");
-    StoredResults.in(directory).spikes().ifPresent(this::check);
-    SpikeTrains allModel = SpikeTrains.read(spikes);
+    Path spikes = spikesOfTest(directory, reporter);
+    SpikeTrains allModel = read(spikes);
     SpikeTrains allRecorded = RecordingValidator.read(recording);
     RecordingValidator.requireCompatible(directory, recording, allModel, allRecorded, Objects.requireNonNullElse(request.fold(), 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
@@ -146,21 +147,35 @@ public final class CompareJob {
     ComparisonResults results = compare(
         spikes, model, recorded, fold, MeanOfOtherTrials.of(model, recorded, binMs, fold),
         unverified ? "PSTH of the other folds" : "PSTH of the training trials",
-        StimulationEffect.of(allModel, allRecorded, fold, stimulations),
+        StimulationEffect.of(allModel, allRecorded, fold, embedded.isPresent() ? List.of() : stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     wrongRates(MeanRates.of(model, recorded, binMs)).ifPresent(reporter::warn);
     ResultInputs inputs = inputs(spikes, fold);
     int heldOutFold = heldOut ? fold : 0;
-    Optional<SingleTrialScore> singleTrials =
-        new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, inputs, results.score().isPoor(), couplings).run(reporter);
+    Optional<SingleTrialScore> singleTrials = embedded.isPresent()
+        ? Optional.empty()
+        : new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, inputs, results.score().isPoor(), couplings).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, directory));
-    RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).ifPresent(trials -> {
+    RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).filter(_ -> embedded.isEmpty()).ifPresent(trials -> {
       ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
       ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.smoothing());
       files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(directory, config.digest(), inputs.weights()));
     });
     files.add(inputs.writeForComparison(directory));
     return new Result(results, inputs.checkpointLoop(), heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
+  }
+
+  /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
+  static Path spikesOfTest(Path directory, Reporter reporter) {
+    Path spikes = spikesIn(directory, "a test with `spikes` all creates it");
+    StoredResults.in(directory).spikes().ifPresent(stored -> stored.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message)));
+    return spikes;
+  }
+
+  /** Of a network with an embedded recording, only the recorded neurons are compared, in the order of the recording. */
+  private SpikeTrains read(Path spikes) {
+    SpikeTrains all = SpikeTrains.read(spikes);
+    return embedded.map(all::ofNeurons).orElse(all);
   }
 
   private int defaultFold(Provenance provenance, SpikeTrains recorded) {
@@ -192,11 +207,11 @@ public final class CompareJob {
     ExpectedRates expected = ExpectedRates.of(ExperimentDirectory.open(directory), choice);
     double fromMs = expected.fromMs();
     boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
-    SpikeTrains allModel = SpikeTrains.read(spikes);
+    SpikeTrains allModel = read(spikes);
     SpikeTrains model = (mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs);
     SpikeTrains recorded =
         RecordingValidator.ofPerturbation(directory, recording, allModel, RecordingValidator.read(recording), mixed).from(fromMs);
-    Optional<LearnedRates> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty())
+    Optional<LearnedRates> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty() && embedded.isEmpty())
         .map(tasks -> LearnedRates.of(tasks, expected.rowMs(), fromMs, model, recorded, binMs));
     ComparisonResults results = compare(
         spikes, model, recorded, 0, baseline,
@@ -242,7 +257,7 @@ public final class CompareJob {
       UnaryOperator<VarianceShare> naming) {
     Comparison comparison = Comparison.of(model, recorded, binMs, fold, baseline);
     variability(comparison).ifPresent(reporter::warn);
-    AttributeTable neurons = NeuronAttributes.read(directory, model.neurons());
+    AttributeTable neurons = NeuronAttributes.ofRecorded(directory, model.neurons());
     List<VarianceShare> shares = VarianceShare.of(model, recorded, binMs, fold, NeuronAttributes.roles(neurons), baseline);
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
     List<VarianceShare> areaShares =
@@ -251,7 +266,9 @@ public final class CompareJob {
       return new ComparisonResults(
           comparison, shares.stream().map(naming).toList(),
           areaShares.stream().skip(fold == 0 ? 0 : areaShares.size() / 2).map(naming).toList().reversed(),
-          InputBalance.mean(InputBalance.read(file), model.neurons()), neurons, stimulations, baselineName);
+          InputBalance
+              .mean(InputBalance.read(file).stream().map(all -> embedded.map(all::ofNeurons).orElse(all)).toList(), model.neurons()),
+          neurons, stimulations, baselineName);
     }
   }
 

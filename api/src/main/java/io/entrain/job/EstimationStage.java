@@ -2,10 +2,12 @@ package io.entrain.job;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.files.AtomicFile;
+import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
+import io.entrain.fit.Calibration;
+import io.entrain.fit.CandidateNetwork;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.LongSteps;
@@ -39,33 +41,61 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
    */
   Optional<CouplingEstimate> run(int conditions) {
     FitSpec spec = plan.spec();
-    GivenSettings settings = spec.settings();
-    int fold = Objects.requireNonNull(spec.fold());
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
     RecordedCouplings couplings = new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter);
+    int loopsPerTask = spec.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(spec.loops(), conditions);
     if (!Files.exists(parameterFile())) {
-      String chosen = couplings.parameters(rates, Objects.requireNonNull(spec.inputs()), settings, directory);
-      AtomicFile.writeText(parameterFile(), plan.withParameterFile(LongSteps.addTo(chosen, rates, settings, directory)));
+      List<String> candidates = couplings.candidates(rates, Objects.requireNonNull(spec.inputs()), spec.settings(), directory).stream()
+          .map(text -> LongSteps.addTo(text, rates, spec.settings(), directory)).toList();
+      writeParameters(candidates.getFirst());
+      if (candidates.size() > 1 && Calibration.isPossible(config())) {
+        List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings, loopsPerTask)).toList();
+        writeParameters(CandidateNetwork.choose(validated, message -> reporter.warn(Warning.Kind.COUPLINGS, message)).parameters());
+      }
       reportParameters(rates);
     }
+    Draft draft = writeDraft(rates, couplings, loopsPerTask, reporter);
+    Map<String, Object> decisions = Map.of(
+        PARAMETERS, config().digest(), "couplings", draft.coupled, "events",
+        rates.events().stream().map(TrialEvents.Event::column).toList());
+    plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
+    reporter.report(draft.result);
+    return couplings.baseline();
+  }
+
+  private record Draft(InitJob.Result result, boolean coupled) {}
+
+  /** Stores the network of the present parameter file. */
+  private Draft writeDraft(EstimatedRates rates, RecordedCouplings couplings, int loopsPerTask, Reporter listener) {
+    FitSpec spec = plan.spec();
+    int fold = Objects.requireNonNull(spec.fold());
     ExperimentConfig config = config();
     Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
     InitSources sources = rates.write(estimated)
         ? InitSources.ofRates(estimated, null, spec.excitatory())
         : InitSources.ofRates(estimates.recording(), fold == 0 ? null : fold, spec.excitatory());
-    int loopsPerTask = spec.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(spec.loops(), conditions);
     InitOptions options =
-        couplings.addTo(SourceResolver.resolve(sources).with(reporter.context().threadsFor(config)), config, loopsPerTask);
+        couplings.addTo(SourceResolver.resolve(sources).with(listener.context().threadsFor(config)), config, loopsPerTask, listener);
     Provenance provenance = new Provenance(
         null, null, sources, new Provenance.Recording(estimates.recording(), plan.recording()), fold, spec,
         new Provenance.Refinement(rates.afterMs(), loopsPerTask, false, 0), null, null);
-    InitJob.Result draft = new CalibrationStage(directory, settings, reporter).writeDraft(options, provenance);
-    Map<String, Object> decisions = Map.of(
-        PARAMETERS, config.digest(), "couplings", options.wiring().couplings().isPresent(), "events",
-        rates.events().stream().map(TrialEvents.Event::column).toList());
-    plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
-    reporter.report(draft);
-    return couplings.baseline();
+    return new Draft(
+        new CalibrationStage(directory, spec.settings(), listener).writeDraft(options, provenance),
+        options.wiring().couplings().isPresent());
+  }
+
+  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings, int loopsPerTask) {
+    writeParameters(parameters);
+    return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
+      boolean coupled = writeDraft(rates, couplings, loopsPerTask, quiet).coupled;
+      return new CandidateNetwork(parameters, coupled, new CalibrationStage(directory, plan.spec().settings(), quiet).unexplained());
+    });
+  }
+
+  /** The earlier file goes first, so that one that is left by an interruption is never taken for that of the user. */
+  private void writeParameters(String text) {
+    Directories.remove(parameterFile());
+    AtomicFile.writeText(parameterFile(), plan.withParameterFile(text));
   }
 
   private Path parameterFile() {

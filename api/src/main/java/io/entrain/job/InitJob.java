@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
@@ -9,12 +10,14 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronChoice;
+import io.entrain.files.RunLock;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.RateTables;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
+import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -78,7 +81,7 @@ public final class InitJob {
     options = SourceResolver.resolve(sources);
     recording = sources.targetFiles().stream().findFirst().filter(file -> ConvertedRecording.session(file).isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
-    estimates = recording.map(file -> new Estimates(file, sources.heldOutFold().orElse(0)));
+    estimates = recording.filter(_ -> !sources.embed()).map(file -> new Estimates(file, sources.heldOutFold().orElse(0)));
     boolean wholeRecording =
         sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
     couplings = estimates.filter(_ -> wholeRecording)
@@ -96,6 +99,7 @@ public final class InitJob {
       refuseBin(bin <= 0, "must be above 0");
       refuseBin(rates.isEmpty(), "applies to firing rates, but `rates` names no file");
       refuseBin(recording.isPresent(), "is not needed: the file says how far its rows are apart");
+      refuseBin(request.sources().embed(), "cannot be combined with `embed`; set learn_every to the time between two rows");
       refuseBin(request.sources().neuronMap() != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
@@ -104,7 +108,7 @@ public final class InitJob {
     }
     if (NewParameterFile.writeIfMissing(directory, this::parameters)) {
       String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
-      String description = bin != null || recording.isPresent() ? "for the recording" : "with default parameters" + hint;
+      String description = bin != null || estimates.isPresent() ? "for the recording" : "with default parameters" + hint;
       reporter.report(new ParametersCreated(parameters, description, List.of()));
     }
     LoadedConfig loaded = ConfigLoader.inspect(directory, request.settings());
@@ -120,11 +124,27 @@ public final class InitJob {
     if (!kept.isEmpty()) {
       reporter.report(new SettingsKept(directory.resolve(GivenSettings.FILE_NAME), kept));
     }
-    InitOptions complete = couplings.map(recorded -> recorded.addTo(options, loaded.experiment(), PLANNED_LOOPS)).orElse(options);
+    InitOptions complete = couplings.map(recorded -> recorded.addTo(options, loaded.experiment(), PLANNED_LOOPS, reporter)).orElse(options);
     Provenance provenance =
         Provenance.of(request.sources(), recording.map(Provenance.Recording::of).orElse(null), LearnedRecording.foldOf(request.sources()));
-    return initialise(
-        directory, complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings()), provenance, reporter);
+    InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
+    return request.sources().embed()
+        ? calibrate(chosen, provenance, loaded.experiment())
+        : initialise(directory, chosen, provenance, reporter);
+  }
+
+  private Result calibrate(InitOptions chosen, Provenance provenance, ExperimentConfig config) {
+    CalibrationStage stage = new CalibrationStage(request.directory(), request.settings(), reporter);
+    try (RunLock _ = RunLock.forCommand(request.directory(), reporter::warn)) {
+      SharedInitialisation.requireNoCheckpoints(request.directory(), config);
+      try {
+        Result draft = stage.writeDraft(chosen, provenance.calibrated(new Provenance.Refinement(0, PLANNED_LOOPS, false, 0)));
+        stage.run(null, _ -> {});
+        return draft;
+      } finally {
+        stage.discard();
+      }
+    }
   }
 
   private static void refuseBin(boolean wrong, String rule) {
@@ -137,7 +157,7 @@ public final class InitJob {
     Inputs inputs = request.inputs();
     if (estimates.isPresent()) {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
-      return couplings.map(recorded -> recorded.parameters(estimated, inputs, request.settings(), request.directory()))
+      return couplings.map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory()).getFirst())
           .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
     }
     Double bin = request.bin();
@@ -150,7 +170,8 @@ public final class InitJob {
   static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
     Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
     InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, reporter, writer));
-    report.notes().stream().filter(InitReport::isWarning).forEach(note -> reporter.warn(Warning.Kind.SILENT_NETWORK, note));
+    report.notes().stream().filter(InitReport::isWarning)
+        .forEach(note -> reporter.warn(InitReport.isAboutSynchrony(note) ? Warning.Kind.SYNCHRONY : Warning.Kind.SILENT_NETWORK, note));
     return new Result(report, reporter.warnings());
   }
 }

@@ -71,23 +71,24 @@ final class RecordedCouplings {
     }
   }
 
-  /**
-   * Estimates couplings, and chooses the parameters of a network that can begin with them. If the settings rule that out, the parameters
-   * are those of a network without couplings, whose penalty is much smaller.
+  /** Estimates couplings, and returns the parameters of the networks that may learn the rates, the usual one first. There are several
+   * only with cues, which most networks cannot bridge with the fast synapses of their couplings.
    */
-  String parameters(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
+  List<String> candidates(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
     estimate(OptionalDouble.empty());
     if (determined().isEmpty() && excitatory == null) {
       warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them: `excitatory`");
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
-    String parameters = RecordedNetwork.parameters(rates, inputs, determined(), count);
-    if (determined().isEmpty() || allowsCouplings(parameters, settings, directory)) {
-      return parameters;
+    Optional<String> coupled = determined().map(found -> RecordedNetwork.parameters(rates, inputs, Optional.of(found), count));
+    if (coupled.isPresent() && !allowsCouplings(coupled.get(), settings, directory)) {
+      warn("a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
+      coupled = Optional.empty();
     }
-    warn("a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
-    return RecordedNetwork.parameters(rates, inputs, Optional.empty(), count);
+    return inputs == RecordedNetwork.Inputs.CUES
+        ? Stream.concat(RecordedNetwork.bridgingCues(rates, count).stream(), coupled.stream()).toList()
+        : List.of(coupled.orElseGet(() -> RecordedNetwork.parameters(rates, inputs, Optional.empty(), count)));
   }
 
   private static boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
@@ -103,8 +104,9 @@ final class RecordedCouplings {
    * Adds couplings to the options of an initialisation, if the recording determines them and the parameters allow it.
    *
    * @param loops number of training loops that are planned for each task
+   * @param listener is told if couplings are weakened
    */
-  InitOptions addTo(InitOptions options, ExperimentConfig config, int loops) {
+  InitOptions addTo(InitOptions options, ExperimentConfig config, int loops, Reporter listener) {
     OptionalDouble tauMs = CouplingStart.tauMs(config);
     if (tauMs.isPresent()
         && !(estimate instanceof CouplingEstimate.NotDetermined)
@@ -115,7 +117,10 @@ final class RecordedCouplings {
     if (tauMs.isEmpty() || couplings.isEmpty()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }
-    return options.with(WiringOptions.of(CouplingStart.of(couplings.get(), config, loops * tasks, heldGroups(config), this::warn)));
+    return options.with(
+        WiringOptions.of(
+            CouplingStart.of(
+                couplings.get(), config, loops * tasks, heldGroups(config), message -> listener.warn(Warning.Kind.COUPLINGS, message))));
   }
 
   /**

@@ -84,7 +84,9 @@ final class RecordingValidator {
       if (Files.isReadable(recording) && !isComparable(recording)) {
         throw new ConfigException(
             ConversionAdvice.of(recording).orElse(
-                recording + ": must be a converted recording, or spikes in the form of spikes.h5"),
+                recording
+                    + ": must be a converted recording, or spikes in the form of spikes.h5. Without a recording, compare uses the mean "
+                    + "rates that the network has learned"),
             e);
       }
       throw e;
@@ -173,7 +175,7 @@ final class RecordingValidator {
     Optional<RecordedTrials> compared = session.map(known -> TrialEvents.describe(recording, known));
     Content ofNetwork =
         new Content(
-            network.neurons(), ids(NeuronAttributes.read(directory, network.neurons())), network.tasks(),
+            network.neurons(), ids(NeuronAttributes.ofRecorded(directory, network.neurons())), network.tasks(),
             trials.map(RecordedTrials::conditions).filter(known -> known.size() == network.tasks()).orElse(List.of()),
             trials.map(known -> new Alignment(known.event(), known.startMs())), someRows ? Double.NaN : network.periodMs());
     Content ofRecording =

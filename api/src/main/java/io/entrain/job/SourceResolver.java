@@ -39,13 +39,26 @@ final class SourceResolver {
    */
   static InitOptions resolve(InitSources sources) {
     SourceResolver resolver = new SourceResolver(sources);
+    if (sources.embed()) {
+      resolver.requireEmbeddable();
+    }
     return new InitOptions(
         Objects.requireNonNullElse(sources.tasks(), resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
         (long) Objects.requireNonNullElse(sources.stimulusLimit(), InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
-        new NeuronChoice(Optional.ofNullable(sources.trainOnly()), Optional.ofNullable(sources.holdOutNeurons())),
+        new NeuronChoice(Optional.ofNullable(sources.trainOnly()), Optional.ofNullable(sources.holdOutNeurons()), sources.embed()),
         new WiringOptions(
             Optional.ofNullable(sources.wiring()).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring()).map(EdgeFile::read),
             Optional.ofNullable(sources.excitatory()), Optional.ofNullable(sources.connect())));
+  }
+
+  private void requireEmbeddable() {
+    refuse("`embed`", sources.rates().isEmpty(), "applies to firing rates, but `rates` names no file");
+    String rule = "cannot be combined with `embed`, which chooses neurons and currents itself";
+    refuse("`neuron_map`", sources.neuronMap() != null, rule);
+    refuse("`excitatory`", sources.excitatory() != null, rule);
+    refuse("`static_wiring`", sources.staticWiring() != null, rule);
+    refuse("`sigma`", sources.sigma() != null, rule);
+    refuse("`keep_external_input`", sources.keepExternalInput(), rule);
   }
 
   private @Nullable FeedForwardSource feedForwardRates() {

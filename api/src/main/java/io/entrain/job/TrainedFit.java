@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** Continues a fit whose network has a checkpoint. Only the limit of loops may change; other options must agree with the recorded ones. */
 record TrainedFit(FitJob.Request request, Session session, Reporter reporter) {
   /** The warnings that only the estimation and the calibration give. */
-  private static final Set<Warning.Kind> OF_PREPARATION = Set.of(Warning.Kind.COUPLINGS, Warning.Kind.EVENTS, Warning.Kind.SILENT_NETWORK);
+  private static final Set<Warning.Kind> OF_PREPARATION =
+      Set.of(Warning.Kind.COUPLINGS, Warning.Kind.EVENTS, Warning.Kind.SILENT_NETWORK, Warning.Kind.SYNCHRONY);
 
   /** The part of the summary of a fit that is read here. */
   @JsonIgnoreProperties(ignoreUnknown = true)

@@ -21,6 +21,8 @@ public record Warning(Kind kind, String message) {
     IMPORT,
     /** The neurons hardly fire, so the network will not learn. */
     SILENT_NETWORK,
+    /** The neurons fire in synchrony, so the network will not learn. */
+    SYNCHRONY,
     /** The directory does not record enough to check an option, to know the held-out trials, or to repeat its targets. */
     UNKNOWN_PROVENANCE,
     /** The network cannot be compared with the recording. */

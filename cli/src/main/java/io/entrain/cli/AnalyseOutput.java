@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalysis;
+import io.entrain.analysis.PrincipalComponents;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.job.AnalyseJob;
 import io.entrain.job.JobEvent;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Prints and draws the analyses of networks, and their agreement. */
@@ -86,6 +88,22 @@ final class AnalyseOutput extends JobConsole {
     screen.line(
         "    from excitatory neurons " + text(analysis.fromExcitatory()) + ", from inhibitory ones " + text(analysis.fromInhibitory()));
     screen.line("  largest eigenvalue of all weights " + RunText.number("%.2f", analysis.largestEigenvalue()) + " ms");
+    if (!analysis.components().isEmpty()) {
+      printComponents(analysis.components());
+    }
+  }
+
+  private void printComponents(List<PrincipalComponents> populations) {
+    screen.line(
+        "principal components: correlation with those of the " + populations.getFirst().population() + " neurons (share of variance)");
+    TextTable table = new TextTable("TASK", "POPULATION", "PC 1", "PC 2", "PC 3");
+    for (PrincipalComponents each : populations) {
+      IntFunction<String> cell =
+          k -> RunText.number("%.2f", each.correlations()[k]) + " (" + RunText.number("%.0f %%", 100 * each.shares()[k]) + ")";
+      table.add(
+          String.valueOf(each.task() + 1), each.population() + " (" + each.neurons() + ")", cell.apply(0), cell.apply(1), cell.apply(2));
+    }
+    table.lines().forEach(screen::line);
   }
 
   private static String text(WeightSimilarity measured) {

@@ -1,6 +1,8 @@
 package io.entrain.cli;
 
+import io.entrain.config.ConfigException;
 import io.entrain.job.CompareJob;
+import io.entrain.job.CompareRatesJob;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +25,13 @@ final class CompareCommand extends BaseCommand {
   @Mixin
   private SharedOptions.OutputWithProgress output;
 
-  @Parameters(paramLabel = "DIR", description = "Data directory with spikes.h5.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "Data directory with spikes.h5.")
   private Path directory;
 
-  @Parameters(paramLabel = "RECORDING", description = "Recorded spikes, in a file like spikes.h5.")
-  private Path recording;
+  @Parameters(
+      index = "1", arity = "0..1", paramLabel = "RECORDING",
+      description = "Recorded spikes, in a file like spikes.h5 (default: the mean rates that the network has learned).")
+  private @Nullable Path recording;
 
   @Option(
       names = "--bin",
@@ -55,12 +59,25 @@ final class CompareCommand extends BaseCommand {
   @Override
   public Integer call() {
     Format format = Format.parse(figures.name());
+    if (recording == null) {
+      return compareWithMeanRates();
+    }
     CompareJob.Request request = new CompareJob.Request(directory, recording, binMs, fold, perturbation);
     try (JobConsole console = new JobConsole(output.screen(out(), err()))) {
       CompareJob.Result result = CompareJob.run(request, console.context(null));
       CompareOutput.print(result, console);
       CompareOutput.printJson(result, console.screen);
       CompareOutput.draw(result, format, console);
+    }
+    return ExitCode.OK;
+  }
+
+  private int compareWithMeanRates() {
+    if (fold != null || perturbation != null) {
+      throw new ConfigException("--fold, --perturbation: need a RECORDING with trials");
+    }
+    try (JobConsole console = new JobConsole(output.screen(out(), err()))) {
+      CompareOutput.print(CompareRatesJob.run(directory, binMs, console.context(null)), console.screen);
     }
     return ExitCode.OK;
   }

@@ -2,11 +2,14 @@ package io.entrain.cli;
 
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
+import io.entrain.job.CompareRatesJob;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
 import io.entrain.plot.ComparisonFigure;
@@ -45,6 +48,22 @@ final class CompareOutput {
                     + "couplings estimated from the recording reach %.3f",
                 score.network(), score.chance(), score.couplings())));
     console.endStep();
+  }
+
+  static void print(CompareRatesJob.Result result, Screen screen) {
+    TextTable table = new TextTable("TASK", "NEURONS", "RATE (HZ)", "RECORDED", "EXPLAINED", "AROUND THE MEAN", "CORRELATION");
+    for (MeanRateScore score : result.scores()) {
+      screen.result(Json.of(score).put("task", score.task() + 1).put("checkpoint_loop", result.loop()));
+      table.add(
+          String.valueOf(score.task() + 1), SafeText.printable(score.role()) + " (" + score.neurons() + ")",
+          RunText.number("%.2f", score.networkHz()), RunText.number("%.2f", score.recordedHz()), RunText.number("%.2f", score.explained()),
+          RunText.number("%.2f", score.explainedAroundMean()), RunText.number("%.2f", score.correlation()));
+    }
+    table.lines().forEach(screen::line);
+    screen.text(
+        "EXPLAINED is the fraction of the variance over time of the recorded mean rates; AROUND THE MEAN is the same without each "
+            + "neuron's mean rate. Trained neurons have learned these rates, so their scores are no cross-validation.");
+    screen.detail("wrote " + result.file());
   }
 
   /** An object for each group of trials and neurons, and one for each stimulation. */

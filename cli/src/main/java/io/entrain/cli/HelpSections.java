@@ -27,7 +27,7 @@ final class HelpSections {
               new Section("Recorded activity", "--rates", "--bin", "--fold", "--train-only", "--hold-out-neurons"),
               new Section("Neurons and synapses", "--excitatory", "--wiring", "--connect", "--static-wiring"),
               new Section("Other targets and inputs", "--targets", "--tasks", "--feedforward-rates", "--sigma", "--keep-external-input"),
-              new Section("How files are read", "--dataset", "--rows", "--time-axis", "--neuron-map")),
+              new Section("How files are read", "--dataset", "--rows", "--time-axis", "--neuron-map", "--embed")),
           "train", List.of(
               new Section("How long", "--nloops", "--until", "--patience", "--min-loops"),
               new Section("Checkpoints", "--restore", "--save-best", "--checkpoint-every", "--checkpoint-loops"),

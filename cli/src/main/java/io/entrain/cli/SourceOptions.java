@@ -51,6 +51,12 @@ final class SourceOptions {
   String neuronMap;
 
   @Option(
+      names = "--embed",
+      description = "Place the recorded neurons of --rates inside a larger balanced network: match them to excitatory neurons by rate, "
+          + "draw plastic synapses among them and from inhibitory neurons, and calibrate the targets with a pilot run.")
+  boolean embed;
+
+  @Option(
       names = "--fold",
       paramLabel = "K",
       converter = OptionConverters.Positive.class,

@@ -38,6 +38,9 @@ public final class AnalysisFigure {
   public static List<Path> write(NetworkAnalysis analysis, Path directory, Format format) {
     List<Path> files = new ArrayList<>(of(analysis).write(directory.resolve("analysis"), format));
     files.addAll(GroupCurrentsFigure.of(analysis, directory).write(directory.resolve("analysis-currents"), format));
+    if (!analysis.components().isEmpty()) {
+      files.addAll(ComponentsFigure.of(analysis, directory).write(directory.resolve("analysis-components"), format));
+    }
     files.addAll(AnalysisTables.write(analysis, directory));
     return files;
   }

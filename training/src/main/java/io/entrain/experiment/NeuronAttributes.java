@@ -28,6 +28,8 @@ public final class NeuronAttributes {
   /** Name of the file in a data directory. It has a row for each neuron. */
   public static final String FILE = "neurons.csv";
 
+  /** Column with the number of the recorded neuron, from 1, that a neuron was matched to. Only embedded recordings have it. */
+  public static final String RECORDED = "recorded_neuron";
   private static final String NUMBER = "neuron";
 
   private NeuronAttributes() {}
@@ -93,7 +95,7 @@ public final class NeuronAttributes {
         recording.map(TargetPlan.Recording::source).map(TargetSource::files).flatMap(files -> ConvertedRecording.neurons(files.getFirst()));
     return recorded.isPresent()
         ? recorded.get().select(recording.orElseThrow().tables().columnOfNeuron())
-        : read(directory, neurons, notes);
+        : read(directory, neurons, notes).without(RECORDED);
   }
 
   /**
@@ -152,6 +154,31 @@ public final class NeuronAttributes {
       chosen[neuron] = (int) ((neuron + 1) * share) > (int) (neuron * share); // evenly distributed, and the same in every run
     }
     return chosen;
+  }
+
+  /** The same neurons with the recorded neuron of each, from 0 or -1, in the column {@value #RECORDED}. */
+  public static AttributeTable withRecorded(AttributeTable neurons, int[] recorded) {
+    return neurons
+        .with(RECORDED, Arrays.stream(recorded).mapToObj(unit -> unit < 0 ? "" : String.valueOf(unit + 1)).toArray(String[]::new));
+  }
+
+  /** The neuron of the network for each neuron of an embedded recording; empty if the recording is not embedded. */
+  public static Optional<int[]> embedded(Path directory) {
+    Path file = directory.resolve(FILE);
+    AttributeTable neurons = Files.exists(file) ? ordered(AttributeCsv.read(file, _ -> {})) : AttributeTable.ofRows(0);
+    if (!neurons.has(RECORDED)) {
+      return Optional.empty();
+    }
+    double[] numbers = neurons.numbers(RECORDED);
+    return Optional.of(
+        IntStream.range(0, numbers.length).filter(neuron -> numbers[neuron] > 0).boxed()
+            .sorted(Comparator.comparingDouble(neuron -> numbers[neuron])).mapToInt(Integer::intValue).toArray());
+  }
+
+  /** As {@link #read}, but of an embedded recording only its own neurons, in its order. */
+  public static AttributeTable ofRecorded(Path directory, int neurons) {
+    return embedded(directory).map(chosen -> ordered(AttributeCsv.read(directory.resolve(FILE), _ -> {})).select(chosen))
+        .orElseGet(() -> read(directory, neurons));
   }
 
   /** Whether each neuron is trained, held out or untrained; empty if all are trained. */

@@ -61,13 +61,18 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
 
   /** Reads and checks the target files. To be called first, so that errors are reported before long computations. */
   public static TargetPlan read(ExperimentConfig config, TargetSource source) {
+    return read(config, source, config.population().neurons());
+  }
+
+  /** The same for the first {@code neurons} neurons of the network only. */
+  public static TargetPlan read(ExperimentConfig config, TargetSource source, int neurons) {
     if (source.activity() instanceof Activity.Rates && config.dynamics().cell() instanceof PluginCellConfig cell) {
       throw new ConfigException(
           "cell_model = %s: recorded rates cannot be converted to currents, because no formula is known for this model; give currents"
               .formatted(cell.plugin().plugin())
               + " with --targets");
     }
-    RecordedTables tables = RecordedTableReader.read(source, config.time().targetRows(), config.population().neurons());
+    RecordedTables tables = RecordedTableReader.read(source, config.time().targetRows(), neurons);
     if (source.activity() instanceof Activity.Rates) {
       RateCheck.requireReachable(config, source, tables);
     }
@@ -163,13 +168,11 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     double[] sigma = new double[config.population().neurons()];
     switch (source) {
       case Sigma.Measured() -> {
+        sigma = measuredSigmas(config, activity);
         if (config.dynamics().synapses().k() == 0) {
-          sigma = ConstantsFactory.noiseStrength(config);
           notes.add("sigma of Ricciardi's formula is the noise parameter sig, because there are no static synapses" + FORMULA);
         } else {
-          double measured = RicciardiTransfer.sigmaOfCurrent(activity.currentSpread(), config.dynamics().synapses().tauBaleMs());
-          Arrays.fill(sigma, measured);
-          notes.add(String.format(Locale.ROOT, "sigma of Ricciardi's formula is %.4g, from the initial pass", measured) + FORMULA);
+          notes.add(String.format(Locale.ROOT, "sigma of Ricciardi's formula is %.4g, from the initial pass", sigma[0]) + FORMULA);
         }
       }
       case Sigma.Given(double value) -> Arrays.fill(sigma, value);
@@ -180,6 +183,15 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
           sigma[neuron] = column >= 0 ? columnSigma[column] : 0;
         }
       }
+    }
+    return sigma;
+  }
+
+  /** The sigma of each neuron unless the user gives one: from the initial pass, or {@code sig} if there are no static synapses. */
+  public static double[] measuredSigmas(ExperimentConfig config, InitialActivity activity) {
+    double[] sigma = ConstantsFactory.noiseStrength(config);
+    if (config.dynamics().synapses().k() > 0) {
+      Arrays.fill(sigma, RicciardiTransfer.sigmaOfCurrent(activity.currentSpread(), config.dynamics().synapses().tauBaleMs()));
     }
     return sigma;
   }

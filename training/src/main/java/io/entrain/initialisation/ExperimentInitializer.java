@@ -2,6 +2,7 @@ package io.entrain.initialisation;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.cell.NeuronConstants;
+import io.entrain.cell.WhiteNoise;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ConstantsFactory;
@@ -20,9 +21,12 @@ import io.entrain.input.TargetCurrents;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
+import io.entrain.network.PermittedSynapses;
 import io.entrain.network.SynapseTable;
 import io.entrain.recording.Stimulation;
+import io.entrain.recording.TargetSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,6 +66,9 @@ public final class ExperimentInitializer {
     TargetPlan all = plan(options, inputs.tables());
     List<String> notes = new ArrayList<>();
     AttributeTable known = NeuronAttributes.of(directory.path(), all, config.population().neurons(), notes::add);
+    if (options.neurons().embedded()) {
+      known = NeuronAttributes.withRecorded(known, all.recording().orElseThrow().recordedColumn());
+    }
     AttributeTable neurons = NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
     ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
     return new ExperimentInitializer(directory, chosen, progress)
@@ -72,7 +79,9 @@ public final class ExperimentInitializer {
   private InitReport run(
       InitOptions options, TargetPlan plan, FeedForwardPlan inputs, AttributeTable neurons, List<String> notes,
       Consumer<ExperimentFiles> otherFiles) {
-    WiringChoice wiring = new WiringChoice(config, generator, options.wiring(), neurons);
+    WiringChoice wiring = new WiringChoice(
+        config, generator, options.wiring(), neurons,
+        options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL);
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
     return directory.files().replace(files -> {
       files.writeNeurons(neurons);
@@ -96,6 +105,9 @@ public final class ExperimentInitializer {
       files.writeStatic(staticSynapses);
     }
     InitialActivity activity = initialPass(constants, staticSynapses, options.threads());
+    SynchronyCheck
+        .warning(config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony())
+        .ifPresent(notes::add);
     SynapseTable plasticSynapses = wiring.plasticSynapses(plan, activity, notes);
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
     shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
@@ -143,7 +155,7 @@ public final class ExperimentInitializer {
     TargetPlan plan =
         options.targets() == null
             ? TargetPlan.generated(options.tasks() == 0 ? inputTables : options.tasks())
-            : TargetPlan.read(config, options.targets());
+            : options.neurons().embedded() ? embed(options.targets(), options.threads()) : TargetPlan.read(config, options.targets());
     if (options.tasks() != 0 && options.tasks() != plan.tasks()) {
       throw new ConfigException("tasks = %d: the target files contain %d".formatted(options.tasks(), plan.tasks()));
     }
@@ -154,6 +166,24 @@ public final class ExperimentInitializer {
               .formatted(inputTables, undisturbed));
     }
     return plan;
+  }
+
+  private TargetPlan embed(TargetSource source, int threads) {
+    NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
+    SynapseTable synapses = generator.staticSynapses();
+    return Embedding.plan(config, source, trial -> {
+      progress.advanced("matching neurons by rate", 0, 1);
+      return InitialPass.run(config, constants, synapses, threads, trial);
+    });
+  }
+
+  private NeuronConstants withNoise(NeuronConstants constants, double sig) {
+    double[] strengths = new double[constants.neurons()];
+    Arrays.fill(strengths, sig);
+    double tauMs = config.dynamics().cell().lif().tauMemeMs();
+    return new NeuronConstants(
+        constants.synapses(), constants.cell(), constants.refractorySteps(),
+        WhiteNoise.of(config.dynamics().noise().model(), strengths, config.time().dtMs(), tauMs));
   }
 
   private InitialActivity initialPass(NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {

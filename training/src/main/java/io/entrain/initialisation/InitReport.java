@@ -16,7 +16,12 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
 
   /** Whether a note says that training would fail. The others explain details. */
   public static boolean isWarning(String note) {
-    return note.startsWith(HARDLY_FIRE);
+    return note.startsWith(HARDLY_FIRE) || isAboutSynchrony(note);
+  }
+
+  /** Whether a note says that the neurons fire in synchrony. */
+  public static boolean isAboutSynchrony(String note) {
+    return note.startsWith(SynchronyCheck.BEGINNING);
   }
 
   /**
@@ -32,6 +37,7 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
   /** Adds a note to {@code notes} if the neurons hardly fired. */
   static InitReport of(ExperimentConfig config, InitialActivity activity, int tasks, List<String> notes) {
     List<String> all = new ArrayList<>(notes);
+
     int[] counts = activity.spikeCounts();
     double rateHz = FiringRate.hz(counts, 0, counts.length, config.time().dtMs(), config.time().steps());
     if (rateHz < LOW_RATE_HZ) {

@@ -23,6 +23,7 @@ final class InitialPartFile {
   private static final String COUNTS = "ns0";
   private static final String MEAN = "uavg";
   private static final String DEVIATION = "ustd";
+  private static final String SUMS = "population_sums";
 
   private InitialPartFile() {}
 
@@ -41,20 +42,23 @@ final class InitialPartFile {
         .ints(COUNTS, counts)
         .doubles(MEAN, Arrays.copyOfRange(statistics.mean(), range.from(), range.to()))
         .doubles(DEVIATION, recorded > range.from() ? Arrays.copyOfRange(deviation, range.from(), recorded) : new double[0])
+        .doubles(SUMS, statistics.populationSums())
         .write(file);
     return CheckpointPart.ofInitialPass(range, StoredFile.of(file));
   }
 
   /** Reads the measurements of one process into arrays for the whole network. */
-  static void read(ExperimentDirectory directory, CheckpointPart part, int[] counts, double[] mean, double[] deviation) {
+  static void read(ExperimentDirectory directory, CheckpointPart part, int[] counts, CurrentStatistics statistics) {
+    double[] deviation = statistics.deviation();
     for (StoredFile stored : part.activity()) {
       stored.requireIntact(directory.path(), directory.visibilityTimeout());
       Path path = directory.path().resolve(stored.name());
       try (Hdf5File file = ExperimentFiles.open(path, directory.loaded().experiment().digest())) {
         int recorded = Math.max(0, Math.min(part.toNeuron(), deviation.length) - part.fromNeuron());
         copy(path, COUNTS, file.ints(COUNTS), counts, part.fromNeuron(), part.neurons().size());
-        copy(path, MEAN, file.doubles(MEAN), mean, part.fromNeuron(), part.neurons().size());
+        copy(path, MEAN, file.doubles(MEAN), statistics.mean(), part.fromNeuron(), part.neurons().size());
         copy(path, DEVIATION, file.doubles(DEVIATION), deviation, part.fromNeuron(), recorded);
+        statistics.addPopulationSums(file.doubles(SUMS));
       }
     }
   }

@@ -19,6 +19,7 @@ import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.NetworkPart;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.simulation.TrialKind;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +34,16 @@ public final class InitialPass {
    */
   public static InitialActivity run(
       ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {
+    return run(config, constants, staticSynapses, threads, 0);
+  }
+
+  /** {@code trial}: other trials than 0 have other initial potentials and other noise. */
+  static InitialActivity run(
+      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads, int trial) {
     NeuronRange all = new NeuronRange(0, constants.neurons());
     NetworkModel model = model(config, constants, staticSynapses, all);
     NetworkPart network = LocalNetworkPart.withoutLearning(Backend.processors(), model, all.split(threads), null);
-    return run(network, model, inputs(config, constants), config.population(), config.samples().initialPass());
+    return run(network, model, inputs(config, constants, trial), config.population(), config.samples().initialPass());
   }
 
   /**
@@ -47,9 +54,10 @@ public final class InitialPass {
    */
   public static InitialActivity run(
       NetworkPart network, NetworkModel model, TrialInputs inputs, PopulationConfig population, int recorded) {
-    CurrentStatistics statistics = new CurrentStatistics(model.time().skippedSteps(), recorded, model.neurons());
+    CurrentStatistics statistics =
+        new CurrentStatistics(model.time().skippedSteps(), recorded, model.neurons(), model.learning().noiseInError());
     int[] counts = network.run(TrialKind.INITIAL, inputs, statistics);
-    return activity(model.time(), population, counts, statistics.mean(), statistics.deviation());
+    return activity(model.time(), population, counts, statistics);
   }
 
   /**
@@ -64,29 +72,27 @@ public final class InitialPass {
   }
 
   /** The initial potentials and the noise of the initial pass. There is no stimulus. */
-  static TrialInputs inputs(ExperimentConfig config, NeuronConstants constants) {
+  static TrialInputs inputs(ExperimentConfig config, NeuronConstants constants, int trial) {
     NeuronTable nothing = NeuronTable.empty(new NeuronRange(0, constants.neurons()));
-    return new RandomTrialInputs(config, constants, "initial", 0, new TaskTables(new TaskStimulus.Stored(nothing), nothing, nothing));
+    return new RandomTrialInputs(config, constants, "initial", trial, new TaskTables(new TaskStimulus.Stored(nothing), nothing, nothing));
   }
 
-  /**
-   * Summarises the measurements of the whole network.
-   *
-   * @param deviation standard deviation over time of the current of each recorded neuron; summed in this order, so that the result does not
-   *     depend on the division of the network
-   */
-  static InitialActivity activity(
-      TimeConfig time, PopulationConfig population, int[] spikeCounts, double[] meanCurrent, double[] deviation) {
+  /** Summarises the measurements of the whole network. The result does not depend on its division into shards. */
+  static InitialActivity activity(TimeConfig time, PopulationConfig population, int[] spikeCounts, CurrentStatistics statistics) {
+    double[] deviation = statistics.deviation();
     double sum = 0;
+    double variances = 0;
     for (double value : deviation) {
       sum += value;
+      variances += value * value;
     }
+    double[] sums = statistics.populationSums();
+    double mean = Arrays.stream(sums).sum() / sums.length;
+    double squares = Arrays.stream(sums).map(value -> (value - mean) * (value - mean)).sum();
+    double synchrony = squares / (sums.length - 1) / deviation.length / variances;
     return new InitialActivity(
-        spikeCounts,
-        meanCurrent,
-        sum / deviation.length,
-        rate(time, population, spikeCounts, true),
-        rate(time, population, spikeCounts, false));
+        spikeCounts, statistics.mean(), sum / deviation.length, rate(time, population, spikeCounts, true),
+        rate(time, population, spikeCounts, false), synchrony);
   }
 
   private static double rate(TimeConfig time, PopulationConfig population, int[] spikeCounts, boolean excitatory) {

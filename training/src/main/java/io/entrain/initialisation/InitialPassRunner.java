@@ -43,7 +43,8 @@ public final class InitialPassRunner {
     this.constants = constants;
     this.cut = cut;
     this.network = network;
-    statistics = new CurrentStatistics(config.time().skippedSteps(), config.samples().initialPass(), constants.neurons());
+    statistics = new CurrentStatistics(
+        config.time().skippedSteps(), config.samples().initialPass(), constants.neurons(), config.dynamics().learning().noiseInError());
   }
 
   /**
@@ -77,7 +78,7 @@ public final class InitialPassRunner {
    * @throws io.entrain.simulation.NetworkPartLostException if the pass was aborted, or the connection to another process was lost
    */
   public PartSummary run(int shard) {
-    long spikes = cut.run(network, shard, TRIAL, TrialKind.INITIAL, InitialPass.inputs(config, constants), statistics);
+    long spikes = cut.run(network, shard, TRIAL, TrialKind.INITIAL, InitialPass.inputs(config, constants, TRIAL), statistics);
     return new PartSummary(cut.shards().get(shard), spikes, null, 0, 0, null, TrialTime.NONE);
   }
 

@@ -9,6 +9,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.metrics.CurrentStatistics;
 import io.entrain.network.Coverage;
 import io.entrain.network.InitialActivity;
 import java.io.IOException;
@@ -77,17 +78,16 @@ public final class SharedInitialisation {
                   directory.path(), "the measurements do not match the network: " + flaw, "each neuron must be in exactly one part");
             });
     int[] counts = new int[neurons];
-    double[] mean = new double[neurons];
-    double[] deviation = new double[Math.min(config.samples().initialPass(), neurons)];
+    CurrentStatistics statistics = new CurrentStatistics(config.time().skippedSteps(), config.samples().initialPass(), neurons);
     for (CheckpointPart part : parts) {
-      InitialPartFile.read(directory, part, counts, mean, deviation);
+      InitialPartFile.read(directory, part, counts, statistics);
     }
-    InitialActivity activity = InitialPass.activity(config.time(), config.population(), counts, mean, deviation);
+    InitialActivity activity = InitialPass.activity(config.time(), config.population(), counts, statistics);
     InitReport report = directory.files().replace(files -> {
       otherFiles.accept(files);
       files.writeInitial(activity, tasks);
       files.writeParameters(directory.loaded());
-      return InitReport.of(config, activity, tasks, List.of());
+      return InitReport.of(config, activity, tasks, SynchronyCheck.warning(config, activity.synchrony(), null).stream().toList());
     });
     removeParts();
     return report;

@@ -29,10 +29,11 @@ record ShownRates(TargetCurrents rates, Optional<RecordedTrials> trials) {
     if (session.isEmpty() || source.rows().isPresent()) {
       return new ShownRates(recording.recorded(), Optional.empty());
     }
+    int neurons = source.neuronMap().isPresent() ? config.population().neurons() : recording.tables().columns();
     double[][] tables = TrialRates.of(file, session.get()).map(rates -> rates.toArray(double[][]::new))
         .orElseGet(
             () -> RecordedTableReader
-                .read(source.from(ConvertedRecording.RATES), config.time().targetRows(), config.population().neurons()).tables());
+                .read(source.from(ConvertedRecording.RATES), config.time().targetRows(), neurons).tables());
     return new ShownRates(
         new RecordedCurrents(tables, session.get().neurons().rows(), recording.recordedColumn()),
         Optional.of(TrialEvents.describe(file, session.get())));

@@ -24,8 +24,9 @@ final class WiringChoice {
   private final WiringOptions options;
   private final PermittedSynapses permitted;
 
-  /** {@code neurons}: what is known of them. */
-  WiringChoice(ExperimentConfig config, ExperimentGenerator generator, WiringOptions options, AttributeTable neurons) {
+  /** {@code neurons}: what is known of them. {@code usual}: the synapses that are permitted unless the options name others. */
+  WiringChoice(
+      ExperimentConfig config, ExperimentGenerator generator, WiringOptions options, AttributeTable neurons, PermittedSynapses usual) {
     this.config = config;
     this.generator = generator;
     this.options = options;
@@ -36,7 +37,7 @@ final class WiringChoice {
       throw new ConfigException("--static-wiring: the network has no static synapses, because K = 0; set K to their number per neuron");
     }
     permitted = options.connect().<PermittedSynapses>map(condition -> ConnectionRule.of("--connect", neurons, condition))
-        .orElse(PermittedSynapses.ALL);
+        .orElse(usual);
   }
 
   /** The populations with the excitatory neurons that the user has chosen. */

@@ -4,18 +4,31 @@ import io.entrain.config.SynapticCurrent;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.RangeView;
 import io.entrain.simulation.TrialObserver;
+import java.util.Arrays;
+import java.util.stream.DoubleStream;
 
 /**
  * Mean current of each neuron over the steps after {@code skip}, and the sample standard deviation over these steps for the first {@code
  * recorded} neurons.
  */
 public final class CurrentStatistics implements TrialObserver {
+  /** Currents are rounded to multiples of this before they are added, so that their sum does not depend on the order. */
+  private static final double RESOLUTION = 0x1p-20;
+
+  private final SynapticCurrent measured;
   private final int skip;
   private final int recorded;
   private final double[] mean;
   private final double[] deviation;
+  private double[] populationSums = {};
 
   public CurrentStatistics(int skip, int recorded, int neurons) {
+    this(skip, recorded, neurons, true);
+  }
+
+  /** {@code withNoise}: whether a noise current is a part of the current. Without it, the network must have no plastic current. */
+  public CurrentStatistics(int skip, int recorded, int neurons, boolean withNoise) {
+    measured = withNoise ? SynapticCurrent.TOTAL : SynapticCurrent.BALANCED;
     this.skip = skip;
     this.recorded = Math.min(recorded, neurons);
     mean = new double[neurons];
@@ -37,7 +50,22 @@ public final class CurrentStatistics implements TrialObserver {
     return deviation;
   }
 
+  /** For each step, the sum of the currents of the recorded neurons that were observed; complete after the trial. */
+  public synchronized double[] populationSums() {
+    return populationSums;
+  }
+
+  /** Adds the sums of other neurons, such as those of another process. */
+  public synchronized void addPopulationSums(double[] sums) {
+    double[] all = Arrays.copyOf(populationSums, Math.max(populationSums.length, sums.length));
+    for (int step = 0; step < sums.length; step++) {
+      all[step] += sums[step];
+    }
+    populationSums = all;
+  }
+
   private final class Accumulator implements RangeObserver {
+    private final DoubleStream.Builder ofSteps = DoubleStream.builder();
     private final NeuronRange range;
     private final int spread;
     private final double[] sample;
@@ -62,21 +90,25 @@ public final class CurrentStatistics implements TrialObserver {
 
     @Override
     public void stepped(int step, RangeView view) {
-      view.copyCurrents(SynapticCurrent.TOTAL, sample);
+      view.copyCurrents(measured, sample);
       if (samples++ == 0) {
         System.arraycopy(sample, 0, origin, 0, sample.length);
       }
       for (int i = 0; i < sample.length; i++) {
         sum[i] += sample[i] - origin[i];
       }
+      double ofStep = 0;
       for (int i = 0; i < spread; i++) {
         double distance = sample[i] - origin[i];
         squares[i] += distance * distance;
+        ofStep += Math.rint(sample[i] / RESOLUTION) * RESOLUTION;
       }
+      ofSteps.add(ofStep);
     }
 
     @Override
     public void ended(RangeView view) {
+      addPopulationSums(ofSteps.build().toArray());
       for (int i = 0; i < range.size(); i++) {
         mean[range.from() + i] = origin[i] + sum[i] / samples;
       }

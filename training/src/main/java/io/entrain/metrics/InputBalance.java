@@ -7,6 +7,7 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -50,6 +51,12 @@ public record InputBalance(double[] excitation, double[] inhibition) {
       }
     }
     return balance;
+  }
+
+  /** The values of some neurons, in this order. */
+  public InputBalance ofNeurons(int[] chosen) {
+    return new InputBalance(
+        Arrays.stream(chosen).mapToDouble(i -> excitation[i]).toArray(), Arrays.stream(chosen).mapToDouble(i -> inhibition[i]).toArray());
   }
 
   /** Takes the values of a range of neurons from another balance. */

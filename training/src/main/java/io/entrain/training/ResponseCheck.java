@@ -28,6 +28,13 @@ final class ResponseCheck {
     return loop >= LOOPS * tasks;
   }
 
+  /** What helps against bursts and rates that run away. With a delay, their cause is synchrony, against which penalties do nothing. */
+  static String remedy(ExperimentConfig config) {
+    return config.time().delaySteps() > 1 && config.dynamics().synapses().k() > 0
+        ? "start again with more noise (sig) or a shorter synaptic_delay"
+        : "start again with a larger penlambda";
+  }
+
   /** Returns what is wrong, and a remedy; empty if the network learns, or may still learn. */
   static Optional<String> verdict(ExplainedSum response, ExperimentConfig config) {
     double explained = response.share();
@@ -36,7 +43,7 @@ final class ResponseCheck {
       String factor = variance > MOST_SHOWN ? "more than " + MOST_SHOWN : String.format(Locale.ROOT, "%.1f", variance);
       return Optional.of(
           "the network fires in bursts: its mean synaptic currents vary " + factor
-              + " times as much as their targets; start again with a larger penlambda");
+              + " times as much as their targets; " + remedy(config));
     }
     // Static synapses keep a memory of the stimulus, from which such a network learns the time later.
     if (variance < FLAT && explained < FLAT && config.dynamics().synapses().k() == 0) {

@@ -24,7 +24,7 @@ final class RunawayRates {
   private boolean reported;
 
   /** Returns a warning after the loop in which it becomes certain. */
-  Optional<String> after(LoopSummary loop) {
+  Optional<String> after(LoopSummary loop, String remedy) {
     if (!loop.measured() || reported) {
       return Optional.empty();
     }
@@ -46,8 +46,8 @@ final class RunawayRates {
             String.format(
                 Locale.ROOT,
                 "loop %d: firing rates run away: %.1f Hz on average over the neurons, after %.1f Hz up to loop %d, when the correlation was"
-                    + " highest; start again with a larger penlambda",
-                loop.loop(), rate, bestRateHz, bestLoop))
+                    + " highest; %s",
+                loop.loop(), rate, bestRateHz, bestLoop, remedy))
         : Optional.empty();
   }
 }

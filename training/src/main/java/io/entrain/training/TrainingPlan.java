@@ -111,11 +111,12 @@ public final class TrainingPlan {
   /** What to do in the current loop. */
   public PlannedLoop planned() {
     if (validation != null && loop % validation.loops() == 0) {
-      return new PlannedLoop(loop, task(), measuresCorrelation(), validation.trials(), false, tasks.guidance(loop));
+      return new PlannedLoop(loop, task(), measuresCorrelation(), validation.trials(), false, tasks.guidance(loop), loop == lastLoop);
     }
     boolean first = !ResponseCheck.isDue(loop - 1, tasks.tasks());
     boolean check = ResponseCheck.isDue(loop, tasks.tasks()) && (first || loop == lastLoop);
-    return new PlannedLoop(loop, task(), measuresCorrelation(), check ? ResponseCheck.TRIALS : 0, check, tasks.guidance(loop));
+    return new PlannedLoop(
+        loop, task(), measuresCorrelation(), check ? ResponseCheck.TRIALS : 0, check, tasks.guidance(loop), loop == lastLoop);
   }
 
   /** Correlations of the tasks after the last completed loop; NaN for a task whose last loop was guided. */

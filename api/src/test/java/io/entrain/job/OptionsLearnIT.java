@@ -1,0 +1,132 @@
+package io.entrain.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.fit.FitSpec;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.provenance.InitSources;
+import io.entrain.training.LoopSummary;
+import io.entrain.training.TestOptions;
+import io.entrain.training.TrainOptions;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Trains a small network with each option, and asserts what it learns. */
+@Tag("slow")
+class OptionsLearnIT {
+  private static final int LOOPS = 40;
+  private static final double MIN_CORRELATION = 0.6;
+
+  @TempDir
+  Path directory;
+
+  private final JobContext context = JobContext.local(1, JobListener.NONE);
+
+  private InitJob.Result initialise(String parameters, InitSources sources) throws IOException {
+    Files.writeString(directory.resolve(ConfigLoader.FILE_NAME), parameters);
+    return InitJob.run(InitJob.Request.of(directory, sources), context);
+  }
+
+  private InitJob.Result initialise(String settings) throws IOException {
+    return initialise(LearningCases.NETWORK + settings, InitSources.GENERATED);
+  }
+
+  private TrainJob.Result train(int loops) {
+    return TrainJob.run(new TrainJob.Request(directory, TrainOptions.ofLoops(loops), false), context);
+  }
+
+  private void assertLearns(int loops) {
+    TrainJob.Result training = train(loops);
+    List<LoopSummary> last = training.loops().subList(loops - 4, loops);
+    assertThat(last.stream().mapToDouble(LoopSummary::correlation).average().orElseThrow()).isGreaterThan(MIN_CORRELATION);
+    assertThat(last).allSatisfy(loop -> assertThat(loop.rateHz()).isBetween(1.0, 30.0));
+    assertThat(training.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @FieldSource("io.entrain.job.LearningCases#NETWORKS")
+  void shouldLearnWithASetting(String settings) throws IOException {
+    assertThat(initialise(settings).warnings()).noneMatch(warning -> warning.kind() == Warning.Kind.SYNCHRONY);
+    assertLearns(LOOPS);
+  }
+
+  @ParameterizedTest
+  @FieldSource("io.entrain.job.LearningCases#WITH_REMEDY")
+  void shouldLearnWithTheRemedyThatInitNames(String settings) throws IOException {
+    Matcher remedy = Pattern.compile("sig = \\d+(\\.\\d+)?").matcher(initialise(settings).warnings().getFirst().message());
+    assertThat(remedy.find()).isTrue();
+    assertThat(initialise(settings + ", " + remedy.group()).warnings()).isEmpty();
+    assertLearns(LOOPS);
+  }
+
+  @Test
+  void shouldSayAtTheEndThatNothingWasLearned() throws IOException {
+    initialise("K = 0, sig = 0.65, L = 20, noise_model = current, noise_in_error = true, penlambda = 1000");
+    assertThat(train(12).warnings()).anyMatch(warning -> warning.message().startsWith("loop 12: the network has learned hardly anything"));
+  }
+
+  @ParameterizedTest
+  @FieldSource("io.entrain.job.LearningCases#EXAMPLES")
+  void shouldLearnAnExample(String example) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("../examples", example), "*.{java,conf}")) {
+      for (Path file : files) {
+        Files.copy(file, directory.resolve(file.getFileName()));
+      }
+    }
+    int tasks = example.equals("two-tasks") ? 2 : 1;
+    assertThat(InitJob.run(InitJob.Request.of(directory, InitSources.generated(tasks)), context).warnings()).isEmpty();
+    assertLearns(tasks * LOOPS);
+  }
+
+  private Path recording() {
+    Path file = directory.resolve("recording.h5");
+    Examples.prepareRecording(file);
+    return file;
+  }
+
+  @ParameterizedTest
+  @FieldSource("io.entrain.job.LearningCases#FITS")
+  void shouldFitARecording(LearningCases.Fit fit) {
+    FitSpec spec = fit.spec().seed() == null ? fit.spec().withSeed(1L) : fit.spec();
+    FitJob.Result result = FitJob.run(new FitJob.Request(directory, recording(), spec), context);
+    assertThat(result.evaluation().orElseThrow().comparison().orElseThrow().results().score().explained().value())
+        .isGreaterThan(fit.minScore());
+  }
+
+  @Test
+  void shouldEmbedARecording() throws IOException {
+    Path recording = recording();
+    initialise("""
+        seed = 1, Ncells = 400, pree = 0.4, jx = "0.12*sqrtK", dt = 0.2 ms, refrac = 0.2 ms, L = 30, LX = 100, penlamFF = 2
+        stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms, train_duration = 2500 ms, learn_every = 20 ms
+        plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 50 }
+        feedforward_every = 20 ms, feedforward_rates.args { tasks = 2, mu = 30 Hz, sig = 1.2 }
+        """, InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
+    train(100);
+    TestJob.run(new TestJob.Request(directory, 30, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), context);
+    assertThat(CompareRatesJob.run(directory, 100, context).scores()).hasSize(2).allSatisfy(score -> {
+      assertThat(score.neurons()).isEqualTo(100);
+      assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(8));
+      assertThat(score.explainedAroundMean()).isGreaterThan(0.5);
+    });
+    CompareJob.Result heldOut = CompareJob.run(new CompareJob.Request(directory, recording, 100, null, null), context);
+    assertThat(heldOut.heldOutFold()).isEqualTo(1);
+    assertThat(heldOut.results().score().neuronCount()).isEqualTo(100);
+    assertThat(heldOut.results().score().explained().value()).isGreaterThan(0.5);
+    assertThat(
+        AnalyseJob.run(new AnalyseJob.Request(List.of(directory), 20, "area", null), context).networks().getFirst().analysis().components())
+        .hasSize(8).filteredOn(each -> each.population().equals("trained")).allMatch(each -> each.correlations()[0] > 0.9);
+  }
+}
