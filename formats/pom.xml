@@ -48,6 +48,12 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- The compression with which polars writes Parquet files. -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>

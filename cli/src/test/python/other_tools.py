@@ -36,9 +36,24 @@ def write() -> None:
     valid.to_hdf("trials.h5", key="trials", format="table")
     valid.assign(side=valid.side.map({"=left": "left", "right": "right"})).to_excel("trials.xlsx", index=False)
     valid.assign(**{name: pd.to_timedelta(valid[name], "s") for name in ("start_time", "stop_time", "cue")}).to_csv("timedelta.csv")
+    write_typed_cells(valid)
     pd.DataFrame({unit: pd.Series(own) for unit, own in zip(UNITS, spikes)}).to_excel("columns.xlsx", index=False)
     coordinates = {"neuron": UNITS, "time": np.arange(100) / 100, "side": ("trial", trials.side.tolist())}
     xr.DataArray(counts, dims=("trial", "neuron", "time"), coords=coordinates, name="counts").to_netcdf("counts.nc", engine="h5netcdf")
+
+
+def write_typed_cells(trials: pd.DataFrame) -> None:
+    """Times as durations and as unsigned numbers beyond the signed ones, and trials in the second sheet of a workbook."""
+    times = ["start_time", "stop_time", "cue"]
+    trials = trials.assign(side=trials.side.map({"=left": 7, "right": 4_000_000_000}).astype("uint32"))
+    durations = trials.assign(**{name: pd.to_timedelta(trials[name], "s") for name in times})
+    durations.to_parquet("durations.parquet", compression="zstd")
+    with pd.ExcelWriter("durations.xlsx") as book:
+        pd.DataFrame({"animal": ["m1"], "weight": [24]}).to_excel(book, sheet_name="Notes", index=False)
+        trials.assign(**{name: trials[name] / 86400 for name in times}).to_excel(book, sheet_name="Trials", index=False)
+        for row in book.sheets["Trials"].iter_rows(min_row=2, max_col=len(times)):
+            for cell in row:
+                cell.number_format = "mm:ss.000"
 
 
 def write_nwb(trials: pd.DataFrame, spikes: "list[np.ndarray]") -> None:

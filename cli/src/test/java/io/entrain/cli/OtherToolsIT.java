@@ -61,7 +61,8 @@ class OtherToolsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"session.nwb,''", "counts.nc,''", "columns.xlsx,trials.xlsx", "columns.xlsx,trials.parquet", "session.nwb,timedelta.csv"})
+  @CsvSource({"session.nwb,''", "counts.nc,''", "columns.xlsx,trials.xlsx", "columns.xlsx,trials.parquet", "session.nwb,timedelta.csv",
+    "session.nwb,durations.parquet", "session.nwb,durations.xlsx"})
   void shouldGiveTheTrueRates(String recording, String trials) throws IOException {
     assertTrueRates(convert(recording, trials));
   }

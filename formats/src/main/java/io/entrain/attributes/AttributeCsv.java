@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Reads and writes attribute tables as CSV files with a header. */
 public final class AttributeCsv {
@@ -35,8 +36,22 @@ public final class AttributeCsv {
    * @throws DataFileException if the file cannot be read or is not a table with a header
    */
   public static AttributeTable read(Path file, Consumer<String> notes) {
+    return read(file, () -> TableReader.open(file, notes), notes);
+  }
+
+  /** Reads one sheet of a workbook. */
+  public static AttributeTable readSheet(Path file, String sheet, Consumer<String> notes) {
+    return read(file, () -> TableReader.openSheet(file, sheet, notes), notes);
+  }
+
+  /** Reads a table whose cells are texts, in which a comma is never a part of a number. */
+  public static AttributeTable readTexts(Path file) {
+    return read(file, () -> TableReader.openTexts(file), _ -> {});
+  }
+
+  private static AttributeTable read(Path file, Supplier<TableReader> opener, Consumer<String> notes) {
     requireSmall(file);
-    try (TableReader reader = TableReader.open(file, notes)) {
+    try (TableReader reader = opener.get()) {
       List<Row> rows = new ArrayList<>();
       for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
         rows.add(row.get());

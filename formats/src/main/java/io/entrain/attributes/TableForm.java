@@ -67,6 +67,10 @@ record TableForm(char separator, int titles, Optional<NumberForm> numbers, boole
         separator, titles, numbers, table.size() > 2 && hasUnits(table.get(1), table.get(2)), numbers.flatMap(form -> form.guess(cells)));
   }
 
+  TableForm withoutNumbers() {
+    return new TableForm(separator, titles, Optional.empty(), hasUnits, Optional.empty());
+  }
+
   private TableForm below(int rows) {
     return new TableForm(separator, titles + rows, numbers, hasUnits, note);
   }

@@ -13,12 +13,15 @@ import java.nio.file.Path;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -40,6 +43,8 @@ public final class TableReader implements AutoCloseable {
   private final CsvReader<CsvRecord> reader;
   private final Iterator<CsvRecord> records;
   private final List<String> header;
+  /** The header and the titles above it. They come again where the files of several threads or sessions were joined. */
+  private final Set<List<String>> heading = new HashSet<>();
 
   /**
    * A row of a table.
@@ -56,8 +61,10 @@ public final class TableReader implements AutoCloseable {
     records = reader.iterator();
     Optional<CsvRecord> row = record();
     for (int title = 0; title < form.titles(); title++) {
+      row.ifPresent(own -> heading.add(own.getFields()));
       row = record();
     }
+    row.map(CsvRecord::getFields).filter(fields -> !TableForm.isNumeric(fields)).ifPresent(heading::add);
     header = row.map(TableReader::header).orElseThrow(
         () -> new DataFileException(file, "is empty", "must have a header with the names of the columns"));
     if (named && TableForm.isNumeric(header)) {
@@ -78,17 +85,25 @@ public final class TableReader implements AutoCloseable {
    * @param notes receives what the user should know about the file
    */
   public static TableReader open(Path file, Consumer<String> notes) {
-    return open(file, notes, true);
+    return open(file, "", notes, true, UnaryOperator.identity());
+  }
+
+  static TableReader openSheet(Path file, String sheet, Consumer<String> notes) {
+    return open(file, sheet, notes, true, UnaryOperator.identity());
+  }
+
+  static TableReader openTexts(Path file) {
+    return open(file, "", _ -> {}, true, TableForm::withoutNumbers);
   }
 
   /** Opens a table whose first row may have only numbers. It is the {@link #header} all the same. */
   public static TableReader openWithAnyHeader(Path file, Consumer<String> notes) {
-    return open(file, notes, false);
+    return open(file, "", notes, false, UnaryOperator.identity());
   }
 
-  private static TableReader open(Path file, Consumer<String> notes, boolean named) {
+  private static TableReader open(Path file, String sheet, Consumer<String> notes, boolean named, UnaryOperator<TableForm> change) {
     try {
-      BufferedReader text = TableFiles.open(file, notes);
+      BufferedReader text = TableFiles.open(file, sheet, notes);
       char[] start = new char[SAMPLE];
       text.mark(SAMPLE + 1);
       int length = 0;
@@ -96,7 +111,7 @@ public final class TableReader implements AutoCloseable {
         length += read;
       }
       text.reset();
-      TableForm form = TableForm.of(new String(start, 0, length));
+      TableForm form = change.apply(TableForm.of(new String(start, 0, length)));
       form.note().ifPresent(notes);
       return new TableReader(file, form, text, named);
     } catch (IOException e) {
@@ -121,7 +136,11 @@ public final class TableReader implements AutoCloseable {
 
   /** The next row that is not blank; empty at the end. */
   public Optional<Row> next() {
-    return record().map(this::row);
+    Optional<CsvRecord> next = record();
+    while (next.isPresent() && heading.contains(next.get().getFields())) {
+      next = record();
+    }
+    return next.map(this::row);
   }
 
   private Optional<CsvRecord> record() {
