@@ -37,6 +37,7 @@ public final class ConvertOptions {
   private @Nullable String eventTimeUnit;
   private @Nullable Double clockOffset;
   private boolean keepSilence;
+  private boolean dropSilence;
   private Progress progress = Progress.NONE;
 
   private ConvertOptions() {}
@@ -142,9 +143,15 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** Long silences are real. Without this, they count as time in which units were not observed. */
+  /** All silence is real. Without this, a long one that must be a gap counts as time in which units were not observed. */
   public ConvertOptions keepSilence() {
     keepSilence = true;
+    return this;
+  }
+
+  /** Long silences count as gaps even if they recur or go with a condition. */
+  public ConvertOptions dropSilence() {
+    dropSilence = true;
     return this;
   }
 
@@ -198,7 +205,8 @@ public final class ConvertOptions {
 
   ReadingHints hints() {
     return new ReadingHints(
-        timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence);
+        timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence,
+        dropSilence);
   }
 
   ConvertJob.Request request(Path source, Path target) {

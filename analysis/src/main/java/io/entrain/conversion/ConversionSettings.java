@@ -1,5 +1,6 @@
 package io.entrain.conversion;
 
+import io.entrain.config.ConfigException;
 import io.entrain.metrics.SmoothingKernel;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import java.util.Optional;
  * @param conditions columns of the trials; trials with the same values are averaged to one task. Empty: all trials are one task
  * @param folds how the trials are divided for cross-validation
  * @param stimulations trials in which some neurons were stimulated; they become tasks of their own
- * @param keepSilence whether long silences are real; otherwise they count as time in which units were not observed
+ * @param keepSilence whether long silences are real; otherwise those that must be gaps count as time in which units were not observed
+ * @param dropSilence whether long silences count as such time even if they could be real
  */
 public record ConversionSettings(
     String alignment,
@@ -27,8 +29,12 @@ public record ConversionSettings(
     List<String> conditions,
     FoldRule folds,
     List<StimulatedTrials> stimulations,
-    boolean keepSilence) {
+    boolean keepSilence,
+    boolean dropSilence) {
   public ConversionSettings {
+    if (keepSilence && dropSilence) {
+      throw new ConfigException("--keep-silence, --drop-silence: only one of them can be given");
+    }
     conditions = List.copyOf(conditions);
     stimulations = List.copyOf(stimulations);
   }
@@ -43,7 +49,7 @@ public record ConversionSettings(
       Optional<String> trials,
       List<String> conditions,
       int folds) {
-    this(alignment, window, binWidthS, smoothing, units, trials, conditions, FoldRule.interleaved(folds), List.of(), false);
+    this(alignment, window, binWidthS, smoothing, units, trials, conditions, FoldRule.interleaved(folds), List.of(), false, false);
   }
 
   /** A time window, s from the event. */

@@ -41,6 +41,9 @@ final class Converter {
   private final TrialPlan plan;
   private final Timing timing;
   private final int reach;
+  /** The numbers of bins before and after the window that smoothing may use. */
+  private final int before;
+  private final int after;
   /** Number of trials, [fold][task]. */
   private final int[][] trialsOfFold;
 
@@ -52,6 +55,8 @@ final class Converter {
     this.plan = observation.emptyTrials().isEmpty() ? all : TrialPlan.of(recording, settings, observation.emptyTrials());
     this.timing = new Timing(plan.window().fromS(), settings.binWidthS(), plan.rows());
     this.reach = settings.smoothing().reach(settings.binWidthS());
+    this.before = settings.keepSilence() ? reach : observation.binsWithData(plan, reach, false);
+    this.after = settings.keepSilence() ? reach : observation.binsWithData(plan, reach, true);
     this.trialsOfFold = IntStream.range(0, plan.folds()).mapToObj(plan::trialsOfFold).toArray(int[][]::new);
   }
 
@@ -76,9 +81,7 @@ final class Converter {
       throw new ConfigException(option + ": the recording has no trials; give a table of them with --trials FILE");
     }
     double start = recording instanceof BinnedRecording ? recording.firstS() : 0;
-    AttributeTable trial =
-        AttributeTable.ofRows(1).with(Trials.START, new double[] {start}).with(Trials.STOP, new double[] {recording.lastS()});
-    return recording.with(new Trials(trial));
+    return recording.with(Trials.single(start, recording.lastS()));
   }
 
   private Conversion convert(String provenance, ProgressListener progress) {
@@ -252,7 +255,9 @@ final class Converter {
     }
     RecordedActivity activity = spikes.isPresent()
         ? new TrialSpikes(1000 * spikes.get().lengthS(), tasks, folds, spikes.get().counts(), spikes.get()::sorted)
-        : new TrialActivity(kept.length, timing.binWidthS(), tasks, folds, index -> ratesHz(trials[index], kept));
+        : new TrialActivity(
+            kept.length, timing.binWidthS(), tasks, folds, index -> ratesHz(trials[index], kept, 1), parts(trials.length, kept.length),
+            index -> ratesHz(trials[index], kept, parts(trials.length, kept.length)));
     boolean gaps = Arrays.stream(kept).anyMatch(unit -> rates[unit].observed < 1);
     return Optional.of(gaps ? new PartlyObserved(activity, trials.length, index -> observedMs(trials[index], kept)) : activity);
   }
@@ -266,14 +271,26 @@ final class Converter {
     }).mapToDouble(row -> 1000 * row * timing.binWidthS()).toArray();
   }
 
-  /** The rates of the kept units in a trial, {@code [row * units + unit]}. */
-  private float[] ratesHz(int trial, int[] kept) {
-    float[] rates = new float[plan.rows() * kept.length];
-    double[] counts = new double[plan.rows()];
+  /**
+   * Into how many parts each row is divided for couplings: whole bins of the source, and as long as couplings allow. 1 if that is no gain.
+   */
+  private int parts(int trials, int units) {
+    double sourceS = recording instanceof BinnedRecording binned ? binned.binWidthS() : timing.binWidthS();
+    long steps = Math.round(timing.binWidthS() / sourceS);
+    boolean whole = Math.abs(steps * sourceS - timing.binWidthS()) < 1e-9;
+    return IntStream.rangeClosed(1, whole ? (int) Math.min(steps, Integer.MAX_VALUE / 2 / ((long) trials * plan.rows() * units)) : 0)
+        .filter(parts -> steps % parts == 0 && timing.binWidthS() / parts < Preparation.COUPLING_BIN_S + 1e-9).findFirst().orElse(1);
+  }
+
+  /** The rates of the kept units in a trial, with each row in this number of parts, {@code [bin * units + unit]}. */
+  private float[] ratesHz(int trial, int[] kept, int parts) {
+    double widthS = timing.binWidthS() / parts;
+    double[] counts = new double[plan.rows() * parts];
+    float[] rates = new float[counts.length * kept.length];
     for (int column = 0; column < kept.length; column++) {
-      observation.count(trial, kept[column], plan.zeroS()[trial] + timing.startS(), counts);
+      observation.count(trial, kept[column], plan.zeroS()[trial] + timing.startS(), widthS, counts);
       for (int row = 0; row < counts.length; row++) {
-        rates[row * kept.length + column] = (float) (counts[row] / timing.binWidthS());
+        rates[row * kept.length + column] = (float) (counts[row] / widthS);
       }
     }
     return rates;
@@ -374,7 +391,7 @@ final class Converter {
             count += trials[task][fold][bin];
           }
         }
-        mean[bin] = sum / (count * timing.binWidthS());
+        mean[bin] = bin < reach - before || bin >= reach + plan.rows() + after ? Double.NaN : sum / (count * timing.binWidthS());
       }
       return settings.smoothing().smooth(mean, timing.binWidthS());
     }

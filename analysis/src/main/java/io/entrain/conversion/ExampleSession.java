@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  * for about 50 ms.
  */
 public final class ExampleSession {
-  /** Condition for the units of area A that drive area B. */
-  public static final String DRIVING_UNITS = "area == \"A\" && type == \"exc\"";
+  /** Condition for the units of area A, which drives area B. */
+  public static final String DRIVING_UNITS = "area == \"A\"";
 
   /** Units of each area. */
   private static final int EXCITATORY = 40;

@@ -12,12 +12,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * The activity in the windows of the trials, without the time in which units were not observed although the file does not say so: gaps in
- * all units, and units that drift in or out or were recorded in other sessions.
+ * all units, and units that drift in or out or were recorded in other sessions. Silence that may be real stays in the data, with a note.
  */
 final class Observation {
   private static final int MAX_NAMED = 10;
@@ -31,8 +35,16 @@ final class Observation {
   private final Recording recording;
   private final TrialPlan plan;
   private final double binWidthS;
+  private final boolean dropSilence;
+  private final ConditionColumns conditions;
   /** From when and until when a unit was observed in each trial, s, {@code [2 * trial + end]}; only for units that have gaps. */
   private final Map<Integer, double[]> bounds = new HashMap<>();
+  /**
+   * The silence that stays although it could be a gap: its trials, the units unless it is that of all, and the conditions that go with it.
+   */
+  private final BitSet doubtfulTrials = new BitSet();
+  private final BitSet doubtfulUnits = new BitSet();
+  private final Set<String> doubtfulConditions = new TreeSet<>();
   private final BitSet emptyTrials = new BitSet();
   private final List<String> notes = new ArrayList<>();
 
@@ -41,6 +53,8 @@ final class Observation {
     this.recording = recording;
     this.plan = plan;
     binWidthS = settings.binWidthS();
+    dropSilence = settings.dropSilence();
+    conditions = new ConditionColumns(recording.trials().table(), plan.choice().kept());
     if (!settings.keepSilence()) {
       findGaps();
     }
@@ -68,12 +82,29 @@ final class Observation {
         lost.add(recording.units().textOr("id", unit, Integer.toString(unit + 1)));
       }
     }
+    if (!doubtfulTrials.isEmpty()) {
+      notes.add(doubt());
+    }
     if (!lost.isEmpty()) {
       notes.add(
           ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, as after drift or "
               + "in pooled sessions: %s. If the silence is real: --keep-silence")
               .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable)));
     }
+  }
+
+  private String doubt() {
+    String who = doubtfulUnits.isEmpty()
+        ? "no unit fires"
+        : "the units " + SafeText.list(
+            doubtfulUnits.stream().boxed().toList(), MAX_NAMED,
+            unit -> SafeText.printable(recording.units().textOr("id", unit, Integer.toString(unit + 1)))) + " do not fire";
+    return Readings.IN_DOUBT + who + " in some or all of " + doubtfulTrials.cardinality()
+        + " trials. This silence is kept as data, because it "
+        + (doubtfulConditions.isEmpty()
+            ? "is short or recurs"
+            : "goes with " + SafeText.printableWords(String.join(", ", doubtfulConditions)))
+        + ". If nothing was recorded there: --drop-silence. If it is real, --keep-silence turns this note off";
   }
 
   /** The gaps that several units have in common, as those of one session do; the most frequent first. */
@@ -120,6 +151,9 @@ final class Observation {
     double spikesPerSecond = Arrays.stream(counts).filter(count -> count > 0).average().orElse(0) / lengthS();
     BitSet silent = new BitSet();
     for (Run run : SilentRuns.find(counts, tasks, units.length > 1, i -> nextSpikeS(units, fromS(trials[i - 1])) < fromS(trials[i]))) {
+      if (!isGap(run, trials, units)) {
+        continue;
+      }
       IntStream.range(run.from(), run.to()).forEach(i -> {
         silent.set(trials[i]);
         restrict(units, trials[i], Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
@@ -134,6 +168,22 @@ final class Observation {
       }
     }
     return silent;
+  }
+
+  /** Whether a silence is a gap beyond doubt, or by the user's word. Otherwise it is noted. */
+  private boolean isGap(Run run, int[] trials, int[] units) {
+    BitSet own = new BitSet();
+    Arrays.stream(trials, run.from(), run.to()).forEach(own::set);
+    Optional<String> condition = conditions.goingWith(own);
+    if (dropSilence || run.certain() && condition.isEmpty()) {
+      return true;
+    }
+    condition.filter(_ -> run.length() > 1).ifPresent(doubtfulConditions::add);
+    if (units.length == 1 && (!doubtfulUnits.isEmpty() || doubtfulTrials.isEmpty())) {
+      doubtfulUnits.set(units[0]);
+    }
+    doubtfulTrials.or(own);
+    return false;
   }
 
   /** The first spike of any of the units after a time; NaN if there is none, or if single spikes are not known. */
@@ -170,6 +220,29 @@ final class Observation {
     return plan.rows() * binWidthS;
   }
 
+  /**
+   * How many of the bins before or after the windows have data. If no unit fires in any trial from some bin on, although many spikes would
+   * be expected there, the file ends there. Smoothing must not take that for silence.
+   *
+   * @param reach the number of bins that smoothing needs
+   */
+  int binsWithData(TrialPlan used, int reach, boolean after) {
+    IntToDoubleFunction spikes = bin -> Arrays.stream(used.choice().kept()).mapToDouble(trial -> {
+      double[] count = new double[1];
+      double fromS = fromS(trial) + (after ? plan.rows() + bin - 1 : -bin) * binWidthS;
+      return IntStream.range(0, recording.units().rows()).mapToDouble(unit -> {
+        count(trial, unit, fromS, count);
+        return count[0];
+      }).filter(own -> own > 0).sum();
+    }).sum();
+    int bins = reach;
+    while (bins > 0 && spikes.applyAsDouble(bins) == 0) {
+      bins--;
+    }
+    int inside = bins;
+    return IntStream.range(0, reach - bins).mapToDouble(i -> spikes.applyAsDouble(inside - i)).sum() >= MIN_MISSING_SPIKES ? bins : reach;
+  }
+
   /** The trials in which no unit was observed. */
   BitSet emptyTrials() {
     return emptyTrials;
@@ -182,11 +255,16 @@ final class Observation {
 
   /** Writes the spikes of a unit in a trial into bins, as {@link Recording#count} counts them, with NaN in its gaps. */
   void count(int trial, int unit, double fromS, double[] bins) {
+    count(trial, unit, fromS, binWidthS, bins);
+  }
+
+  /** The same in bins of another width. */
+  void count(int trial, int unit, double fromS, double widthS, double[] bins) {
     Arrays.fill(bins, 0);
-    recording.count(trial, unit, fromS, binWidthS, bins);
+    recording.count(trial, unit, fromS, widthS, bins);
     double[] own = bounds.get(unit);
     for (int bin = 0; own != null && bin < bins.length; bin++) {
-      if (fromS + bin * binWidthS < own[2 * trial] - MARGIN_S || fromS + (bin + 1) * binWidthS > own[2 * trial + 1] + MARGIN_S) {
+      if (fromS + bin * widthS < own[2 * trial] - MARGIN_S || fromS + (bin + 1) * widthS > own[2 * trial + 1] + MARGIN_S) {
         bins[bin] = Double.NaN;
       }
     }

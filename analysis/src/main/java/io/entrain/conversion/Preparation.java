@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /** What is corrected in a recording once it is known how it will be cut into trials. Each correction gives a note. */
 final class Preparation {
   /** Couplings are estimated in bins of this length, s. */
-  private static final double COUPLING_BIN_S = 0.01;
+  static final double COUPLING_BIN_S = 0.01;
   /** Times that differ by less are the same, s. */
   private static final double SAME_S = 1e-3;
   /** Silence before the first and after the last spike that is kept when spike times become bins, s. */
@@ -41,7 +41,15 @@ final class Preparation {
   }
 
   private Recording withUsableEvent(Recording recording) {
-    Optional<Trials> cleared = recording.trials().withoutPlaceholders(event);
+    Optional<Trials> found = recording.trials().withoutPlaceholders(event);
+    Optional<Trials> cleared = found.filter(_ -> !mayBeZero(recording.trials()));
+    if (found.isPresent() && cleared.isEmpty()) {
+      notes.accept(
+          Readings.IN_DOUBT + event
+              + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials '"
+              + event + " > 0'");
+
+    }
     cleared.ifPresent(_ -> notes.accept("placeholders: where " + event + " is 0 or less, it is taken not to have happened"));
     Optional<Trials> moved = cleared.orElse(recording.trials()).withBeginnings(event);
     moved.ifPresent(_ -> notes.accept(event + " counts from the beginning of each trial, so " + Trials.START + " is added"));
@@ -49,6 +57,14 @@ final class Preparation {
       case SpikeRecording spikes -> new SpikeRecording(spikes.units(), trials, spikes.times(), spikes.offsets(), spikes.observed());
       case BinnedRecording binned -> binned.with(trials);
     }).orElse(recording);
+  }
+
+  /** Whether the placeholder is 0, and the times count from the beginning of each trial, so that the event can have happened then. */
+  private boolean mayBeZero(Trials trials) {
+    double[] values = trials.table().numbers(event);
+    double[] later = Arrays.stream(values).filter(value -> value > 0).toArray();
+    boolean ascending = IntStream.range(1, later.length).allMatch(i -> later[i] > later[i - 1]);
+    return !ascending && Arrays.stream(values).noneMatch(value -> value < 0);
   }
 
   private SpikeRecording withinTrials(SpikeRecording spikes) {
@@ -79,7 +95,11 @@ final class Preparation {
     Optional<SpikeGrid> grid = SpikeGrid.of(spikes).filter(found -> !found.divides(COUPLING_BIN_S) || !found.divides(settings.binWidthS()));
     grid.ifPresent(
         found -> notes.accept("rounded-times: all spike times lie on a grid of " + found.stepText() + " ms, so they are taken as bins"));
-    return grid.<Recording>map(found -> found.binned(spikes, MARGIN_S)).orElse(spikes);
+    return grid.<Recording>map(found -> {
+      BinnedRecording binned = found.binned(spikes, MARGIN_S);
+      // Without trials, the session is one. The margins are no part of it.
+      return spikes.trials().count() > 0 ? binned : binned.with(Trials.single(0, found.endS(spikes)));
+    }).orElse(spikes);
   }
 
   /**

@@ -5,11 +5,13 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.files.JsonFields;
+import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.Trials;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,7 +45,7 @@ public final class RecordingNotes {
       CouplingEstimator.whyTooCoarse(trials)
           .ifPresent(reason -> notes.add("a network can learn mean responses of this recording, but not predict perturbations: " + reason));
       double signal = VarianceShare.explainable(trials, BIN_MS).value();
-      if (signal < LEAST_SIGNAL) {
+      if (signal < LEAST_SIGNAL && !differInMeanRate(converted, signal)) {
         notes.add(
             String.format(
                 Locale.ROOT,
@@ -77,6 +79,28 @@ public final class RecordingNotes {
           "no event of the trials lies in the window, so nothing but its beginning can tell a network the time; choose another --window");
     }
     return notes;
+  }
+
+  /** Whether the differences between the mean rates of the tasks raise the share of signal enough. The noise is taken as Poisson noise. */
+  private static boolean differInMeanRate(ConvertedRecording converted, double signal) {
+    int neurons = converted.neurons().rows();
+    int tasks = converted.rates().size();
+    double[] ofTrials = converted.trials().numbers(ConvertedRecording.TASK);
+    double[][] meanHz = new double[neurons][tasks];
+    double noise = 0;
+    for (int task = 0; task < tasks; task++) {
+      int number = task + 1;
+      double seconds = BIN_MS / 1000 * Arrays.stream(ofTrials).filter(own -> own == number).count();
+      float[] table = converted.rates().get(task);
+      for (int i = 0; i < table.length; i++) {
+        double share = (double) table[i] * neurons / table.length;
+        meanHz[i % neurons][task] += share;
+        noise += share / seconds;
+      }
+    }
+    double between =
+        Arrays.stream(meanHz).mapToDouble(own -> Vectors.dot(own, own) - StrictMath.pow(Arrays.stream(own).sum(), 2) / tasks).sum();
+    return 1 - noise / (noise / (1 - signal) + between) >= LEAST_SIGNAL;
   }
 
   /** Says so if the window ends with the shortest trial, and the others go on for much longer. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ProgressListener;
+import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
 import io.entrain.recording.TrialEvents;
@@ -15,7 +16,9 @@ import io.entrain.session.BinnedRecording;
 import io.entrain.session.Misreading;
 import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.format.Doubt;
 import io.entrain.session.format.ReadingLog;
 import io.entrain.session.format.ReadingOptions;
 import io.entrain.session.format.RecordingFormat;
@@ -25,9 +28,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A recording that was read and checked.
@@ -86,21 +91,52 @@ public record RecordingSource(
       UnaryOperator<String> onMisreading) {
     progress.advanced("reading", 0, 1);
     RecordingFormat format = RecordingFormat.of(path);
+    Function<Doubt.Reading, Recording> other = reading -> open(format, path, trials, reading.change().apply(options), new ReadingLog());
     ReadingLog log = new ReadingLog();
+    Optional<Recording> usual = Optional.empty();
+    Optional<Readings.Decision> decision;
+    try {
+      usual = Optional.of(open(format, path, trials, options, log));
+      decision = Optional.empty();
+    } catch (DataFileException e) {
+      decision = Optional.of(log.doubt().flatMap(doubt -> Readings.decide(doubt, Optional.empty(), other)).orElseThrow(() -> e));
+    }
+    if (usual.isPresent() && log.doubt().isPresent()) {
+      decision = Readings.decide(log.doubt().get(), usual, other);
+    }
+    if (decision.flatMap(Readings.Decision::taken).isPresent()) {
+      RecordingSource taken =
+          readFiles(path, trials, decision.get().taken().get().change().apply(options), unitGiven, progress, onMisreading);
+      List<String> notes = Stream.concat(Stream.of(decision.get().note()), taken.notes.stream()).toList();
+      return new RecordingSource(path, taken.format, taken.recording, taken.files, notes, taken.parts);
+    }
+    Recording recording = usual.orElseThrow();
+    boolean unitKnown = unitGiven || recording instanceof BinnedRecording && options.binWidthS().isPresent();
+    List<String> notes = new ArrayList<>();
+    decision.map(Readings.Decision::note).ifPresent(notes::add);
+    Misreading.of(recording, unitKnown, log.assumed()).map(finding -> withReadings(finding, recording, other)).map(onMisreading)
+        .ifPresent(notes::add);
+    notes.addAll(log.notes());
+    PlausibilityChecks.of(recording).forEach(finding -> notes.add(finding.toString()));
+    progress.advanced("reading", 1, 1);
+    return new RecordingSource(path, format.name(), recording, log.files(), notes, log.parts());
+  }
+
+  private static Recording open(RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, ReadingLog log) {
     ReadingLog ofTrials = new ReadingLog();
     Optional<Trials> separate = trials.map(file -> TrialFile.read(file, options, ofTrials));
     Recording read = format.open(path, separate.map(options::withNumbersOf).orElse(options), log);
     log.addAll(ofTrials);
     Recording joined = separate.map(read::with).orElse(read);
     double offsetS = options.trials().clockOffsetS();
-    Recording recording = offsetS == 0 ? joined : joined.shifted(offsetS);
-    boolean unitKnown = unitGiven || recording instanceof BinnedRecording && options.binWidthS().isPresent();
-    List<String> notes = new ArrayList<>();
-    Misreading.of(recording, unitKnown, log.assumed()).map(Object::toString).map(onMisreading).ifPresent(notes::add);
-    notes.addAll(log.notes());
-    PlausibilityChecks.of(recording).forEach(finding -> notes.add(finding.toString()));
-    progress.advanced("reading", 1, 1);
-    return new RecordingSource(path, format.name(), recording, log.files(), notes, log.parts());
+    return offsetS == 0 ? joined : joined.shifted(offsetS);
+  }
+
+  /** A unit of time is never taken unasked, because rates that differ by a factor of 1000 can both be plausible. */
+  private static String withReadings(PlausibilityChecks.Finding finding, Recording recording, Function<Doubt.Reading, Recording> read) {
+    return recording instanceof SpikeRecording spikes && finding.check().equals("time-unit")
+        ? Readings.describe(Doubt.ofTimeUnit(finding.toString(), spikes), read)
+        : finding.toString();
   }
 
   /** Where the result comes from, as JSON: the program, all files with their digests, and all settings. */
@@ -128,6 +164,9 @@ public record RecordingSource(
         .set("folds", folds(settings.folds()));
     if (settings.keepSilence()) {
       json.withObject("/settings").put("keep_silence", true);
+    }
+    if (settings.dropSilence()) {
+      json.withObject("/settings").put("drop_silence", true);
     }
     ArrayNode stimulations = settings.stimulations().isEmpty() ? mapper.createArrayNode() : json.withArray("/settings/stimulations");
     settings.stimulations().forEach(

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds consecutive trials without a spike that chance does not explain. The chance of silence is estimated for each condition from the
- * other trials, so that a unit which bursts, or fires in some conditions only, is not taken for lost.
+ * Finds consecutive trials without a spike that chance does not explain, and says whether they are gaps beyond doubt. The chance of silence
+ * is estimated for each condition from the other trials, so that a unit which bursts, or fires in some conditions only, is not taken for
+ * lost.
  */
 final class SilentRuns {
   /** A silence in which fewer spikes would be expected changes little. */
@@ -26,13 +27,19 @@ final class SilentRuns {
   /** Runs are tested from the longest one, until so many were chance. */
   private static final int MAX_FAILED_TESTS = 5;
 
+  /** Shorter silences of several units, and of a single one, may well be failures or the effect of a stimulus. */
+  private static final int MIN_POOLED_TRIALS = 3;
+  private static final int MIN_TRIALS = 5;
+  /** Silence recurs if this many other runs are at least a third as long. */
+  private static final int RECURRENCES = 2;
+
   private final double[] counts;
   private final int[] tasks;
   private final boolean pooled;
   private final List<Run> runs = new ArrayList<>();
 
-  /** The trials {@code from} to {@code to - 1}. */
-  record Run(int from, int to) {
+  /** The trials {@code from} to {@code to - 1}. {@code certain}: whether they are so many, and so unique, that they must be a gap. */
+  record Run(int from, int to, boolean certain) {
     int length() {
       return to - from;
     }
@@ -61,7 +68,7 @@ final class SilentRuns {
         while (to < counts.length && counts[to] == 0 && !firedBefore.test(to)) {
           to++;
         }
-        search.runs.add(new Run(from, to));
+        search.runs.add(new Run(from, to, false));
       }
       from = to;
     }
@@ -73,12 +80,24 @@ final class SilentRuns {
     int failed = 0;
     for (Run run : runs.stream().sorted(Comparator.comparingInt(each -> -each.length())).toList()) {
       if (isSignificant(run)) {
-        found.add(run);
+        found.add(new Run(run.from, run.to, isCertain(run)));
       } else if (++failed == MAX_FAILED_TESTS) {
         break;
       }
     }
     return found;
+  }
+
+  /** Silence that recurs is data. Runs at the ends do not count, because a unit may be found late and lost early. */
+  private boolean isCertain(Run run) {
+    List<Run> inner = runs.stream().filter(other -> !other.equals(run) && other.from > 0 && other.to < counts.length).toList();
+    long recurrences = inner.stream().filter(other -> pooled || 3 * other.length() >= run.length()).count();
+    double silent = inner.stream().mapToInt(Run::length).sum() / Math.max(1.0, counts.length - run.length());
+    // Without the longest other run, which may be a second gap.
+    double longest = inner.stream().mapToInt(Run::length).filter(length -> length >= MIN_TRIALS).max().orElse(0);
+    double probability = recurrences < RECURRENCES ? silent - longest / Math.max(1.0, counts.length - run.length()) : 1;
+    return run.length() >= (pooled ? MIN_POOLED_TRIALS : MIN_TRIALS)
+        && run.length() * StrictMath.log(Math.max(0, probability)) < MAX_LOG_PROBABILITY;
   }
 
   private boolean isSignificant(Run run) {

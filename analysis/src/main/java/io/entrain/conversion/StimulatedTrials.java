@@ -26,7 +26,7 @@ public record StimulatedTrials(String name, String trials, String units, String 
    * @throws ConfigException if a column, a cell or all rows are missing, or if a name is there twice
    */
   public static List<StimulatedTrials> read(Path file) {
-    AttributeTable table = AttributeCsv.read(file);
+    AttributeTable table = AttributeCsv.readTexts(file);
     for (String column : COLUMNS) {
       if (!table.has(column)) {
         throw new ConfigException(file + ": must have the columns " + String.join(", ", COLUMNS) + "; there is no " + column);

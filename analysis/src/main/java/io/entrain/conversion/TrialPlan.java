@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The trials that are used, each with its time, task and fold.
@@ -90,10 +91,13 @@ record TrialPlan(
     double firstS = recording.firstS();
     double lastS = recording.lastS();
     int outside = 0;
+    Optional<SpikeRecording> intermittent = recording instanceof SpikeRecording spikes && hasSilentTrial(spikes, zeroS, window, kept)
+        ? Optional.of(spikes)
+        : Optional.empty();
     for (int trial : kept) {
       double fromS = zeroS[trial] + window.fromS();
       double toS = zeroS[trial] + window.toS();
-      if (!recording.covers(trial, fromS, toS)) {
+      if (!intermittent.map(spikes -> spikes.isObserved(fromS, toS)).orElseGet(() -> recording.covers(trial, fromS, toS))) {
         boolean inGap = recording.hasOneClock() && fromS >= firstS && toS <= lastS;
         choice.drop(trial, inGap ? "no unit was observed in the window" : OUTSIDE);
         outside += inGap ? 0 : 1;
@@ -104,6 +108,18 @@ record TrialPlan(
       throw new ConfigException("no trial is left: " + reasons(choice) + "; " + ranges);
     }
     return outside > MAX_OUTSIDE * kept.length ? Optional.of("trials-outside: " + ranges) : Optional.empty();
+  }
+
+  /** Whether no unit fires in a trial between the first and the last spike. Trials before and after these may then be silent, too. */
+  private static boolean hasSilentTrial(SpikeRecording spikes, double[] zeroS, Window window, int[] trials) {
+    double firstS = spikes.firstS();
+    double lastS = spikes.lastS();
+    return Arrays.stream(trials).anyMatch(trial -> {
+      double fromS = zeroS[trial] + window.fromS();
+      double toS = zeroS[trial] + window.toS();
+      return fromS > firstS && toS < lastS && spikes.isObserved(fromS, toS)
+          && IntStream.range(0, spikes.units().rows()).allMatch(unit -> spikes.first(unit, fromS) == spikes.first(unit, toS));
+    });
   }
 
   private static WindowChecks times(Recording recording, double[] zeroS, Choice choice, String event, Window window) {

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Checks the windows of the trials before anything is computed: an event on another clock than the spikes gives every trial the same ones.
@@ -23,6 +24,8 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
   /** If the windows follow each other by less than this part of their length, the trials are nearly the same. */
   private static final double LEAST_DISTANCE = 0.05;
 
+  /** A delay of 40 s is this number of days. No event of an experiment comes so early in every trial. */
+  private static final double MAX_DAYS_S = 5e-4;
   /** How much windows may overlap because of rounding, s. */
   private static final double ROUNDING_S = 1e-6;
 
@@ -44,10 +47,18 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     }
     Trials trials = recording.trials();
     int far = event.equals(Trials.START) ? 0 : trials.farFromTrials(all);
+    double[] starts = trials.event(Trials.START);
+    double[] delaysS = IntStream.range(0, all.length).mapToDouble(trial -> all[trial] - starts[trial]).filter(Double::isFinite).toArray();
+    if (delaysS.length > 1 && Arrays.stream(delaysS).allMatch(delay -> delay > ROUNDING_S && delay < MAX_DAYS_S)) {
+      throw new ConfigException(
+          "--align " + event + ": is only microseconds after the " + Trials.START + " of every trial. Spreadsheets keep times in days:"
+              + " give the cells a time format, or multiply them by 86400");
+    }
     if (2 * far > trials.count()) {
       throw new ConfigException(
           "--align " + event + ": is far from the " + Trials.START + " of " + far + " of " + trials.count()
-              + " trials, so it is not on the clock of the spikes; choose another event, or correct its times");
+              + " trials, so it is not on the clock of the spikes; if its times have another unit, give it with --event-time-unit,"
+              + " such as ms, or 30000Hz for samples at that rate; otherwise choose another event");
     } else if (most - least < LEAST_DISTANCE * (window.toS() - window.fromS()) * (zeroS.length - 1)) {
       throw new ConfigException(
           "--align " + event + ": lies between " + AttributeTable.cell(least) + " s and " + AttributeTable.cell(most) + " s in all "

@@ -40,7 +40,7 @@ class FoldRuleTest {
         AttributeTable.ofRows(2).with("id", new double[] {1, 2}), new Trials(trials), times, new int[] {0, spikes, 2 * spikes});
     ConversionSettings settings = new ConversionSettings(
         Trials.START, Optional.of(new Window(0, 1)), 0.5, SmoothingKernel.NONE, Optional.empty(), Optional.empty(),
-        trials.has("side") ? List.of("side") : List.of(), rule, List.of(stimulations), true);
+        trials.has("side") ? List.of("side") : List.of(), rule, List.of(stimulations), true, false);
     return new RecordingSource(Path.of("session"), "test", recording, List.of(), List.of())
         .convert("test", settings, ProgressListener.NONE);
   }

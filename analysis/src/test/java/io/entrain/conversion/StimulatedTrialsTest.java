@@ -50,7 +50,7 @@ class StimulatedTrialsTest {
   private static ConvertedRecording convert(List<String> by, StimulatedTrials... stimulations) {
     ConversionSettings settings = new ConversionSettings(
         Trials.START, Optional.of(new Window(0.1, 0.9)), 0.1, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), by,
-        FoldRule.interleaved(1), List.of(stimulations), false);
+        FoldRule.interleaved(1), List.of(stimulations), false, false);
     return Converter.convert(recording(), settings, "{}", ProgressListener.NONE).result();
   }
 
@@ -106,6 +106,12 @@ class StimulatedTrialsTest {
   void shouldSayThatAConditionMustNotTellTheStimulation() {
     assertThatThrownBy(() -> convert(List.of("laser"), new StimulatedTrials("all", "laser >= 0", "10", "cue", "800ms")))
         .hasMessageContaining("--by must not have the column");
+  }
+
+  @Test
+  void shouldNotReadAListOfUnitsAsANumberWithADecimalComma() throws IOException {
+    Path file = Files.writeString(directory.resolve("s.csv"), "name,trials,units,from,to\nlight,laser == 1,\"0,1\",cue,800ms\n");
+    assertThat(StimulatedTrials.read(file).getFirst().units()).isEqualTo("0,1");
   }
 
   @Test

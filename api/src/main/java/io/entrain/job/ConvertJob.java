@@ -5,6 +5,7 @@ import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
+import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.conversion.StimulatedTrials;
@@ -84,10 +85,11 @@ public final class ConvertJob {
     ConversionSettings settings = new ConversionSettings(
         request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
-        request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence());
+        request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence(),
+        request.reading().dropSilence());
     RecordingSource recording = read(request, reporter);
     Conversion conversion = recording.convert(Release.signature(), settings, reporter);
-    Consumer<String> note = text -> reporter.warn(Warning.Kind.RECORDING, text);
+    Consumer<String> note = text -> reporter.warn(warning(text));
     conversion.omissions().forEach(note);
     recording.notes().forEach(note);
     conversion.notes().forEach(note);
@@ -98,6 +100,11 @@ public final class ConvertJob {
       RecordingNotes.of(conversion.result(), target).forEach(note);
     }
     return new Result(recording.format(), conversion, Optional.ofNullable(target), reporter.warnings());
+  }
+
+  /** A note on a recording as a warning. */
+  static Warning warning(String note) {
+    return new Warning(note.startsWith(Readings.IN_DOUBT) ? Warning.Kind.AMBIGUOUS_RECORDING : Warning.Kind.RECORDING, note);
   }
 
   private static RecordingSource read(Request request, Reporter reporter) {

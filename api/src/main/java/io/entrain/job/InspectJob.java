@@ -82,7 +82,7 @@ public final class InspectJob {
       return new EntrainFile(datasets.get(), ConvertedRecording.session(path));
     }
     ReadingOptions options = hints.resolve(Optional.empty());
-    Consumer<String> note = text -> reporter.warn(Warning.Kind.RECORDING, text);
+    Consumer<String> note = text -> reporter.warn(ConvertJob.warning(text));
     try {
       RecordingSource source = RecordingSource.inspect(path, options, hints.givesUnit(), reporter);
       source.notes().forEach(note);

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *        {@code 30000Hz}
  * @param clockOffset time that is added to the times of the activity to put them on the clock of the trials, s
  * @param keepSilence whether long silences count as real, not as time in which units were not observed
+ * @param dropSilence whether they count as such time even if they could be real
  */
 public record ReadingHints(
     @Nullable String timeUnit,
@@ -39,7 +40,8 @@ public record ReadingHints(
     @Nullable Integer firstNumber,
     @Nullable String eventTimeUnit,
     @Nullable Double clockOffset,
-    boolean keepSilence) {
+    boolean keepSilence,
+    boolean dropSilence) {
   private static final Pattern SAMPLING_RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(k?)Hz");
 
   /**

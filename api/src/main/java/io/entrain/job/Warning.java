@@ -13,6 +13,8 @@ public record Warning(Kind kind, String message) {
     RUN,
     /** The recording, or the choice of its units and trials. */
     RECORDING,
+    /** The recording can be read in another way, too. The data stay as they are, and the message names the option for the other way. */
+    AMBIGUOUS_RECORDING,
     /** The events of the trials, or their times. */
     EVENTS,
     /** Couplings between neurons were not estimated, were weakened, or their signs are not known. */

@@ -32,7 +32,7 @@ class RequestsTest {
   private static final Path FILE = Path.of("..", "session.h5");
   private static final GivenSettings SETTINGS = new GivenSettings("set", List.of("K = 100"));
   private static final ReadingHints HINTS =
-      new ReadingHints("ms", 30_000.0, 0.01, "counts", null, "spikes", "unit,time", 1, "s", -0.5, true);
+      new ReadingHints("ms", 30_000.0, 0.01, "counts", null, "spikes", "unit,time", 1, "s", -0.5, true, false);
 
   static Stream<Record> requests() {
     TrainOptions training = new TrainOptions(

@@ -136,7 +136,7 @@ final class ConvertCommand extends BaseCommand {
   public Integer call() {
     ReadingHints hints = new ReadingHints(
         reading.timeUnit, reading.samplingRate, reading.bin, reading.values, reading.meanRate, reading.dataset, reading.axes,
-        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence);
+        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence, reading.dropSilence);
     ConvertJob.Request request = new ConvertJob.Request(
         source, dryRun ? null : target, hints, selection.trials, selection.alignment, selection.window, selection.conditions,
         selection.keptTrials, selection.keptUnits, selection.stimulations,

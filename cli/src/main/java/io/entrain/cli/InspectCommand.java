@@ -31,7 +31,7 @@ final class InspectCommand extends BaseCommand {
   public Integer call() {
     ReadingHints hints = new ReadingHints(
         reading.timeUnit, reading.samplingRate, reading.bin, reading.values, reading.meanRate, reading.dataset, reading.axes,
-        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence);
+        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence, reading.dropSilence);
     try (InspectOutput console = new InspectOutput(screen(output.json()))) {
       console.print(path, InspectJob.run(new InspectJob.Request(path, hints), console.context(null)));
     }

@@ -26,8 +26,11 @@ final class ReadingArguments {
 
   @Option(
       names = "--keep-silence",
-      description = "Long silences are real. Without this, they count as time in which units were not observed.")
+      description = "All silence is real. Without this, a long one that must be a gap counts as time in which units were not observed.")
   boolean keepSilence;
+
+  @Option(names = "--drop-silence", description = "Long silences count as gaps even if they recur or go with a condition.")
+  boolean dropSilence;
 
   @Option(names = "--sampling-rate", paramLabel = "HZ", description = "Spike times are numbers of samples at this rate.")
   @Nullable
@@ -64,7 +67,8 @@ final class ReadingArguments {
   @Option(
       names = "--axes",
       paramLabel = "A",
-      description = "Axes of binned activity in order, such as unit,time (default: trial,time,unit).")
+      description = "Axes of binned activity in order, such as unit,time (default: trial,time,unit). Of a cell array of spike times: "
+          + "unit,trial, trial,unit, or unit,unit for channels and their units.")
   @Nullable
   String axes;
 

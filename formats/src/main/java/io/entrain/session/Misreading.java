@@ -15,9 +15,8 @@ import java.util.stream.IntStream;
 public final class Misreading {
   /** Median interval between spikes above which times are probably not in seconds. */
   private static final double LONG_INTERVAL_S = 10;
-  /** Median interval above which whole numbers are probably samples, not milliseconds. */
-  private static final double SAMPLES_INTERVAL = 3000;
-  private static final double HOUR_S = 3600;
+  private static final double LONGEST_TRIAL_S = 60;
+  private static final int MANY_TRIALS = 5;
   /** No neuron fires faster than this for long, Hz. */
   private static final double HIGHEST_HZ = 500;
   /** Smoothed counts that would mean more than this are probably rates, Hz. */
@@ -60,15 +59,29 @@ public final class Misreading {
           binWidthS);
     }
     double interval = medianInterval(spikes);
-    boolean whole = Arrays.stream(spikes.times()).limit(1000).allMatch(time -> time == Math.rint(time));
-    boolean samples = whole && interval > SAMPLES_INTERVAL;
-    boolean trialsInSeconds = !samples && medianLengthS(spikes.trials()) < 1000 * SHORTEST_TRIAL_S;
     return finding(
-        interval > LONG_INTERVAL_S, "time-unit",
-        "the median interval between spikes of a unit is %.4g s, and the recording lasts %.4g hours; these look like %s; "
-            + "say which unit it is with %s, or with --time-unit s if the times are correct",
-        interval, (spikes.lastS() - spikes.firstS()) / HOUR_S, samples ? "samples" : "milliseconds",
-        samples ? "--sampling-rate" : trialsInSeconds ? "--time-unit ms --event-time-unit s" : "--time-unit ms");
+        interval > LONG_INTERVAL_S && !fitsTrialsInSeconds(spikes),
+        "time-unit",
+        "read as seconds, the median interval between the spikes of a unit is %.4g s; say which unit the times have with --time-unit%s",
+        interval, hasWholeTimes(spikes) ? ", or give the rate of their samples with --sampling-rate" : "");
+  }
+
+  /** Whether the trials would be too short if their times were milliseconds. */
+  public static boolean hasTrialsInSeconds(SpikeRecording spikes) {
+    return medianLengthS(spikes.trials()) < 1000 * SHORTEST_TRIAL_S;
+  }
+
+  /** Whether the spike times are whole numbers, as samples are. */
+  public static boolean hasWholeTimes(SpikeRecording spikes) {
+    return Arrays.stream(spikes.times()).limit(1000).allMatch(time -> time == Math.rint(time));
+  }
+
+  /** Whether trials and spikes span about the same time, and the trials would be too short if this time were in milliseconds. */
+  private static boolean fitsTrialsInSeconds(SpikeRecording spikes) {
+    DoubleSummaryStatistics starts = Arrays.stream(spikes.trials().event(Trials.START)).filter(Double::isFinite).summaryStatistics();
+    double ratio = (starts.getMax() - starts.getMin()) / (spikes.lastS() - spikes.firstS());
+    return spikes.hasOneClock() && starts.getCount() >= MANY_TRIALS && ratio > 0.5 && ratio < 2
+        && medianLengthS(spikes.trials()) < LONGEST_TRIAL_S;
   }
 
   private static Optional<Finding> highRate(SpikeRecording spikes) {

@@ -75,6 +75,11 @@ public record SpikeGrid(double originS, double stepS) {
         .with(spikes.trials()).observedOnly(spikes.observed());
   }
 
+  /** The end of the bin with the last spike, s. */
+  public double endS(SpikeRecording spikes) {
+    return originS + (Math.floor((spikes.lastS() - originS) / stepS + TOLERANCE) + 1) * stepS;
+  }
+
   /** The step in ms, for messages. */
   public String stepText() {
     return AttributeTable.cell(Math.rint(stepS * 1e6) / 1e3);

@@ -136,7 +136,12 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
   @Override
   public boolean covers(int trial, double fromS, double toS) {
     return (!hasOneClock() || toS > firstS() && fromS < lastS())
-        && IntStream.range(0, units.rows()).anyMatch(unit -> observed.overlaps(unit, fromS, toS));
+        && isObserved(fromS, toS);
+  }
+
+  /** Whether some unit was observed during a part of this time, as far as the file says. */
+  public boolean isObserved(double fromS, double toS) {
+    return IntStream.range(0, units.rows()).anyMatch(unit -> observed.overlaps(unit, fromS, toS));
   }
 
   /** A spike at the edge of two bins belongs to the second one. */

@@ -89,6 +89,11 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     return Math.rint(time * 1e9) / 1e9;
   }
 
+  /** One trial between two times, s. */
+  public static Trials single(double startS, double stopS) {
+    return new Trials(AttributeTable.ofRows(1).with(START, new double[] {startS}).with(STOP, new double[] {stopS}));
+  }
+
   public static Trials none() {
     return new Trials(AttributeTable.ofRows(0));
   }

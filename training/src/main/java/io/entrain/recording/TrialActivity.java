@@ -14,9 +14,14 @@ import java.util.function.IntFunction;
  * @param tasks task of each trial, from 0
  * @param folds fold of each trial, from 0
  * @param trial returns the rates in a trial, Hz, {@code [row * neurons + neuron]}
+ * @param parts the number of shorter bins in each row that are kept for couplings; 1: none
+ * @param fine returns the rates in these bins
  */
-public record TrialActivity(int neurons, double binS, int[] tasks, int[] folds, IntFunction<float[]> trial) implements RecordedActivity {
+public record TrialActivity(
+    int neurons, double binS, int[] tasks, int[] folds, IntFunction<float[]> trial, int parts, IntFunction<float[]> fine)
+    implements RecordedActivity {
   private static final String RATES = "trials/rates";
+  private static final String FINE_RATES = "trials/fine_rates";
 
   @Override
   public void addTo(Hdf5Writer writer, int rows, int columns) {
@@ -25,6 +30,10 @@ public record TrialActivity(int neurons, double binS, int[] tasks, int[] folds, 
         .unit(RATES, "Hz")
         .ints(SpikeDatasets.TASK, tasks)
         .ints(SpikeDatasets.FOLD, folds);
+    if (parts > 1) {
+      writer.blocks(FINE_RATES, ElementType.FLOAT32, new long[] {tasks.length, (long) rows * parts, columns}, tasks.length, fine::apply)
+          .unit(FINE_RATES, "Hz");
+    }
   }
 
   /** Whether a file has such activity. */
@@ -33,21 +42,22 @@ public record TrialActivity(int neurons, double binS, int[] tasks, int[] folds, 
   }
 
   /**
-   * Reads a file.
+   * Reads the activity in the shortest bins that a file has.
    *
    * @throws DataFileException if its datasets do not fit together
    */
   public static TrialActivity read(Hdf5File file) {
-    float[] rates = file.floats(RATES);
+    String name = file.exists(FINE_RATES) ? FINE_RATES : RATES;
+    float[] rates = file.floats(name);
     int[] tasks = file.ints(SpikeDatasets.TASK);
     int[] folds = file.ints(SpikeDatasets.FOLD);
-    long[] shape = file.shape(RATES);
+    long[] shape = file.shape(name);
     if (shape.length != 3 || shape[0] == 0 || tasks.length != shape[0] || folds.length != shape[0]) {
-      throw new DataFileException(file.path(), "dataset " + RATES, "must have a table of rows and neurons for each trial");
+      throw new DataFileException(file.path(), "dataset " + name, "must have a table of rows and neurons for each trial");
     }
     int size = rates.length / tasks.length;
-    return new TrialActivity(
-        (int) shape[2], file.number("/", ConvertedRecording.BIN), tasks, folds,
-        index -> Arrays.copyOfRange(rates, index * size, (index + 1) * size));
+    IntFunction<float[]> trial = index -> Arrays.copyOfRange(rates, index * size, (index + 1) * size);
+    double binS = file.number("/", ConvertedRecording.BIN) / (shape[1] / (double) file.shape(RATES)[1]);
+    return new TrialActivity((int) shape[2], Math.rint(binS * 1e12) / 1e12, tasks, folds, trial, 1, trial);
   }
 }

@@ -114,7 +114,7 @@ record KnownRates(long[][] samples, int[][] gaps) {
   static ConversionSettings settings(String event, double toS, boolean keepSilence) {
     return new ConversionSettings(
         event, Optional.of(new Window(0, toS)), 1.0 / BINS, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(),
-        FoldRule.interleaved(1), List.of(), keepSilence);
+        FoldRule.interleaved(1), List.of(), keepSilence, false);
   }
 
   /** Options for trials whose times have this unit, and whose clock is ahead by this time, s. */

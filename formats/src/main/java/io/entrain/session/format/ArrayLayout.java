@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads the recording in a file of named arrays. Either there are spike times: a list with a vector for each unit, or the time of each
@@ -63,7 +64,7 @@ final class ArrayLayout {
     } else if (spikes.isPresent()) {
       recording = spikes(spikes.get());
     } else {
-      recording = table(choice.array().isPresent() ? choice.array().get() : BinnedArrays.choose(file.path(), choice.arrays()));
+      recording = table(choice.array().isPresent() ? choice.array().get() : BinnedArrays.choose(file.path(), choice.arrays(), log));
     }
     List<NamedArray> own = arrays.stream().filter(array -> !belongsToOther(array, home())).toList();
     recording = IntervalArrays.restrict(recording, own, options.secondsPerUnit(), log);
@@ -222,6 +223,12 @@ final class ArrayLayout {
     Descriptions descriptions = descriptions(array.group());
     boolean numbered = numbers.isPresent() && numbers.get().is(Form.LIST);
     AttributeTable named = descriptions.trials();
+    if (!numbered && named.rows() == 0 && options.axes().isEmpty() && lists.mayBeChannels()) {
+      log.doubt(
+          new Doubt(
+              array.name() + " has many empty cells, so its second axis may be the sorted units of each channel instead of trials",
+              Stream.of("unit,unit", "unit,trial").map(Doubt.Reading::ofAxes).toList(), true));
+    }
     SpikeLists byUnit = numbered ? lists : lists.withUnitsFirst(named.rows(), options.axes());
     AttributeTable described = descriptions.units(byUnit.units(), false);
     AttributeTable units = AreaColumn.added(identified(withOthers(descriptions, array, described)));

@@ -15,7 +15,7 @@ final class BinnedArrays {
    *
    * @throws DataFileException if there is none, or several
    */
-  static NamedArray choose(Path path, List<NamedArray> arrays) {
+  static NamedArray choose(Path path, List<NamedArray> arrays, ReadingLog log) {
     List<NamedArray> tables = arrays.stream().filter(array -> array.isTable() && !IntervalArrays.isOne(array)).toList();
     List<NamedArray> possible = tables.stream().filter(array -> array.rank(Meaning.NO_ACTIVITY) < 0).toList();
     List<NamedArray> likely = possible.stream()
@@ -29,6 +29,15 @@ final class BinnedArrays {
     }
     if (possible.isEmpty() && arrays.stream().anyMatch(array -> array.rank(Meaning.SPIKE_TIME) >= 0 && array.isVector())) {
       throw new DataFileException(path, "has spike times, but not their units", "must have the unit of each spike in spike_clusters");
+    }
+    List<Doubt.Reading> readings =
+        (possible.isEmpty() ? arrays.stream().filter(array -> array.is(NamedArray.Form.LIST)) : possible.stream())
+            .map(array -> Doubt.Reading.ofDataset(array.name())).toList();
+    if (!readings.isEmpty()) {
+      log.doubt(
+          new Doubt(
+              possible.isEmpty() ? "no array is named as spike times or binned activity" : "several arrays could be the activity", readings,
+              true));
     }
     List<String> names = (possible.isEmpty() ? arrays : possible).stream().map(NamedArray::name).toList();
     throw possible.isEmpty()

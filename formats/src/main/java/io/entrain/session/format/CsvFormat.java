@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A table with a header: a text, a workbook or a Parquet file. Either each line is a spike, with columns for its time and unit; other
- * columns describe the unit. Or each line is a time, with a column for each unit. See also {@link SpikeColumns} and {@link SpikeLines}.
+ * A table with a header: a text, a workbook, a Parquet file, or the folder into which the threads of NEST write. Either each line is a
+ * spike, with columns for its time and unit; other columns describe the unit. Or each line is a time, with a column for each unit. See also
+ * {@link SpikeColumns} and {@link SpikeLines}.
  */
 final class CsvFormat implements RecordingFormat {
   /** Words of names that are certainly those of units. */
@@ -41,13 +42,13 @@ final class CsvFormat implements RecordingFormat {
   }
 
   @Override
-  public boolean recognises(Path source) {
-    return Files.isRegularFile(source) && TableFiles.isTable(source);
+  public boolean recognises(Path source) throws IOException {
+    return Files.isRegularFile(source) ? TableFiles.isTable(source) : !TableFiles.partsIn(source).isEmpty();
   }
 
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
-    log.read(source);
+    (Files.isDirectory(source) ? TableFiles.partsIn(source) : List.of(source)).forEach(log::read);
     Optional<Recording> columns = SpikeColumns.read(source, options, log);
     if (columns.isPresent()) {
       return columns.get();

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Which files were read, what each part of them was read as, and what the user should know. */
@@ -17,6 +18,7 @@ public final class ReadingLog {
   private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, Part> parts = new LinkedHashMap<>();
   private Assumed assumed = Assumed.NOTHING;
+  private Optional<Doubt> doubt = Optional.empty();
 
   /**
    * A part of a recording: an array, a column or a file.
@@ -55,6 +57,15 @@ public final class ReadingLog {
   /** Says what the values of bins were taken for, although neither the file nor the user says it. */
   void assume(Assumed values) {
     assumed = values;
+  }
+
+  /** Says that the files can be read in other ways, too. Only the first doubt counts. */
+  void doubt(Doubt found) {
+    doubt = doubt.or(() -> Optional.of(found));
+  }
+
+  public Optional<Doubt> doubt() {
+    return doubt;
   }
 
   public Assumed assumed() {

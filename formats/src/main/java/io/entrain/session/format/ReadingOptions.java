@@ -74,6 +74,15 @@ public record ReadingOptions(
     return withUnit(Spelling.secondsPerUnit(column, secondsPerUnit));
   }
 
+  ReadingOptions withTrialUnit(double seconds) {
+    TrialOptions other = new TrialOptions(trials.table(), Optional.of(seconds), trials.clockOffsetS(), trials.numbers());
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber);
+  }
+
+  ReadingOptions withDataset(String name) {
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, Optional.of(name), axes, trials, firstNumber);
+  }
+
   ReadingOptions withAxes(String order) {
     return new ReadingOptions(
         samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trials, firstNumber);

@@ -1,5 +1,6 @@
 package io.entrain.session.format;
 
+import io.entrain.attributes.TableFiles;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
@@ -78,7 +79,7 @@ public interface RecordingFormat {
 
   /** Whether a file is a table. It may have something else than a recording, such as trials. */
   static boolean isTable(Path source) {
-    return new CsvFormat().recognises(source);
+    return Files.isRegularFile(source) && TableFiles.isTable(source);
   }
 
   /** Names and sizes of the arrays in a MATLAB or {@code .npz} file; none if it is another file, or if they cannot be read. */

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -13,6 +14,10 @@ import java.util.stream.IntStream;
  * @param vectors {@code [unit * trials + trial]}
  */
 record SpikeLists(int units, int trials, List<double[]> vectors) {
+  private static final int MAX_UNITS_OF_CHANNEL = 10;
+  private static final double MIN_EMPTY = 0.1;
+  private static final int MIN_SPIKES = 20;
+
   /** The vectors of an array of lists. If it has two axes, the first is that of the units. */
   static SpikeLists of(long[] shape, List<double[]> vectors) {
     long[] axes = Arrays.stream(shape).filter(extent -> extent != 1).toArray();
@@ -78,6 +83,13 @@ record SpikeLists(int units, int trials, List<double[]> vectors) {
    * @param axes order of the axes that the user gives, such as {@code trial,unit}
    */
   SpikeLists withUnitsFirst(int knownTrials, Optional<String> axes) {
+    String order = axes.orElse("").toLowerCase(Locale.ROOT).replaceAll("s\\b|\\s", "");
+    if (order.equals("unit,unit")) {
+      List<double[]> filled = vectors.stream().filter(vector -> vector.length > 0).toList();
+      return new SpikeLists(filled.size(), 1, filled);
+    } else if (trials > 1 && !List.of("", "unit,trial", "trial,unit").contains(order)) {
+      throw new ConfigException("--axes " + axes.orElse("") + ": for lists of spike times, must be unit,trial, trial,unit or unit,unit");
+    }
     boolean swapped = axes.map(given -> given.startsWith("trial")).orElse(knownTrials == units && knownTrials != trials);
     if (trials == 1 || !swapped) {
       return this;
@@ -89,6 +101,13 @@ record SpikeLists(int units, int trials, List<double[]> vectors) {
       }
     }
     return new SpikeLists(/* units= */ trials, /* trials= */ units, turned);
+  }
+
+  /** Whether there are few columns, and many vectors are empty although the others are long: a unit would fire in nearly all trials. */
+  boolean mayBeChannels() {
+    long empty = vectors.stream().filter(vector -> vector.length == 0).count();
+    return trials > 1 && trials <= MAX_UNITS_OF_CHANNEL && empty >= MIN_EMPTY * vectors.size()
+        && offsets()[units] >= MIN_SPIKES * (vectors.size() - empty);
   }
 
   /** All times, unit by unit. */

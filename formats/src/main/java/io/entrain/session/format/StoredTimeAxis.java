@@ -66,7 +66,8 @@ record StoredTimeAxis(NamedArray array, int axis) {
     boolean named = Spelling.of(array.last()).words().stream().anyMatch(word -> word.startsWith("cent"));
     boolean centres = array.length() == bins && (named || Math.abs(phase - Math.floor(phase) - 0.5) < 1e-3);
     if (centres && !named) {
-      log.note(array.name() + " begins half a bin after a whole one, so its times are taken as the centres of the bins");
+      log.note(
+          array.name() + " is offset by half a bin from a multiple of the bin width, so its times are taken as the centres of the bins");
     }
     return Optional.of(centres ? found.centred() : found);
   }

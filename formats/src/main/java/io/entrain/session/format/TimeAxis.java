@@ -74,12 +74,16 @@ final class TimeAxis {
     long[] shape = table.shape();
     if (shape.length == 3) {
       requireUsual(table, trials);
+      if (trials != shape[0] && units != shape[2]) {
+        AxisEvidence.of(table).ifPresent(log::doubt);
+      }
       return options;
     }
     boolean described = units > 1 && shape[0] == units && shape[1] != units;
     boolean smooth = !(units > 1 && shape[1] == units) && options.values().orElse(Values.RATES) != Values.DECONVOLVED
         && Smoothness.isOnlyAlongRows(table.values(), (int) shape[0], (int) shape[1]);
     if (!described && !smooth) {
+      AxisEvidence.of(table).filter(_ -> units != shape[1]).ifPresent(log::doubt);
       return options;
     }
     log.note(

@@ -2,14 +2,22 @@ package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.TableFiles;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.SafeText;
+import io.entrain.session.Meaning;
 import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads the trials of a session from another file than its spikes: a table as text, or any file or folder with trials. */
@@ -40,21 +48,67 @@ public final class TrialFile {
       NumpyFile file = new NumpyFile(path, NumpyArray.read(log.read(path)), "trials");
       return Trials.of(new Descriptions(NamedArray.of(file), options.trialUnit(), log).trials(), options.trialUnit());
     } else if (!Files.exists(path) || !ArrayFiles.recognises(path)) {
-      return Trials.of(table(log.read(path), log), options.trialUnit());
+      Optional<AttributeTable> sheet = sheet(log.read(path), options, log);
+      return Trials.of(sheet.isPresent() ? sheet.get() : table(path, log), options.trialUnit());
     }
     return ArrayFiles.read(path, log, file -> {
-      if (file instanceof Hdf5Arrays arrays && (options.trials().table().isPresent() || !NwbIntervals.tables(arrays).isEmpty())) {
+      if (file instanceof Hdf5Arrays arrays && !NwbIntervals.tables(arrays).isEmpty()) {
         return NwbIntervals.read(arrays, options, log);
       }
       if (file instanceof Hdf5Arrays arrays) {
         Hdf5Format.refusePandas(arrays);
       }
-      List<NamedArray> all = NamedArray.of(file);
+      List<NamedArray> all = ofTrials(path, NamedArray.of(file), options);
       PynappleFile.of(all, log);
       Descriptions descriptions = new Descriptions(all, options.trialUnit(), log);
       AttributeTable named = descriptions.trials();
       return Trials.of(named.rows() > 0 ? named : descriptions.onlyTrials(), options.trialUnit());
     });
+  }
+
+  /** The arrays of the group that the user names; or else all but those of a structure with the spike times of each unit. */
+  private static List<NamedArray> ofTrials(Path path, List<NamedArray> arrays, ReadingOptions options) {
+    if (options.trials().table().isPresent()) {
+      ArrayChoice choice = ArrayChoice.of(path, arrays, options.trials().table());
+      return choice.array().map(List::of).orElse(choice.arrays());
+    }
+    Set<String> ofUnits = arrays.stream()
+        .filter(
+            array -> array.is(NamedArray.Form.LIST) && array.rank(Meaning.SPIKE_TIME) >= 0 && !Descriptions.isOf(array, Descriptions.TRIAL))
+        .map(NamedArray::group).filter(group -> !group.replace("/", "").isEmpty()).collect(Collectors.toSet());
+    List<NamedArray> others =
+        arrays.stream().filter(array -> !ofUnits.contains(array.group()) || Descriptions.isOf(array, Descriptions.TRIAL)).toList();
+    return others.isEmpty() ? arrays : others;
+  }
+
+  /** Of a workbook with several sheets: the one that the user names, or the only one with trials, or else the first one. */
+  private static Optional<AttributeTable> sheet(Path path, ReadingOptions options, ReadingLog log) {
+    List<String> names = TableFiles.sheets(path);
+    Optional<String> given = options.trials().table().map(name -> name.replaceFirst("^/", ""));
+    if (given.isPresent() && !names.contains(given.get())) {
+      throw new DataFileException(
+          path, "has no sheet " + SafeText.quoted(given.get()), "it has " + SafeText.list(names, names.size(), SafeText::quoted));
+    } else if (given.isPresent() || names.size() < 2) {
+      return given.map(name -> AttributeCsv.readSheet(path, name, log::note));
+    }
+    Map<String, AttributeTable> tables = new LinkedHashMap<>();
+    for (String name : names) {
+      try {
+        tables.put(name, AttributeCsv.readSheet(path, name, _ -> {}));
+      } catch (DataFileException e) {
+        log.leaveOut("sheet " + SafeText.quoted(name), e.what());
+      }
+    }
+    List<String> withTrials = tables.keySet().stream().filter(name -> Trials.areIn(tables.get(name))).toList();
+    String chosen = withTrials.size() == 1 ? withTrials.getFirst() : names.getFirst();
+    log.note(path + " has " + names.size() + " sheets; " + SafeText.quoted(chosen) + " is read");
+    tables.remove(chosen);
+    tables.forEach(
+        (name, table) -> log.leaveOut(
+            "sheet " + SafeText.quoted(name),
+            "it has the columns " + String.join(", ", table.columns()) + "; --trials " + SafeText.shellWord(path + ":/" + name)
+                + " reads it"));
+    return Optional.of(AttributeCsv.readSheet(path, chosen, log::note));
   }
 
   /** A table with a header; or a plain list with the beginning, and perhaps the end, of a trial in each line. */

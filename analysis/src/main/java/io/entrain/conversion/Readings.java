@@ -1,0 +1,127 @@
+package io.entrain.conversion;
+
+import io.entrain.config.ConfigException;
+import io.entrain.files.DataFileException;
+import io.entrain.session.BinnedRecording;
+import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
+import io.entrain.session.Trials;
+import io.entrain.session.format.Doubt;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Settles a {@link Doubt} about how to read a recording. It tries each reading, and lists what it would give. If the usual reading cannot
+ * stand and only one other is plausible, that one is taken. Otherwise the user chooses.
+ */
+public final class Readings {
+  /** The beginning of a note which says that the data stay as they are, although they could be read in another way. */
+  public static final String IN_DOUBT = "in-doubt: ";
+
+  private static final int MAX_READINGS = 8;
+  private static final double MIN_DURATION_S = 0.05;
+  private static final double MAX_RATE_HZ = 500;
+
+  private Readings() {}
+
+  /** What a reading gives. {@code durationS}: of all activity, or of a trial if each has its own clock. */
+  record Summary(int units, int trials, double durationS, double rateHz) {
+    static Summary of(Recording recording) {
+      int units = recording.units().rows();
+      int trials = recording.trials().count();
+      return switch (recording) {
+        case BinnedRecording binned -> {
+          float[] counts = binned.counts();
+          double mean = IntStream.range(0, counts.length).mapToDouble(i -> counts[i]).filter(count -> count >= 0).average().orElse(0);
+          yield new Summary(units, trials, binned.bins() * binned.binWidthS(), mean / binned.binWidthS());
+        }
+        case SpikeRecording spikes -> {
+          double[] starts = spikes.trials().event(Trials.START);
+          double[] stops = spikes.trials().event(Trials.STOP);
+          double totalS = spikes.hasOneClock()
+              ? spikes.lastS() - spikes.firstS()
+              : IntStream.range(0, trials).mapToDouble(trial -> stops[trial] - starts[trial]).sum();
+          yield new Summary(units, trials, spikes.hasOneClock() ? totalS : totalS / trials, spikes.times().length / totalS / units);
+        }
+      };
+    }
+
+    boolean isPlausible() {
+      return durationS >= MIN_DURATION_S && rateHz > 0 && rateHz <= MAX_RATE_HZ;
+    }
+
+    String text() {
+      return String.format(
+          Locale.ROOT, "%d units, %s, %s s, %s Hz", units, trials < 2 ? "1 trial" : trials + " trials", rounded(durationS),
+          rounded(rateHz));
+    }
+
+    private static String rounded(double value) {
+      return Double.isFinite(value) ? new BigDecimal(value).round(new MathContext(3)).stripTrailingZeros().toPlainString() : "-";
+    }
+  }
+
+  /** The decision: the reading that is taken in place of the usual one, if any, and a note for the user. */
+  record Decision(Optional<Doubt.Reading> taken, String note) {}
+
+  /**
+   * Decides among the readings.
+   *
+   * @param usual what the options of the user give; empty if they give nothing
+   * @param read reads the files in one way
+   * @return empty if no other reading is plausible, so that there is nothing to say
+   * @throws ConfigException if the user must choose
+   */
+  static Optional<Decision> decide(Doubt doubt, Optional<Recording> usual, Function<Doubt.Reading, Recording> read) {
+    Map<Doubt.Reading, Summary> plausible = plausible(doubt, read);
+    if (plausible.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Summary> standing = usual.map(Summary::of).filter(summary -> summary.isPlausible() && !doubt.needsChoice());
+    if (standing.isPresent()) {
+      return Optional.of(
+          new Decision(Optional.empty(), IN_DOUBT + doubt.reason() + ". It is read as " + standing.get().text() + "; " + list(plausible)));
+    }
+    if (plausible.size() > 1 || doubt.readings().size() > MAX_READINGS) {
+      throw new ConfigException(doubt.reason() + "; choose how to read it: " + list(plausible) + others(doubt));
+    }
+    Doubt.Reading only = plausible.keySet().iterator().next();
+    return Optional.of(new Decision(Optional.of(only), doubt.reason() + "; it is read in the only plausible way: " + list(plausible)));
+  }
+
+  /** Lists the plausible readings, and takes none of them. */
+  static String describe(Doubt doubt, Function<Doubt.Reading, Recording> read) {
+    Map<Doubt.Reading, Summary> plausible = plausible(doubt, read);
+    return doubt.reason() + (plausible.isEmpty() ? "" : ". " + list(plausible));
+  }
+
+  private static String others(Doubt doubt) {
+    return doubt.readings().stream().skip(MAX_READINGS).limit(MAX_READINGS).map(reading -> "; " + reading.option())
+        .collect(Collectors.joining());
+  }
+
+  private static Map<Doubt.Reading, Summary> plausible(Doubt doubt, Function<Doubt.Reading, Recording> read) {
+    Map<Doubt.Reading, Summary> summaries = new LinkedHashMap<>();
+    for (Doubt.Reading reading : doubt.readings().stream().limit(MAX_READINGS).toList()) {
+      try {
+        summaries.put(reading, Summary.of(read.apply(reading)));
+      } catch (ConfigException | DataFileException _) {
+        // The files cannot be read in this way.
+      }
+    }
+    summaries.values().removeIf(summary -> !summary.isPlausible());
+    return summaries;
+  }
+
+  private static String list(Map<Doubt.Reading, Summary> readings) {
+    return readings.entrySet().stream().map(each -> each.getKey().option() + " gives " + each.getValue().text())
+        .collect(Collectors.joining("; "));
+  }
+}

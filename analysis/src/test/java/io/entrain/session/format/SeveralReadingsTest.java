@@ -1,0 +1,128 @@
+package io.entrain.session.format;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.entrain.conversion.Readings;
+import io.entrain.conversion.RecordingSource;
+import io.entrain.session.Trials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import us.hebi.matlab.mat.format.Mat5;
+import us.hebi.matlab.mat.types.Cell;
+import us.hebi.matlab.mat.types.Struct;
+
+/** A file that can be read in several ways is read in the only plausible one, or the message lists them with their options. */
+class SeveralReadingsTest {
+  private final KnownRates truth = KnownRates.complete(1);
+  private KnownFiles files;
+
+  @BeforeEach
+  void useFolder(@TempDir Path folder) {
+    files = new KnownFiles(folder);
+  }
+
+  private void assertTrueRates(RecordingSource source) {
+    KnownFiles.assertRates(KnownFiles.convert(source), truth.ratesHz(_ -> true));
+  }
+
+  private Path array(String shape, double[] values) throws IOException {
+    return Files.write(files.folder().resolve("counts.npy"), SessionFiles.npy("<f8", shape, SessionFiles.bytes(values)));
+  }
+
+  @Test
+  void shouldFindTheAxesOfTrialsThatArePaddedWithNaN() throws IOException {
+    Random random = new Random(1);
+    double[] counts =
+        IntStream.range(0, 8 * 30 * 60).mapToDouble(i -> i % 60 >= 40 + i / 60 % 30 * 7 % 21 ? Double.NaN : random.nextInt(2)).toArray();
+
+    RecordingSource source = KnownFiles.readAlone(array("8, 30, 60", counts), ReadingOptions.DEFAULT.withBin(0.02));
+
+    assertThat(source.recording().trials().count()).isEqualTo(30);
+    assertThat(source.notes().getFirst()).contains("--axes unit,trial,time gives 8 units, 30 trials, 1.2 s");
+  }
+
+  @Test
+  void shouldTakeTheOnlyPlausibleOrderOfAxes() throws IOException {
+    double[] counts = IntStream.range(0, 8 * 5000).mapToDouble(i -> i % 100 == 0 ? 1 : 0).toArray();
+
+    RecordingSource source = KnownFiles.readAlone(array("8, 5000", counts), ReadingOptions.DEFAULT.withBin(0.001));
+
+    assertThat(source.recording().units().rows()).isEqualTo(8);
+    assertThat(source.notes().getFirst()).doesNotStartWith(Readings.IN_DOUBT)
+        .endsWith("--axes unit,time gives 8 units, 1 trial, 5 s, 10 Hz");
+  }
+
+  @Test
+  void shouldAskWhetherCellsAreTheUnitsOfChannels() throws IOException {
+    Cell channels = Mat5.newCell(3, 3);
+    for (int cell = 0; cell < 9; cell++) {
+      channels.set(cell % 3, cell / 3, SessionFiles.row(cell < KnownRates.UNITS ? truth.times(cell) : new double[0]));
+    }
+    Path file = files.matlab(Map.of("spike_times", channels));
+
+    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))
+        .hasMessageContaining("--axes unit,unit gives 6 units, 1 trial, 130 s, 25 Hz");
+    assertThat(KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withAxes("unit,unit")).recording().units().rows())
+        .isEqualTo(KnownRates.UNITS);
+  }
+
+  @Test
+  void shouldReadTheOnlyVariableWhateverItsName() throws IOException {
+    Cell trains = Mat5.newCell(1, KnownRates.UNITS);
+    IntStream.range(0, KnownRates.UNITS).forEach(unit -> trains.set(unit, SessionFiles.row(truth.times(unit))));
+
+    assertTrueRates(files.read(files.matlab(Map.of("cell_t", trains))));
+  }
+
+  @Test
+  void shouldNotTakeTheStructureOfTheUnitsForTheTrials() throws IOException {
+    Struct units = Mat5.newStruct(1, KnownRates.UNITS);
+    for (int unit = 0; unit < KnownRates.UNITS; unit++) {
+      units.set("SpikeTimes", unit, SessionFiles.row(truth.times(unit)));
+      for (String field : new String[] {"Depth", "Channel", "Amplitude", "Width"}) {
+        units.set(field, unit, Mat5.newScalar(unit));
+      }
+    }
+    Struct grating = Mat5.newStruct().set(Trials.START, SessionFiles.row(KnownRates.ofTrials(KnownRates::startS)))
+        .set("cue", SessionFiles.row(KnownRates.ofTrials(KnownRates::cueS)));
+    Path file = files.matlab(Map.of("sNeuron", units, "sGrating", grating));
+
+    assertTrueRates(files.read(file, file, ReadingOptions.DEFAULT));
+  }
+
+  @Test
+  void shouldReadTheFilesOfTheThreadsOfNest() throws IOException {
+    Path folder = Files.createDirectory(files.folder().resolve("nest"));
+    StringBuilder joined = new StringBuilder();
+    for (int unit = 0; unit < KnownRates.UNITS; unit++) {
+      String sender = unit + 1 + "\t";
+      String text = "# NEST version: 3.6\n# RecordingBackendASCII version: 2\nsender\ttime_ms\n"
+          + Arrays.stream(truth.samples()[unit]).mapToObj(sample -> sender + sample * 1000 / RandomSession.HZ + "\n")
+              .collect(Collectors.joining());
+      Files.writeString(folder.resolve("spike_recorder-7-" + unit + ".dat"), text);
+      joined.append(text);
+    }
+
+    assertTrueRates(files.read(folder));
+    assertTrueRates(files.read(Files.writeString(files.folder().resolve("joined.dat"), joined)));
+  }
+
+  @Test
+  void shouldListEachUnitOfTimeWithTheRateThatItGives() throws IOException {
+    Path samples = files.npz(truth, time -> Math.rint(time * RandomSession.HZ), Map.of());
+
+    assertThatThrownBy(() -> KnownFiles.readAlone(samples, ReadingOptions.DEFAULT))
+        .hasMessageContainingAll("--time-unit ms gives 6 units, 1 trial, 2600 s, 1.25 Hz", "--sampling-rate");
+    assertTrueRates(files.read(samples, files.trials(KnownRates.trials()), ReadingOptions.DEFAULT.withSamplingRate(RandomSession.HZ)));
+  }
+}
