@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
+import io.entrain.random.RandomStream;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -28,9 +29,12 @@ public final class LinearModel {
   /** Keeps the regression solvable if a neuron is silent, 1/ms^2. */
   private static final double MIN_VARIANCE = 1e-12;
 
+  private static final int POWER_ITERATIONS = 100;
+
   private final BinnedTrials trials;
   private final ExpectedCounts expected;
   private final SpikeTrace trace;
+  private final SparseMatrix traceCovariance;
   private final LinearSolverDense<DMatrixRMaj> covariance;
 
   /** [presynaptic][postsynaptic neuron] */
@@ -57,6 +61,7 @@ public final class LinearModel {
     FluctuationCovariance.OfTraces covariances =
         new FluctuationCovariance(expected, trials.bins()).ofTraces(tauMs, SparseMatrix.densePattern(neurons));
     trace = covariances.trace();
+    traceCovariance = covariances.ofTraces();
     // The square of the spectral radius that noise alone would give the weights.
     double penalty = neurons * 2 * tauMs / SpikeCounts.BIN_MS / expected.fluctuatingBins();
     DMatrixRMaj matrix = new DMatrixRMaj(covariances.ofTraces().toDense());
@@ -132,6 +137,49 @@ public final class LinearModel {
    * weights, so mean responses are an independent test of them. The error is that over neurons.
    */
   public Estimate explainedResponse(BitSet sources, int[] group) {
+    int[] from = sources.stream().toArray();
+    return explainedResponse(from, group, weights(from, group));
+  }
+
+  /**
+   * As {@link #explainedResponse(BitSet, int[])}, but without the first singular component of the influence. Synapses between single
+   * neurons have many components. A signal that reaches both sides with a delay looks like an influence, too, but has only one.
+   */
+  public double explainedWithoutFirstComponent(BitSet sources, int[] group) {
+    int[] from = sources.stream().toArray();
+    double[][] onto = weights(from, group);
+    double[] noise = Arrays.stream(group).mapToDouble(target -> Math.sqrt(traceCovariance.get(target, target) + MIN_VARIANCE)).toArray();
+    double[][] ofSources = Arrays.stream(from).mapToObj(i -> Arrays.stream(from).mapToDouble(j -> traceCovariance.get(i, j)).toArray())
+        .toArray(double[][]::new);
+    // Power iteration finds the pattern of the group, in units of its noise, in which the predicted fluctuations are largest.
+    double[] pattern = RandomStream.of(group.length, "first-component").normals(0, 0, group.length);
+    double[] readout = new double[from.length];
+    for (int iteration = 0; iteration <= POWER_ITERATIONS; iteration++) {
+      if (iteration > 0) {
+        double[] varying = Arrays.stream(ofSources).mapToDouble(row -> Vectors.dot(row, readout)).toArray();
+        pattern = IntStream.range(0, group.length).mapToDouble(i -> Vectors.dot(onto[i], varying) / noise[i]).toArray();
+        double norm = Math.max(Double.MIN_NORMAL, Math.sqrt(Vectors.dot(pattern, pattern)));
+        pattern = Arrays.stream(pattern).map(value -> value / norm).toArray();
+      }
+      Arrays.fill(readout, 0);
+      for (int i = 0; i < group.length; i++) {
+        Vectors.addScaled(readout, onto[i], pattern[i] / noise[i]);
+      }
+    }
+    for (int i = 0; i < group.length; i++) {
+      Vectors.addScaled(onto[i], readout, -pattern[i] * noise[i]);
+    }
+    return explainedResponse(from, group, onto).mean();
+  }
+
+  /** The weights onto each neuron of a group from some sources, without those from itself. */
+  private double[][] weights(int[] sources, int[] group) {
+    return Arrays.stream(group)
+        .mapToObj(target -> Arrays.stream(sources).mapToDouble(source -> source == target ? 0 : weights.get(source, target)).toArray())
+        .toArray(double[][]::new);
+  }
+
+  private Estimate explainedResponse(int[] sources, int[] group, double[][] onto) {
     double[] products = new double[group.length];
     double[] squares = new double[group.length];
     int first = Math.min(INITIAL_BINS, trials.bins() / 4);
@@ -140,8 +188,9 @@ public final class LinearModel {
       for (int i = 0; i < group.length; i++) {
         int target = group[i];
         double[] input = new double[trials.bins()];
-        sources.stream().filter(source -> source != target)
-            .forEach(source -> Vectors.addScaled(input, traces[source], weights.get(source, target) * SpikeCounts.BIN_MS));
+        for (int source = 0; source < sources.length; source++) {
+          Vectors.addScaled(input, traces[sources[source]], onto[i][source] * SpikeCounts.BIN_MS);
+        }
         for (int bin = first; bin < input.length; bin++) {
           products[i] += input[bin] * response[target][bin];
           squares[i] += response[target][bin] * response[target][bin];

@@ -80,12 +80,32 @@ public final class EffectChecks {
     return IntStream.range(0, groups.size()).mapToObj(i -> {
       Evidence own = evidence.get(i);
       Reason reason = recorded.map(response -> response.changeHz(groups.get(i).neurons()))
-          .flatMap(drives ? own::ofRecordedDriving : own::ofRecordedSilencing).or(() -> doubt).orElse(reasons.get(i));
+          .flatMap(drives ? own::ofRecordedDriving : own::ofRecordedSilencing).or(() -> doubt).orElse(
+              reasons.get(i).verdict() == Verdict.SUPPORTED && !isValidated(results, groups.get(i))
+                  ? Reason.NOT_VALIDATED
+                  : reasons.get(i));
       if (model.observedTogether(perturbed(results, groups.get(i)), groups.get(i).neurons()) < MIN_OBSERVED_TOGETHER) {
         reason = Reason.NOT_RECORDED_TOGETHER;
       }
       return EffectVerdict.of(groups.get(i), reason, own.forward().error());
     }).toList();
+  }
+
+  /**
+   * Whether the validation covers this kind of question: what silencing one whole area, or cutting all of its synapses onto another one,
+   * does to that other area. Recorded neurons stand in for all neurons of their area, so the effect of a part of them is exaggerated.
+   */
+  private boolean isValidated(PerturbationResults results, GroupEffect group) {
+    int[] perturbed = perturbed(results, group);
+    BitSet area = inAreasOf(perturbed);
+    boolean oneWholeArea = Arrays.stream(perturbed).mapToObj(areas::get).distinct().count() == 1 && area.cardinality() == perturbed.length;
+    boolean complete = switch (results.choice().change()) {
+      case Change.Silence _ -> true;
+      case Change.Cut _ -> Arrays.stream(perturbed).allMatch(neuron -> group.cutFraction().applyAsDouble(neuron) == 1)
+          && results.groups().stream().filter(other -> perturbed(results, other).length > 0).count() == 1;
+      default -> false;
+    };
+    return oneWholeArea && complete && Arrays.stream(group.neurons()).noneMatch(area::get);
   }
 
   private Evidence evidence(PerturbationResults results, GroupEffect group) {
@@ -103,7 +123,9 @@ public final class EffectChecks {
       Arrays.stream(group.neurons()).forEach(sources::clear);
     }
     Estimate explained = model.explainedResponse(sources, group.neurons());
-    return new Evidence(group.rateHz(), group.changeHz().mean(), influence.forward(), influence.backward(), explained);
+    return new Evidence(
+        group.rateHz(), group.changeHz().mean(), influence.forward(), influence.backward(), explained,
+        model.explainedWithoutFirstComponent(sources, group.neurons()));
   }
 
   /** The neurons that are silenced or driven, or whose synapses onto a group are cut. */

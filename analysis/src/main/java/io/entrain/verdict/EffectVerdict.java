@@ -9,8 +9,8 @@ import io.entrain.perturbation.GroupEffect;
  * @param group an area without its perturbed neurons, {@code driven}, or {@code others} or {@code all} if there is one area
  * @param neurons number of neurons in the group
  * @param rateHz without the perturbation
- * @param lowHz lower end of the 95 % confidence interval. It covers the noise of the simulated trials and, if the recording was analysed,
- *     that of the recorded ones. It does not cover the errors that the verdict is about
+ * @param lowHz lower end of the 95 % interval of sampling noise: that of the simulated trials and, if the recording was analysed, that of
+ *     the recorded ones. It does not cover the errors of the model, so the true effect often lies outside of it
  * @param highHz upper end of this interval
  * @param explanation the reason in a few words
  */
@@ -26,5 +26,13 @@ public record EffectVerdict(
     return new EffectVerdict(
         effect.name(), effect.neurons().length, effect.rateHz(), change.mean(), change.mean() - margin, change.mean() + margin,
         reason.verdict(), reason, reason.text());
+  }
+
+  /** The verdict in words for people. No check of undisturbed trials can exclude shared input, so only an experiment confirms. */
+  public String verdictText() {
+    if (verdict != Verdict.SUPPORTED) {
+      return verdict.text();
+    }
+    return reason == Reason.DIRECTED_INFLUENCE ? "consistent with the recording" : "confirmed by perturbation trials";
   }
 }

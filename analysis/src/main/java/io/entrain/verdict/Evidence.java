@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param forward the change that the linear model derives from the predicted changes of all other neurons
  * @param backward the same with time reversed
  * @param explained the fraction of the mean responses of the group that the perturbed areas account for
+ * @param specific the same without the first singular component of the influence, which one shared signal could have made
  */
-record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate backward, Estimate explained) {
+record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate backward, Estimate explained, double specific) {
   /** A smaller change, relative to the rate, counts as none. */
   private static final double NEGLIGIBLE = 0.025;
 
@@ -23,6 +24,8 @@ record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate ba
   /** Least explained fraction, one standard error subtracted. */
   private static final double MIN_EXPLAINED = 0.2;
 
+  /** Least explained fraction without the first component. */
+  private static final double MIN_SPECIFIC = 0.04;
   /** Largest factor between the network and the linear model. The latter overstates large changes. */
   private static final double MAX_DISAGREEMENT = 3;
 
@@ -65,6 +68,9 @@ record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate ba
     }
     if (!isExplained()) {
       return Optional.of(Reason.UNRECORDED_INPUTS);
+    }
+    if (specific < MIN_SPECIFIC) {
+      return Optional.of(Reason.SHARED_INPUT);
     }
     return hasPredictedSign(forward) ? Optional.empty() : Optional.of(Reason.LINEAR_MODEL_DISAGREES);
   }

@@ -6,10 +6,10 @@ public enum Reason {
   CONFIRMED(Verdict.SUPPORTED, "recorded perturbation trials agree"),
   /** The perturbed neurons lead the group in single trials, and account for its mean responses. */
   DIRECTED_INFLUENCE(Verdict.SUPPORTED, "single trials show this influence"),
-  /** The recording supports the sign of what a current does. Its size in an animal is not known. */
+  /** Recorded trials in which the same neurons were driven show this sign. The size of a current in an animal is not known. */
   SIGN_ONLY(Verdict.SUPPORTED, "the sign only, not the size"),
-  /** The change is negligible, and single trials show no influence that the network may have missed. */
-  NO_INFLUENCE(Verdict.SUPPORTED, "no effect, as in single trials"),
+  /** The change is negligible, and single trials show no influence. Neurons that were not recorded may have one all the same. */
+  NO_INFLUENCE(Verdict.UNCHECKED, "none detected among the recorded neurons"),
   /** Recorded trials with the same perturbation show another effect. */
   CONTRADICTED(Verdict.DOUBTED, "recorded perturbation trials disagree"),
   /** The weights do not predict held-out single trials clearly better than chance, or this was not measured. */
@@ -22,7 +22,7 @@ public enum Reason {
   OUTSIDE_RECORDING(Verdict.DOUBTED, "outside of what was recorded"),
   /** The perturbed neurons and the group were seldom or never observed in the same trials, as in a population of pooled sessions. */
   NOT_RECORDED_TOGETHER(Verdict.DOUBTED, "not recorded at the same time"),
-  /** The influence is at least half as strong with time reversed, as it is for shared input and for mutual connections. */
+  /** The influence is at least half as strong with time reversed, or a single signal that both sides share could account for it. */
   SHARED_INPUT(Verdict.DOUBTED, "shared input would look the same"),
   /** The group leads the perturbed neurons more than it follows them. */
   REVERSE_INFLUENCE(Verdict.DOUBTED, "the reverse influence is stronger"),
@@ -34,6 +34,8 @@ public enum Reason {
   UNKNOWN_FEEDBACK(Verdict.DOUBTED, "the local feedback is not known"),
   /** The perturbation changes the inputs of the network, for which single trials say nothing. */
   CHANGED_INPUTS(Verdict.UNCHECKED, "no check for other inputs"),
+  /** The effect has passed the checks, but for this kind of question, it was not shown that they tell right effects from wrong ones. */
+  NOT_VALIDATED(Verdict.UNCHECKED, "this kind of question is not validated"),
   /** The network has learned no recording, so its effects are no predictions. */
   NO_RECORDING(Verdict.UNCHECKED, "no recording was learned");
 

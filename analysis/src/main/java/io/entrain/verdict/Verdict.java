@@ -6,7 +6,7 @@ public enum Verdict {
   SUPPORTED("supported"),
   /** It has failed a check. */
   DOUBTED("Do not rely"),
-  /** There is no check for it. */
+  /** There is no validated check for it, or no influence was detected. */
   UNCHECKED("not checked");
 
   private final String text;
@@ -15,7 +15,7 @@ public enum Verdict {
     this.text = text;
   }
 
-  /** The words with which tables and figures show it. */
+  /** Its name for people. {@link EffectVerdict#verdictText} also says what supports an effect. */
   public String text() {
     return text;
   }

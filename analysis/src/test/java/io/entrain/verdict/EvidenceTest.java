@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The numbers are typical of the teachers that the cases name. */
 class EvidenceTest {
   private static Evidence evidence(double predicted, double forward, double backward, double explained) {
-    return new Evidence(6, predicted, new Estimate(forward, 0.1), new Estimate(backward, 0.1), new Estimate(explained, 0.02));
+    return new Evidence(
+        6, predicted, new Estimate(forward, 0.1), new Estimate(backward, 0.1), new Estimate(explained, 0.02), explained / 4);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -34,8 +35,14 @@ class EvidenceTest {
   }
 
   @Test
+  void shouldDoubtAnInfluenceThatOneDelayedSignalCouldHaveMade() {
+    Evidence latency = new Evidence(6, -4.5, new Estimate(-5, 0.1), new Estimate(0.5, 0.1), new Estimate(0.6, 0.02), 0.01);
+    assertThat(latency.ofSilencing()).isEqualTo(Reason.SHARED_INPUT);
+  }
+
+  @Test
   void shouldNotCallAnEffectAbsentIfFewRecordedNeuronsHintAtIt() {
-    Evidence sparse = new Evidence(6, -0.1, new Estimate(-0.2, 0.03), new Estimate(0.05, 0.03), new Estimate(0.03, 0.01));
+    Evidence sparse = new Evidence(6, -0.1, new Estimate(-0.2, 0.03), new Estimate(0.05, 0.03), new Estimate(0.03, 0.01), 0.01);
     assertThat(sparse.ofSilencing()).isEqualTo(Reason.UNRECORDED_INPUTS);
   }
 

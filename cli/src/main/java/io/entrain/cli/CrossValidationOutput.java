@@ -105,12 +105,12 @@ final class CrossValidationOutput extends JobConsole {
       EffectVerdict effect = fit.effect();
       table.add(
           String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.format(Locale.ROOT, "%.2f", effect.rateHz()),
-          VerdictOutput.hz(effect.changeHz()), effect.verdict().text() + ": " + effect.explanation());
+          VerdictOutput.hz(effect.changeHz()), effect.verdictText() + ": " + effect.explanation());
     }
     long supported = group.fits().stream().filter(fit -> fit.effect().verdict() == Verdict.SUPPORTED).count();
     table.add(
         "mean", "", "", String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", group.changeHz().mean(), group.changeHz().error()),
-        "supported in " + supported + " of " + group.fits().size() + " fits");
+        "consistent with the recording, or confirmed, in " + supported + " of " + group.fits().size() + " fits");
     table.lines().forEach(screen::line);
   }
 }

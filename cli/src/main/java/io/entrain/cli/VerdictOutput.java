@@ -73,6 +73,9 @@ final class VerdictOutput extends JobConsole {
             results.choice().change().text(), ValueText.plain(fromS), ValueText.plain(toS),
             effect.recorded().map(RecordedTrials::event).orElse("the stimulus"), PerturbationOutput.changed(results), results.trials()));
     table(effect.verdicts()).lines().forEach(screen::line);
+    screen.text(
+        "The 95 % interval of sampling noise leaves out the errors of the model."
+            + (effect.recorded().isPresent() ? " What happens after the perturbation is not validated." : ""));
     if (!results.controls().isEmpty()) {
       screen.text(controls(results));
     }
@@ -89,11 +92,11 @@ final class VerdictOutput extends JobConsole {
   }
 
   static TextTable table(List<EffectVerdict> verdicts) {
-    TextTable table = new TextTable("GROUP", "RATE (Hz)", "CHANGE", "95 % INTERVAL", "VERDICT");
+    TextTable table = new TextTable("GROUP", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT");
     for (EffectVerdict each : verdicts) {
       table.add(
           SafeText.printableWords(each.group()) + " (" + each.neurons() + ")", String.format(Locale.ROOT, "%.2f", each.rateHz()),
-          hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()), each.verdict().text() + ": " + each.explanation());
+          hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()), each.verdictText() + ": " + each.explanation());
     }
     return table;
   }

@@ -113,14 +113,15 @@ public final class PerturbationFigure {
               new Curve("without", centres, average(tasks, Group::aloneHz), Theme.BLACK, Theme.PALE_GREY),
               new Curve("with", centres, average(tasks, Group::changedHz), Theme.BLUE, Theme.PALE_BLUE)));
       EffectVerdict verdict = verdicts.get(row);
-      String title = String.format(Locale.ROOT, "%s: %+.1f Hz, %s", verdict.group(), verdict.changeHz(), verdict.verdict().text());
+      String title = String.format(Locale.ROOT, "%s: %+.1f Hz, %s", verdict.group(), verdict.changeHz(), verdict.verdictText());
       return new Panel(title, null, shaded(plot.finishFromZero(x, MAX_TICKS)));
     }).toList();
     int rows = Math.ceilDiv(panels.size(), MAX_SUMMARY_COLUMNS);
     Legend legend = new Legend(
         List.of(
             Entry.lineInBand("without", Theme.LINE, Theme.BLACK, Theme.PALE_GREY),
-            Entry.lineInBand("with perturbation \u00b1 s.e.m.", Theme.LINE, Theme.BLUE, Theme.PALE_BLUE), Entry.band("its time", SHADE)));
+            Entry.lineInBand("with perturbation \u00b1 s.e.m.", Theme.LINE, Theme.BLUE, Theme.PALE_BLUE),
+            Entry.band("perturbation", SHADE)));
     String label = TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
     CaptionedPage page = new CaptionedPage(
         List.of(results.choice().change().text()),

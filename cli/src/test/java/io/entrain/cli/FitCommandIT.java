@@ -100,7 +100,7 @@ class FitCommandIT {
   /** The window of the session begins 500 ms before the tone. */
   private static void assertPerturbsOnTheClockOfTheRecording(Path network) throws IOException {
     CommandRun run = CommandRun.of("test", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
-    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "95 % INTERVAL").doesNotContain("excitatory");
+    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "SAMPLING NOISE").doesNotContain("excitatory");
     List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
     assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");
     assertThat(rows.get(1)).startsWith("1,0,").endsWith(",-500");
