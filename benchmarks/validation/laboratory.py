@@ -2,13 +2,15 @@
 
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Optional
 
 import h5py
 import numpy as np
 
 from network import PERTURBED_MS, WINDOW_MS, Array, Network, Perturbation
-from teachers import A, B
+from teachers import A
 
+AREAS = "ABC"
 TRIALS = 300
 TRUTH_TRIALS = 60
 TRIAL_PERIOD_S = 3.0
@@ -23,14 +25,6 @@ class Recording:
     sides: Array
 
 
-def perturbations(network: Network) -> dict[str, Perturbation]:
-    """They act on whole areas, as light does, not only on the recorded neurons."""
-    return {
-        "silence-A": Perturbation(np.flatnonzero(network.area == A)), "silence-B": Perturbation(np.flatnonzero(network.area == B)),
-        "drive": Perturbation(network.inhibitory(A), network.drive),
-    }
-
-
 def count(network: Network, spikes: tuple[Array, Array], edges_ms: Array) -> Array:
     """The spikes of a trial, [bin, unit]."""
     return np.histogram2d(*spikes, bins=[edges_ms, np.arange(len(network.recorded) + 1)])[0].astype(np.float32)
@@ -40,11 +34,11 @@ def record(network: Network, file: Path, silenced_trials: int) -> Recording:
     """Writes a session that 'entrain convert' reads. In its last trials, area A is silenced."""
     random = np.random.default_rng(network.seed)
     sides = np.concatenate([random.permutation(np.resize([1, -1], trials)) for trials in (TRIALS, silenced_trials)]).astype(int)
-    light = perturbations(network)["silence-A"]
+    light = Perturbation(np.flatnonzero(network.area == A))
     trials = [network.trial(number, side, WINDOW_MS[1], light if number >= TRIALS else None) for number, side in enumerate(sides)]
     cues = TRIAL_PERIOD_S * (1 + np.arange(len(trials)))
     texts = {
-        "units/area": np.array(["A", "B"])[network.area[network.recorded]],
+        "units/area": np.array(list(AREAS))[network.area[network.recorded]],
         "units/type": np.where(network.is_excitatory[network.recorded], "exc", "inh"),
         "trials/side": np.where(sides > 0, "left", "right"), "trials/light": np.where(np.arange(len(sides)) >= TRIALS, "on", "off"),
     }
@@ -60,12 +54,10 @@ def record(network: Network, file: Path, silenced_trials: int) -> Recording:
     return Recording(np.array([count(network, trial, edges) for trial in trials[:TRIALS]]), sides[:TRIALS])
 
 
-def true_effects(network: Network) -> tuple[Array, dict[str, Array]]:
-    """The rate of each recorded neuron at the time of the perturbations, and how each of them changes it, Hz. The trials are new ones."""
-    def rates(perturbation: "Perturbation | None") -> Array:
-        trials = (network.trial(10 * TRIALS + trial, (-1) ** trial, PERTURBED_MS[1], perturbation) for trial in range(TRUTH_TRIALS))
-        counts = [count(network, spikes, np.array(PERTURBED_MS))[0] for spikes in trials]
-        return np.asarray(np.mean(counts, axis=0) * 1000 / (PERTURBED_MS[1] - PERTURBED_MS[0]))
-
-    undisturbed = rates(None)
-    return undisturbed, {name: rates(perturbation) - undisturbed for name, perturbation in perturbations(network).items()}
+def rates(network: Network, perturbation: Optional[Perturbation] = None) -> tuple[Array, Array]:
+    """The rate of each recorded neuron in new trials, Hz: at the time of the perturbations, and in the whole window."""
+    trials = [network.trial(10 * TRIALS + trial, (-1) ** trial, WINDOW_MS[1], perturbation) for trial in range(TRUTH_TRIALS)]
+    during, throughout = (
+        np.mean([count(network, spikes, np.array(period))[0] for spikes in trials], axis=0) * 1000 / (period[1] - period[0])
+        for period in (PERTURBED_MS, WINDOW_MS))
+    return during, throughout

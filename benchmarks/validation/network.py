@@ -1,9 +1,10 @@
-"""A teacher: a network of integrate-and-fire neurons in two areas, A and B, whose synapses are known.
+"""A teacher: a network of integrate-and-fire neurons in two or three areas, whose synapses are known.
 
 Synapses are currents or conductances, the latter with saturating NMDA channels. Neurons can adapt and burst. Times are in ms from the cue,
 potentials and currents in mV. The weight of a synapse is the time integral of what one spike adds.
 """
 
+import copy
 import ctypes
 import functools
 import subprocess
@@ -54,13 +55,13 @@ class Perturbation:
 
 
 class Network:
-    """Both areas have so many excitatory neurons, and a quarter as many inhibitory ones. A teacher sets the rest."""
+    """All areas have so many excitatory neurons, and a quarter as many inhibitory ones. A teacher sets the rest."""
 
-    def __init__(self, seed: int, excitatory: int) -> None:
+    def __init__(self, seed: int, excitatory: int, areas: int = 2) -> None:
         self.seed = seed
         self.random = np.random.default_rng([seed, excitatory])
         per_area = excitatory + excitatory // 4
-        self.size = 2 * per_area
+        self.size = areas * per_area
         self.area = np.arange(self.size) // per_area
         self.is_excitatory = np.arange(self.size) % per_area < excitatory
         self.cell: dict[str, Any] = dict.fromkeys(PARAMETERS, 0.0) | {"threshold": 20.0, "reset": 10.0, "refractory": 2.0}
@@ -69,6 +70,8 @@ class Network:
         self.synaptic_tau = (2.0, 5.0)
         self.local_delay: Any = 1.5
         self.remote_delay: Any = 5.0
+        # Added to the remote delay, by the area of the target.
+        self.extra_delay = np.zeros(areas)
         self.missorted = 0.0
         self.drive = 1.0
         self.synapses: list[tuple[Array, Array, Array]] = []
@@ -99,18 +102,29 @@ class Network:
     def add_input(self, currents: Array, signal: Signal) -> None:
         self.inputs.append((np.atleast_2d(currents).astype(np.float32), signal))
 
-    def record(self, per_area: int) -> "Network":
-        """Chooses the neurons that electrodes see."""
-        groups = [(self.excitatory(area), per_area - per_area // 5) for area in (0, 1)]
-        groups += [(self.inhibitory(area), per_area // 5) for area in (0, 1)]
+    def record(self, *counts: int) -> "Network":
+        """Chooses the neurons that electrodes see: so many in each area."""
+        groups = [(self.excitatory(area), count - count // 5) for area, count in enumerate(counts)]
+        groups += [(self.inhibitory(area), count // 5) for area, count in enumerate(counts)]
         self.recorded = np.sort(np.concatenate([self.random.choice(group, count, replace=False) for group, count in groups]))
         return self
+
+    def without(self, source: int, target: int) -> "Network":
+        """The same network without the synapses from one area onto another."""
+        cut = copy.copy(self)
+        cut.synapses = [
+            (pre, post, weights * ((self.area[pre] != source) | (self.area[post] != target)))
+            for pre, post, weights in self.synapses
+        ]
+        vars(cut).pop("arrays", None)
+        return cut
 
     @functools.cached_property
     def arrays(self) -> dict[str, Array]:
         sources, targets, weights = (np.concatenate(column) for column in zip(*self.synapses))
         order = np.argsort(sources, kind="stable")
         local, remote = (np.broadcast_to(delay, self.size)[sources] for delay in (self.local_delay, self.remote_delay))
+        remote = remote + self.extra_delay[self.area[targets]]
         delays = np.maximum(1, np.where(self.area[sources] == self.area[targets], local, remote) // STEP_MS)
         floats = {name: np.broadcast_to(self.cell[name], self.size) for name in PARAMETERS} | {"weights": weights[order]}
         floats["noise"] = floats["noise"] * np.sqrt(STEP_MS / floats["tau"])
@@ -152,7 +166,7 @@ class Network:
 
     def sort_spikes(self, units: Array, random: np.random.Generator) -> Array:
         """Gives some spikes to another unit of the same area, as spike sorting does."""
-        per_area = len(self.recorded) // 2
-        neighbours = np.random.default_rng(self.seed).integers(1, per_area, size=len(self.recorded))
-        wrong = units // per_area * per_area + (units + neighbours[units]) % per_area
+        areas = self.area[self.recorded]
+        first, sizes = np.searchsorted(areas, areas), np.bincount(areas)[areas]
+        wrong = (first + (np.arange(len(areas)) - first + np.random.default_rng(self.seed).integers(1, sizes)) % sizes)[units]
         return np.where(random.random(len(units)) < self.missorted, wrong, units)

@@ -1,22 +1,30 @@
-"""Scores predicted effects against true ones, and writes the tables of the page."""
+"""Scores predicted effects against true ones, and writes the tables, the figure and the CSV file of the page."""
 
+import csv
+import math
 import re
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any, Iterable, Sequence
 
+from matplotlib.figure import Figure
+
 MAX_FACTOR = 2
 NEGLIGIBLE = 0.03
-# Trials with and without a perturbation have the same noise, so an area that it cannot reach does not change at all.
-UNREACHED_HZ = 1e-4
-# The groups by which each perturbation is scored.
-SCORED = {"silence-A": ("B",), "silence-B": ("A",), "drive": ("driven", "A")}
+COLOURS = {"doubted": "#E69F00", "unchecked": "#999999", "supported": "#0072B2"}
+LABELS = {"doubted": "doubted", "unchecked": "not checked", "supported": "consistent with the recording"}
 
 
 @dataclass(frozen=True)
 class Effect:
     """The rate of a group of neurons in the teacher, its true change, and the predictions, Hz."""
 
+    teacher: str
+    seed: int
+    silenced_trials: int
+    kind: str
+    question: str
+    group: str
     rate: float
     true: float
     glm: float
@@ -26,54 +34,24 @@ class Effect:
     verdict: str
     reason: str
 
-    def is_right(self, prediction: float, sign_only: bool) -> bool:
-        if sign_only:
-            return prediction * self.true > 0
+    def is_right(self, of_glm: bool = False) -> bool:
+        prediction = self.glm if of_glm else self.predicted
         low, high = sorted((self.true / MAX_FACTOR, self.true * MAX_FACTOR))
-        return low <= prediction <= high or abs(prediction - self.true) <= NEGLIGIBLE * self.rate
+        agrees = prediction * self.true > 0 if self.question.startswith("drive") else low <= prediction <= high
+        return agrees or abs(prediction - self.true) <= NEGLIGIBLE * self.rate
 
 
 @dataclass(frozen=True)
 class Result:
-    """explained and psth: held-out scores; effects: by perturbation and group."""
+    """explained and psth: the held-out scores of the network and of its baseline."""
 
-    teacher: str
-    seed: int
-    silenced_trials: int
     explained: float
     psth: float
-    effects: dict[str, dict[str, Effect]]
+    effects: list[Effect]
 
     @staticmethod
     def of(fields: dict[str, Any]) -> "Result":
-        effects = {name: {group: Effect(**each) for group, each in groups.items()} for name, groups in fields["effects"].items()}
-        return replace(Result(**fields), effects=effects)
-
-    def scored(self, perturbation: str) -> list[Effect]:
-        return [self.effects[perturbation][group] for group in SCORED[perturbation]]
-
-    def is_right(self, perturbation: str, of_glm: bool = False) -> bool:
-        return all(each.is_right(each.glm if of_glm else each.predicted, perturbation == "drive") for each in self.scored(perturbation))
-
-    def is_doubted(self, perturbation: str) -> bool:
-        return any(each.verdict == "doubted" for each in self.scored(perturbation))
-
-    def cells(self, perturbation: str) -> list[str]:
-        """True change, those of Entrain and of the GLM, and the verdict. Wrong predictions are bold."""
-        effects = self.scored(perturbation)
-        true, predicted, glm = (", ".join(hz(getattr(each, name)) for each in effects) for name in ("true", "predicted", "glm"))
-        right = self.is_right(perturbation)
-        reason = next((each.reason for each in effects if each.verdict == "doubted"), "").replace("_", " ")
-        verdict = f"doubted: {reason}" if reason else bold("supported", not right)
-        return [true, bold(predicted, not right), bold(glm, not self.is_right(perturbation, True)), verdict]
-
-
-def hz(value: float) -> str:
-    return "0" if abs(value) < UNREACHED_HZ else f"{value:+.2f}".replace("-", "−")
-
-
-def bold(text: str, wanted: bool) -> str:
-    return f"**{text}**" if wanted else text
+        return Result(fields["explained"], fields["psth"], [Effect(**each) for each in fields["effects"]])
 
 
 def table(header: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
@@ -82,43 +60,65 @@ def table(header: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
 
 def fraction(values: Iterable[bool]) -> str:
     outcomes = list(values)
-    return f"{sum(outcomes)} of {len(outcomes)}"
+    return f"{sum(outcomes)} of {len(outcomes)}" if outcomes else "none"
 
 
-def summary(results: list[Result]) -> str:
-    answers = [(result, name) for result in results for name in SCORED]
-    supported = [result.scored(name)[0] for result, name in answers if name != "drive" and not result.is_doubted(name)]
-    unreached = [each for result, name in answers for each in result.effects[name].values() if abs(each.true) < UNREACHED_HZ]
-    return table(["", "effects"], [
-        ["wrong predictions of Entrain", fraction(not result.is_right(name) for result, name in answers)],
-        ["wrong predictions of the GLM", fraction(not result.is_right(name, True) for result, name in answers)],
-        ["wrong predictions that Entrain doubts",
-         fraction(result.is_doubted(name) for result, name in answers if not result.is_right(name))],
-        ["right predictions that it doubts", fraction(result.is_doubted(name) for result, name in answers if result.is_right(name))],
-        ["supported influences on an area that cannot be reached",
-         fraction(each.verdict == "supported" and each.reason != "no_influence" for each in unreached)],
-        ["supported effects of silencing whose interval contains the truth",
-         fraction(each.low <= each.true <= each.high for each in supported)],
-    ])
+def by_kind(effects: list[Effect]) -> str:
+    kinds = {effect.kind: [each for each in effects if each.kind == effect.kind] for effect in effects} | {"all": effects}
+    return table(["question", "wrong among supported", "among doubted", "among unchecked", "among all", "GLM"], (
+        [
+            kind,
+            *(fraction(not each.is_right() for each in own if each.verdict == name) for name in ("supported", "doubted", "unchecked")),
+            fraction(not each.is_right() for each in own),
+            "" if any(math.isnan(each.glm) for each in own) else fraction(not each.is_right(of_glm=True) for each in own),
+        ] for kind, own in kinds.items()))
 
 
-def write_tables(results: list[Result], page: Path) -> None:
-    """Replaces the table that follows each line such as <!-- summary -->."""
-    plain = [result for result in results if not result.silenced_trials]
-    columns = ["teacher, seed", "true", "Entrain", "GLM", "verdict"]
-    tables = {name: table(columns, ([f"{result.teacher} {result.seed}", *result.cells(name)] for result in plain)) for name in SCORED}
-    tables["summary"] = summary(plain)
-    teachers = {result.teacher: [each for each in plain if each.teacher == result.teacher] for result in plain}
-    tables["responses"] = table(
-        ["teacher", "network / PSTH for each seed, %"],
-        ([name, ", ".join(f"{100 * each.explained:.0f} / {100 * each.psth:.0f}" for each in own)] for name, own in teachers.items()))
-    without = {(result.teacher, result.seed): result.cells("silence-A") for result in plain}
-    tables["silenced-trials"] = table(
-        ["teacher, seed", "true", "without these trials", "with them", "verdict"],
-        ([f"{result.teacher} {result.seed}", *without[result.teacher, result.seed][:2], *result.cells("silence-A")[1::2]]
-         for result in results if result.silenced_trials))
+def with_silenced_trials(effects: list[Effect]) -> str:
+    without = {(each.teacher, each.seed, each.question, each.group): each for each in effects if not each.silenced_trials}
+    rows = ((each, without[each.teacher, each.seed, each.question, each.group]) for each in effects if each.silenced_trials)
+    return table(["teacher", "true", "without these trials", "with them", "reason"], (
+        [each.teacher, *(f"{hz:+.2f}".replace("-", "−") for hz in (each.true, plain.predicted, each.predicted)), f"`{each.reason}`"]
+        for each, plain in rows))
+
+
+def draw(effects: list[Effect], file: Path) -> None:
+    figure = Figure(figsize=(5.2, 4.6), layout="constrained")
+    axes = figure.subplots()
+    shown = [each for each in effects if not each.question.startswith("drive")]
+    limit = 1.2 * max(max(abs(each.true), abs(each.predicted)) for each in shown)
+    for sign in (-1, 1):
+        axes.fill([0, sign * limit, sign * limit], [0, sign * limit / MAX_FACTOR, sign * limit * MAX_FACTOR], color="#EEEEEE", linewidth=0)
+    for verdict, colour in COLOURS.items():
+        own = [each for each in shown if each.verdict == verdict]
+        axes.scatter([each.true for each in own], [each.predicted for each in own], s=16, color=colour, label=LABELS[verdict])
+    axes.set(xlim=(-8, 8), ylim=(-8, 8), xlabel="true change of the rate (Hz)", ylabel="predicted change (Hz)")
+    axes.spines[["top", "right"]].set_visible(False)
+    axes.legend(frameon=False, loc="upper left")
+    figure.savefig(file, dpi=150)
+
+
+def write_page(results: list[Result], page: Path) -> None:
+    """Replaces the table that follows each line such as <!-- summary -->, and the files that the page links to."""
+    effects = [effect for result in results for effect in result.effects]
+    plain = [effect for effect in effects if not effect.silenced_trials]
+    shortfalls = sorted(100 * (result.psth - result.explained) for result in results)
+    tables = {
+        "summary": by_kind(plain), "silenced-trials": with_silenced_trials(effects),
+        "intervals": table(["", "result"], [
+            ["supported effects whose interval of sampling noise contains the truth",
+             fraction(each.low <= each.true <= each.high for each in plain if each.verdict == "supported")],
+            ["held-out score of the network less that of the PSTH, in points: median, and worst",
+             f"{-shortfalls[len(shortfalls) // 2]:+.0f}, {-shortfalls[-1]:+.0f}".replace("-", "−")],
+        ]),
+    }
     text = page.read_text(encoding="utf-8")
     for name, rows in tables.items():
         text = re.sub(rf"(<!-- {name} -->\n)(\|.*\n)*", lambda match: match[1] + rows, text)
     page.write_text(text, encoding="utf-8")
+    with Path(__file__).with_name("results.csv").open("w", newline="", encoding="utf-8") as file:
+        writer = csv.DictWriter(file, [*asdict(effects[0]), "right"], lineterminator="\n")
+        writer.writeheader()
+        writer.writerows(asdict(each) | {"right": int(each.is_right())} for each in effects)
+    draw(plain, page.parent.parent / "figures/validation.png")
     print(tables["summary"])

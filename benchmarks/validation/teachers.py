@@ -1,13 +1,14 @@
 """The teachers of docs/explanation/validation.md. In all, a cue tells one of two sides."""
 
-from typing import Callable
+from typing import Callable, Sequence
 
 import numpy as np
 
 from network import ROW_MS, Array, Network
 
 UNITS_PER_AREA = 75
-A, B = 0, 1
+A, B, C = 0, 1, 2
+Course = Callable[[Array], Array]
 
 
 def ornstein_uhlenbeck(random: np.random.Generator, rows: int, tau_ms: float) -> Array:
@@ -19,10 +20,14 @@ def ornstein_uhlenbeck(random: np.random.Generator, rows: int, tau_ms: float) ->
     return values
 
 
+def onset(ms: Array) -> Array:
+    return np.asarray((ms > 0) * (0.7 + np.exp(-abs(ms) / 150)))
+
+
 def add_cue(network: Network, receivers: Array, mean: float, spread: float, selectivity: float) -> None:
     """An onset response that decays to a plateau, and a ramp whose sign is the side."""
     receivers = receivers & network.is_excitatory
-    network.add_input(receivers * (mean + spread * network.normal()), lambda _, side, ms: (ms > 0) * (0.7 + np.exp(-abs(ms) / 150)))
+    network.add_input(receivers * (mean + spread * network.normal()), lambda _, side, ms: onset(ms))
     network.add_input(receivers * selectivity * network.normal(), lambda _, side, ms: side * np.clip(ms / 300, 0, 1))
 
 
@@ -65,7 +70,7 @@ def attractor(seed: int) -> Network:
         network.cell["rest"][pools[B][index]] -= 0.8
         network.add_input(
             np.isin(np.arange(network.size), pools[A][index]) * network.random.uniform(1.7, 3.1, network.size), cue_pulse(preferred))
-    return network.record(UNITS_PER_AREA)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
 
 
 def cue_pulse(preferred: int) -> Callable[[np.random.Generator, int, Array], Array]:
@@ -90,12 +95,12 @@ def balanced(seed: int, size: int = 800, connected: bool = True) -> Network:
         network.connect(network.excitatory(A), network.inhibitory(B), 40, 120, 0.5)
         network.cell["rest"] -= (network.area == B) * network.by_type(2, 0.8)
     add_cue(network, (network.area == A) | (not connected), 1.2, 1, 1.5)
-    return network.record(UNITS_PER_AREA)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
 
 
-def relay(seed: int, size: int = 120, forward: float = 1, backward: float = 0) -> Network:
-    """Slow axons between the areas. Excitatory neurons adapt, and half of them burst. A tenth of the spikes is sorted wrongly."""
-    network = Network(seed, size)
+def cortex(seed: int, size: int = 120, areas: int = 2) -> Network:
+    """Unconnected areas with slow axons. Excitatory neurons adapt, and half of them burst. A tenth of the spikes is sorted wrongly."""
+    network = Network(seed, size, areas)
     random = network.random
     bursting = network.is_excitatory & (random.random(network.size) < 0.5)
     network.cell.update(
@@ -105,18 +110,85 @@ def relay(seed: int, size: int = 120, forward: float = 1, backward: float = 0) -
     network.remote_delay = random.uniform(8, 20, network.size)
     network.missorted = 0.1
     network.drive = 3
-    for area, other, strength in ((A, B, forward), (B, A, backward)):
+    for area in range(areas):
         excitatory, inhibitory = network.excitatory(area), network.inhibitory(area)
         network.connect(excitatory, excitatory, 12, 96, 0.7)
         network.connect(excitatory, inhibitory, 24, 240, 0.7)
         network.connect(inhibitory, excitatory, 12, 288, 0.7)
         network.connect(inhibitory, inhibitory, 12, 120, 0.7)
+    return network
+
+
+def project(network: Network, source: int, target: int, strength: float = 1, onto_inhibitory: float = 100) -> None:
+    receivers = network.excitatory(target)
+    network.connect(network.excitatory(source), receivers, 20, strength * 400 * network.random.uniform(0.3, 1.7, len(receivers)), 0.7)
+    network.connect(network.excitatory(source), network.inhibitory(target), 20, onto_inhibitory, 0.7)
+    network.cell["rest"][receivers] -= 3 * strength
+
+
+def relay(seed: int, size: int = 120, forward: float = 1, backward: float = 0, units: Sequence[int] = (UNITS_PER_AREA,) * 2) -> Network:
+    network = cortex(seed, size)
+    for source, target, strength in ((A, B, forward), (B, A, backward)):
         if strength:
-            network.connect(excitatory, network.excitatory(other), 20, strength * 400 * random.uniform(0.3, 1.7, size), 0.7)
-            network.connect(excitatory, network.inhibitory(other), 20, strength * 100, 0.7)
-            network.cell["rest"][network.excitatory(other)] -= 3 * strength
+            project(network, source, target, strength, 100 * strength)
     add_cue(network, (network.area == A) | (forward == backward), 2, 2, 2.5)
-    return network.record(UNITS_PER_AREA)
+    return network.record(*units)
+
+
+def three_areas(seed: int, source_of_c: int, units: Sequence[int] = (50, 50, 50)) -> Network:
+    """A drives B. C is driven by B, in a chain, or by A, 20 ms later than B is."""
+    network = cortex(seed, 80, 3)
+    project(network, A, B)
+    project(network, source_of_c, C)
+    if source_of_c == A:
+        network.remote_delay = network.random.uniform(2, 6, network.size)
+        network.extra_delay[C] = 20
+    add_cue(network, network.area == A, 2, 2, 2.5)
+    return network.record(*units)
+
+
+def inhibiting(seed: int, directly: bool) -> Network:
+    """A inhibits B: through the inhibitory neurons of B, or by its own."""
+    network = cortex(seed)
+    if directly:
+        network.connect(network.inhibitory(A), network.excitatory(B), 12, 400, 0.7)
+        network.cell["rest"][network.excitatory(B)] += 3
+    else:
+        project(network, A, B, 0.1, 400)
+    add_cue(network, network.area == A, 2, 2, 2.5)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
+
+
+def with_delayed_input(network: Network, currents: Array, draw: Callable[[np.random.Generator, int], Course], delay_ms: float) -> Network:
+    """Adds a signal that reaches the excitatory neurons of A, and those of B later. It has another time course in each trial."""
+    def signals(random: np.random.Generator, side: int, ms: Array) -> Array:
+        course = draw(random, side)
+        return np.vstack([course(ms), course(ms - delay_ms)])
+
+    network.add_input(np.vstack([currents * network.is_excitatory * (network.area == area) for area in (A, B)]), signals)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
+
+
+def latency(seed: int) -> Network:
+    """The areas are not connected. Both respond to a stimulus of 300 ms whose latency varies between trials."""
+    def stimulus(random: np.random.Generator, side: int) -> Course:
+        start = random.normal(450, 40)
+        return lambda ms: np.asarray((1 + 0.3 * side) * onset(ms - start) * (ms < start + 300))
+
+    network = cortex(seed)
+    return with_delayed_input(network, 3 + 2 * network.normal(), stimulus, 30)
+
+
+def rhythm(seed: int, carries_cue: bool) -> Network:
+    """The areas are not connected. They share a rhythm of about 8 Hz, and the cue takes the same path or one of its own."""
+    def wave(random: np.random.Generator, side: int) -> Course:
+        phase, radians_per_ms = random.uniform(0, 2 * np.pi), 2 * np.pi * random.normal(8, 1) / 1000
+        return lambda ms: np.asarray(np.sin(phase + radians_per_ms * ms) + carries_cue * (1 + 0.5 * side) * onset(ms))
+
+    network = cortex(seed)
+    if not carries_cue:
+        add_cue(network, network.area >= A, 2, 2, 2.5)
+    return with_delayed_input(network, 1.5 + 0.75 * network.normal(), wave, 20)
 
 
 def hidden_driver(seed: int) -> Network:
@@ -170,4 +242,14 @@ TEACHERS: dict[str, Callable[[int], Network]] = {
     "apart": lambda seed: with_arousal(balanced(seed, size=400, connected=False), 0.3),
     "apart-strong": lambda seed: with_arousal(relay(seed, forward=0), 0.6),
     "hidden-driver": hidden_driver,
+    "chain": lambda seed: three_areas(seed, B),
+    "hidden-middle": lambda seed: three_areas(seed, B, (50, 0, 50)),
+    "fork": lambda seed: three_areas(seed, A),
+    "hidden-fork": lambda seed: three_areas(seed, A, (0, 50, 50)),
+    "inhibiting": lambda seed: inhibiting(seed, directly=False),
+    "suppressing": lambda seed: inhibiting(seed, directly=True),
+    "few-units": lambda seed: relay(seed, size=800, units=(15, 100)),
+    "latency": latency,
+    "rhythm": lambda seed: rhythm(seed, carries_cue=False),
+    "rhythm-cue": lambda seed: rhythm(seed, carries_cue=True),
 }

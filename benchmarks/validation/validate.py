@@ -1,9 +1,12 @@
-"""Fits networks to simulated teachers, predicts perturbations of them, and writes the tables of docs/explanation/validation.md.
+"""Fits networks to simulated teachers, predicts perturbations of them, and writes the results into docs/explanation/validation.md.
 
-Needs gcc, NumPy and h5py, and about an hour of processor time. Results stay in the folder, so that the same call continues.
+Needs gcc, NumPy, h5py and Matplotlib, and about 20 minutes of processor time for each seed.
+Results stay in the folder, so that the same call continues.
 """
 
 import argparse
+import csv
+import functools
 import json
 import os
 import shutil
@@ -17,21 +20,16 @@ import numpy as np
 
 import laboratory
 from glm import PoissonGlm
-from network import PERTURBED_MS, WINDOW_MS, Network
-from tables import Effect, Result, write_tables
-from teachers import TEACHERS, A
+from network import PERTURBED_MS, WINDOW_MS, Array, Network
+from questions import Question, questions
+from tables import Effect, Result, write_page
+from teachers import TEACHERS
 
 ROOT = Path(__file__).resolve().parents[2]
 SILENCED_TRIALS = 40
 WITH_SILENCED_TRIALS = ("hidden-driver", "relay-sparse", "apart-strong")
-DRIVE_CURRENT = 0.15
 GLM_DRIVE_HZ = 4.0
 FROM, TO = (f"{ms}ms" for ms in PERTURBED_MS)
-PERTURBATIONS = f"""name,silence,drive,from,to
-silence-A,area == 'A',,{FROM},{TO}
-silence-B,area == 'B',,{FROM},{TO}
-drive,,area == 'A' && type == 'inh': {DRIVE_CURRENT},{FROM},{TO}
-"""
 
 
 @dataclass(frozen=True)
@@ -50,31 +48,43 @@ class Case:
         return [json.loads(line) for line in done.stdout.splitlines()]
 
 
-def predict(case: Case) -> tuple[dict[str, Any], list[dict[str, Any]]]:
+def predict(case: Case, asked: list[Question]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """Uses Entrain as the manual says. Returns the held-out score, and the result of each perturbation."""
-    (case.folder / "perturbations.csv").write_text(PERTURBATIONS)
+    with (case.folder / "perturbations.csv").open("w", newline="") as file:
+        table = csv.DictWriter(file, ["silence", "drive", "cut", "from", "to"])
+        table.writeheader()
+        table.writerows({each.option: each.text} | ({} if each.cut else {"from": FROM, "to": TO}) for each in asked)
     (case.folder / "stimulations.csv").write_text(f"name,trials,units,from,to\nlight,light == 'on',area == 'A',{FROM},{TO}\n")
     stimulations = ["--stimulations", "stimulations.csv"] if case.silenced_trials else []
     window = f"--window={WINDOW_MS[0]}ms:{WINDOW_MS[1]}ms"
     case.run("convert", "session.h5", "converted.h5", "--align", "cue", window, "--by", "side", "--folds", 5, *stimulations)
     fit = case.run("fit", "network", "converted.h5", "--seed", 1, "--threads", 1, "--format", "svg")[-1]
-    return fit["score"], case.run("perturb", "network", "--perturbations", "perturbations.csv", "-n", 30, "--threads", 1, "--no-plot")
+    return fit["score"], case.run("perturb", "network", "--perturbations", "perturbations.csv", "-n", 20, "--threads", 1, "--no-plot")
 
 
-def compare(network: Network, glm: PoissonGlm, predictions: list[dict[str, Any]]) -> dict[str, dict[str, Effect]]:
-    rates, changes = laboratory.true_effects(network)
-    effects: dict[str, dict[str, Effect]] = {}
-    for (name, perturbation), prediction in zip(laboratory.perturbations(network).items(), predictions):
-        perturbed = np.isin(network.recorded, perturbation.neurons)
-        in_a = network.area[network.recorded] == A
-        groups = {"driven": perturbed, "A": in_a & ~perturbed, "B": ~in_a & ~perturbed}
-        baseline = glm.effect(perturbed, None if perturbation.current is None else GLM_DRIVE_HZ)
-        effects[name] = {}
-        for row in prediction["effects"]:
-            rate, true, of_glm = (float(values[groups[row["group"]]].mean()) for values in (rates, changes[name], baseline))
-            effects[name][row["group"]] = Effect(
-                rate, true, of_glm, row["change_hz"], row["low_hz"], row["high_hz"], row["verdict"], row["reason"])
+def compare(case: Case, network: Network, glm: PoissonGlm, question: Question, prediction: dict[str, Any]) -> list[Effect]:
+    """An effect for each group of neurons. A cut lasts for the whole trial, and the GLM cannot predict it."""
+    change = question.perturbation
+    period = 1 if change is None else 0
+    before = undisturbed(network)[period]
+    after = laboratory.rates(network.without(*question.cut) if question.cut else network, change)[period]
+    perturbed = np.isin(network.recorded, [] if change is None else change.neurons)
+    baseline = np.full(len(before), np.nan) if change is None else glm.effect(perturbed, None if change.current is None else GLM_DRIVE_HZ)
+    groups = {name: (network.area[network.recorded] == area) & ~perturbed for area, name in enumerate(laboratory.AREAS)}
+    effects = []
+    for row in prediction["effects"]:
+        group = groups.get(row["group"], perturbed)
+        rate, true, of_glm = (round(float(values[group].mean()), 3) for values in (before, after - before, baseline))
+        predicted, low, high = (round(row[name], 3) for name in ("change_hz", "low_hz", "high_hz"))
+        effects.append(Effect(
+            case.teacher, case.seed, case.silenced_trials, question.kind, f"{question.option} {question.text}", row["group"], rate, true,
+            of_glm, predicted, low, high, row["verdict"], row["reason"]))
     return effects
+
+
+@functools.lru_cache(maxsize=1)
+def undisturbed(network: Network) -> tuple[Array, Array]:
+    return laboratory.rates(network)
 
 
 def validate(case: Case) -> Result:
@@ -83,11 +93,11 @@ def validate(case: Case) -> Result:
         shutil.rmtree(case.folder, ignore_errors=True)
         case.folder.mkdir(parents=True)
         network = TEACHERS[case.teacher](case.seed)
-        recording = laboratory.record(network, case.folder / "session.h5", case.silenced_trials)
-        score, predictions = predict(case)
-        result = Result(
-            case.teacher, case.seed, case.silenced_trials, score["explained"]["value"], score["explained_by_mean"]["value"],
-            compare(network, PoissonGlm(recording), predictions))
+        glm = PoissonGlm(laboratory.record(network, case.folder / "session.h5", case.silenced_trials))
+        asked = questions(case.teacher, network)[:1 if case.silenced_trials else None]
+        score, predictions = predict(case, asked)
+        effects = [effect for pair in zip(asked, predictions) for effect in compare(case, network, glm, *pair)]
+        result = Result(score["explained"]["value"], score["explained_by_mean"]["value"], effects)
         file.with_suffix(".tmp").write_text(json.dumps(asdict(result)))
         file.with_suffix(".tmp").replace(file)
         print("done:", case.folder.name, flush=True)
@@ -97,7 +107,7 @@ def validate(case: Case) -> Result:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="for recordings, networks and results")
-    parser.add_argument("--seeds", type=int, nargs="+", default=[71, 72, 73], help="of the teachers (default: %(default)s)")
+    parser.add_argument("--seeds", type=int, nargs="+", default=[81], help="of the teachers (default: %(default)s)")
     parser.add_argument("--teachers", nargs="+", choices=TEACHERS, default=list(TEACHERS), metavar="NAME", help="default: all")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--page", type=Path, default=ROOT / "docs/explanation/validation.md", help="the page whose tables are replaced")
@@ -108,7 +118,7 @@ def main() -> None:
     cases = [Case(*run, options.entrain.resolve(), options.folder.resolve() / "-".join(map(str, run))) for run in runs]
     subprocess.run([options.entrain.resolve(), "--version"], check=True)  # builds a checkout before several processes need it
     with ProcessPoolExecutor(options.processes) as pool:
-        write_tables(list(pool.map(validate, cases)), options.page)
+        write_page(list(pool.map(validate, cases)), options.page)
 
 
 if __name__ == "__main__":
