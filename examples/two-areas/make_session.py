@@ -13,6 +13,7 @@ import sys
 
 EXCITATORY, INHIBITORY = 40, 10  # neurons of each area
 TRIALS, TRIAL_S, CUE_S = 240, 1.6, 0.4
+WITHIN_AREA, BETWEEN_AREAS = 1 / 3, 1 / 10  # connection probabilities
 STEP_S, DECAY_S = 0.002, 0.05
 # How many spikes a neuron fires more or less if all neurons of a group fire once, by the areas: (from, onto).
 EFFECTS = {
@@ -22,14 +23,15 @@ EFFECTS = {
 
 
 def synapses(neurons: list[tuple[str, str]], rng: random.Random) -> list[list[tuple[int, float]]]:
-    """For each neuron, those that it has a synapse onto, a third of the possible ones, and how much a spike changes their rates (Hz)."""
+    """For each neuron, those that it has a synapse onto, and how much a spike changes their rates (Hz)."""
     found: list[list[tuple[int, float]]] = []
     for source, (area, kind) in enumerate(neurons):
         found.append([])
         for target, (onto, _) in enumerate(neurons):
             effect = EFFECTS[kind].get((area, onto), 0) / neurons.count((area, kind))
-            if effect and source != target and rng.random() < 1 / 3:
-                found[source].append((target, 3 * effect / DECAY_S))
+            probability = WITHIN_AREA if area == onto else BETWEEN_AREAS
+            if effect and source != target and rng.random() < probability:
+                found[source].append((target, effect / probability / DECAY_S))
     return found
 
 
