@@ -8,14 +8,11 @@ import java.util.Map;
 /** The networks and fits with which each option must learn. {@link OptionsLearnIT} runs them. */
 final class LearningCases {
   /** What every network below begins with. It learns sinusoids. */
-  static final String NETWORK = """
-      seed = 1, Ncells = 1000, pree = 0.2, stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms
-      train_duration = 500 ms, targets.args.period = 500 ms
-      """;
+  static final String NETWORK = "seed = 1, Ncells = 1000, pree = 0.2\n";
 
   /** Settings of networks, a row for each. Parameters that only scale something share a row. */
   static final List<String> NETWORKS = List.of(
-      "cell_model = lif",
+      "cell_model = lif, stim_on = 200 ms, stim_off = 400 ms, train_duration = 1200 ms, u0_skip_time = 400 ms",
       "cell_model = glif1, thresh = 1, C_mem = 10 ms, R_mem = 1.1, E_l = 0.05",
       "cell_model = glif2, b_s = 40 Hz, delta_thresh_s = 0.1, f_v = 0.2, delta_v = 0.1",
       "cell_model = glif3, tau_Ij = [5 ms, 30 ms], f_j = 0.8, delta_Ij = -0.2",
@@ -29,7 +26,7 @@ final class LearningCases {
       "g = 1.1, prie = 0.2, prei = 0.2, prii = 0.2, K = 110, sqrtK = 10.5, X_bale = 1.4, X_bali = 0.9",
       "je = 2.1 ms, ji = 2.1 ms, jx = 0.85, jee = 0.3 ms, jie = 2 ms, jei = -1.5 ms, jii = -2 ms",
       "L = 30, Lexc = 32, Linh = 28, frac = 0.9, wpscale = 12, wpee = 1.5 ms, wpie = 1.5 ms, wpei = -1.5 ms, wpii = -1.5 ms",
-      "LX = 20, wpX = 0.1 ms, penlamFF = 0.5, lead_in = 100 ms",
+      "LX = 20, wpX = 0.1, penlamFF = 0.5, lead_in = 100 ms",
       "LX = 20, feedforward_traces = expected, feedforward_every = 10 ms, feedforward_rates.args { mu = 20 Hz, tasks = 1 }",
       "weight_bound = 20 ms, sweep_parts = 8",
       "plastic_wiring.sign = dale",

@@ -109,10 +109,12 @@ class OptionsLearnIT {
   void shouldEmbedARecording() throws IOException {
     Path recording = recording();
     initialise("""
-        seed = 1, Ncells = 400, pree = 0.4, jx = "0.12*sqrtK", dt = 0.2 ms, refrac = 0.2 ms, L = 30, LX = 100, penlamFF = 2
+        seed = 1, Ncells = 400, pree = 0.4, jx = "0.12*sqrtK", dt = 0.2 ms, refrac = 0.2 ms, L = 30, LX = 100, penlamFF = 0.1
         stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms, train_duration = 2500 ms, learn_every = 20 ms
         plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 50 }
-        feedforward_every = 20 ms, feedforward_rates.args { tasks = 2, mu = 30 Hz, sig = 1.2 }
+        feedforward_every = 1 ms, feedforward_traces = expected, feedforward_rates.plugin = io.entrain.input.EventResponses
+        feedforward_rates.args { events = start, start = [0 ms, 0 ms], responses = tiled, narrowest = 60 ms, widest = 60 ms }
+        feedforward_rates.args { peak = 400 Hz, base = 1 Hz }
         """, InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
     train(100);
     TestJob.run(new TestJob.Request(directory, 30, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), context);
