@@ -22,9 +22,17 @@ public final class TestJob {
    *     figures show
    * @param checkpoint null: the one that a fit has selected, or else the newest, or else the untrained network
    * @param spikes spikes that are written to a separate file; null: none
+   * @param seed chooses other random numbers for the trials; null: the usual ones of the network
    */
   public record Request(
-      Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes) {}
+      Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes,
+      @Nullable Long seed) {
+    /** A test with the usual random numbers. */
+    public Request(
+        Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes) {
+      this(directory, trials, neurons, checkpoint, spikes, null);
+    }
+  }
 
   /** What was measured, and the files that have it. */
   public record Result(TestResults results, List<Path> files, List<Warning> warnings) implements JobEvent {}
@@ -40,7 +48,8 @@ public final class TestJob {
     Backend backend = HardwareChoice.backend(reporter.context().gpus(), directory.path(), false, reporter);
     RestorePoint checkpoint = Checkpoints.chosen(directory, request.checkpoint()).orElse(null);
     TestOptions.SpikeOutput spikes = request.spikes();
-    TestOptions options = new TestOptions(request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes);
+    TestOptions options =
+        new TestOptions(request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes, request.seed());
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
         HardwareChoice

@@ -91,6 +91,11 @@ final class TestCommand extends BaseCommand {
   @Option(names = "--to", paramLabel = "T", description = "End it at this time (default: with the trial).")
   private @Nullable String to;
 
+  @Option(
+      names = "--seed", paramLabel = "N",
+      description = "Simulate other trials, with this seed for their noise (default: the same trials in each test).")
+  private @Nullable Long seed;
+
   @Option(names = "--no-plot", description = "Write only HDF5 files, no figures.")
   private boolean noPlot;
 
@@ -101,6 +106,9 @@ final class TestCommand extends BaseCommand {
     RestorePoint checkpoint = OptionConverters.Checkpoint.point(restore);
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
     boolean submitted = submission.given(spec());
+    if (seed != null && (submitted || perturbation.given())) {
+      throw new ConfigException("--seed: applies only to a test on this machine without a perturbation");
+    }
     if (perturbation.given()) {
       if (submitted) {
         throw new ConfigException("--submit: submit a perturbation with 'entrain perturb', whose times count from the alignment event");
@@ -124,7 +132,7 @@ final class TestCommand extends BaseCommand {
     }
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,
-        spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat));
+        spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat), seed);
     if (submitted) {
       Job job = new Job.Test(trials, typed("--neurons"), restore, typed("--spikes"), spikesFormat, noPlot, figures.name());
       return submission.submit(this, directory, job, outputFormat.json());

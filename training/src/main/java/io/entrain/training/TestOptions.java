@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param restorePoint checkpoint to test; null: the newest, or the untrained network if there is none
  * @param threads number of trials that run in parallel
  * @param spikes spikes that are written to a file of their own; null: none
+ * @param seed chooses other random numbers for the trials; null: the usual ones of the network
  */
 public record TestOptions(
-    int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
+    int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
+    @Nullable Long seed) {
+  /** Options of a test with the usual random numbers. */
+  public TestOptions(int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
+    this(trials, neurons, restorePoint, threads, spikes, null);
+  }
+
   /**
    * A file with the spikes of many neurons in all trials.
    *

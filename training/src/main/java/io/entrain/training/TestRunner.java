@@ -96,6 +96,10 @@ public final class TestRunner {
     }
   }
 
+  private String stream() {
+    return options.seed() == null ? STREAM : STREAM + " with seed " + options.seed();
+  }
+
   private boolean[] recorded(int @Nullable [] neurons) {
     boolean[] recorded = new boolean[config.population().neurons()];
     Arrays.fill(recorded, neurons == null);
@@ -153,7 +157,7 @@ public final class TestRunner {
     }
     List<TestCorrelations.Sums> sums = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     AtomicInteger finished = new AtomicInteger();
-    network.run(TrialBatch.of(STREAM, CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
+    network.run(TrialBatch.of(stream(), CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
       int[] _ = simulation.apply(recorder(new int[0], sums.get(trial % tasks)));
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
@@ -221,7 +225,7 @@ public final class TestRunner {
   /** Runs all trials of all tasks. Returns them in order of trial, then task. */
   private List<TimedTrial> runAll(TrainingListener listener) {
     int tasks = experiment.tasks().size();
-    TrialBatch batch = TrialBatch.of(STREAM, options.trials(), tasks);
+    TrialBatch batch = TrialBatch.of(stream(), options.trials(), tasks);
     AtomicInteger next = new AtomicInteger();
     return network.run(batch, (trial, inputs, simulation) -> {
       TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);
