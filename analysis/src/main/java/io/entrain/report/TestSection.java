@@ -59,6 +59,7 @@ final class TestSection {
     results.overview().recorded().ifPresent(trials -> json.set("recorded", OverviewSection.recorded(trials)));
     results.overview().rates().ifPresent(rates -> json.set("population", OverviewSection.population(results, rates, MOST_TASKS)));
     results.overview().weights().ifPresent(weights -> json.set("weights", OverviewSection.weights(weights)));
+    heldOut.ifPresent(rates -> json.set("trajectories", TrajectoriesSection.of(rates, results.timing().learnEveryMs())));
     json.set("traces", traces());
     json.set("rates", RatesSection.of(results, shownTasks().size(), heldOut));
     return json;

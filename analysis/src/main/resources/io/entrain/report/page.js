@@ -23,6 +23,7 @@ const Page = () => {
     data.perturbations && ["perturbations", "Perturbations", html`<${Perturbations} />`],
     data.stimulations && ["stimulations", "Stimulations", html`<${Stimulations} />`],
     test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
+    test?.trajectories && ["trajectories", "Trajectories", html`<${Trajectories} />`],
     test?.weights && ["weights", "Weights", html`<${Weights} />`],
   ];
   const population = test?.population && ["population", "Population", html`<${Population} />`];
