@@ -113,7 +113,9 @@ public final class PerturbJob {
     if (recorded.isPresent() && effects.getLast().results().tasks().size() > 1 && RecordedNetwork.isToldTheTask(config)) {
       reporter.warn(
           Warning.Kind.BUILT_IN_RECOVERY,
-          "The inputs of this network tell it the condition throughout the trial, so its return to its own task is built in. To ask "
+          "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "
+              + "perturbation. "
+              + "To ask "
               + "whether the neurons remember the condition, fit with `inputs` cues.");
     }
     effects.stream().flatMap(effect -> effect.doubt().stream()).distinct().forEach(reporter::warn);

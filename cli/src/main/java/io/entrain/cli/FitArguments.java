@@ -23,7 +23,8 @@ final class FitArguments {
   @Option(
       names = "--excitatory",
       paramLabel = "CONDITION",
-      description = "The excitatory neurons, such as 'type == \"exc\"'; the others inhibit (default: the recording decides).")
+      description = "The excitatory neurons, such as 'type == \"exc\"'; the others count as inhibitory. Weights can still have either "
+          + "sign: Dale's law is not imposed (default: the recording decides).")
   private @Nullable String excitatory;
 
   @Option(

@@ -106,7 +106,7 @@ public final class ComparisonFigure {
         new ArrayList<>(
             List.of(
                 Legend.Entry.band("signal: variance of the mean responses without noise", Theme.PALE_GREY),
-                Legend.Entry.band("explained by the network; above 100 %: noise, too", Theme.BLUE)));
+                Legend.Entry.band("explained by the network (above 100 %: it fits noise)", Theme.BLUE)));
     if (shares.stream().anyMatch(share -> share.explainedByMean().isKnown())) {
       entries.add(Legend.Entry.line("by the " + baseline, Theme.LINE, Theme.ORANGE));
     }

@@ -12,7 +12,7 @@ final class WeightsFigure {
   private static final double WIDE = 510;
   private static final double STRIPS = 45;
   private static final String TITLE = "Plastic weights between groups";
-  private static final String ONLY_THE_MODEL = "Weights of the model. If 'fit' warns, they say nothing of the brain.";
+  private static final String ONLY_THE_MODEL = "Weights of the model, not of the brain; see the connectivity check.";
   private static final int FEW_GROUPS = 8;
   /** Height of a row with a name, and of a letter of the names below the columns. */
   private static final double ROW = 11;

@@ -77,7 +77,7 @@ class StimulationIT {
     assertThat(CommandRun.of("report", network).code()).isZero();
     assertThat(network.resolve("report.html")).content().contains("\"changes\"");
     assertThat(CommandRun.of("test", network, "-n", 4, "--silence", "10%").out()).contains("; your units ").doesNotContain("stimulation")
-        .contains("its return to its own task is built in");
+        .contains("they bring it back to this condition");
     assertThat(CommandRun.of("analyse", network, "-n", 2).code()).isZero();
   }
 
