@@ -8,17 +8,19 @@
     network.plot()
     effect = network.perturb(40, silence="area == 'ALM'")
 
-Neurons, tasks and trials are counted from 0, as everywhere in Python. Loops and steps are counted from 1.
+Indices of neurons, tasks and trials count from 0, and loops from 1. Join and select tables by their columns ``unit_id`` and ``condition``.
 """
 
 from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
 from .cross_validation import CrossValidation, cross_validate
-from .experiment import Experiment, import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
+from .directories import open  # noqa: A004 (this module is used as entrain.open)
+from .experiment import Experiment, import_run, perturb
 from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
 from .results import PerturbationResults, TestResults
+from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
 
@@ -26,6 +28,6 @@ __version__ = "0.5.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults",
-    "Prediction", "Record", "Recording", "Run", "Synapses", "TestResults", "Training", "compare", "connect", "convert", "cross_validate",
-    "fit", "import_run", "inspect", "open", "perturb",
+    "Prediction", "Record", "Recording", "Run", "Spikes", "Synapses", "TestResults", "Training", "compare", "connect", "convert",
+    "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

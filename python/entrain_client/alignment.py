@@ -4,23 +4,27 @@ import functools
 import hashlib
 import json
 from pathlib import Path
-from typing import List, NamedTuple, Optional
+from typing import Any, List, NamedTuple, Optional
 
 import h5py
 import numpy as np
 
-from . import command
+from . import command, units
 from .record import Record
 from .tables import read_table
 
 
 class Alignment(NamedTuple):
-    """``start_s``: where the targets begin, after the ``event``. ``tasks``: the names of the conditions. ``ids``: those of the units."""
+    """``start_s``: where the targets begin, after the ``event``. ``tasks``: the names of the conditions. ``ids``: those of the units.
+
+    ``names``: the keys of the units, if these were no numbers.
+    """
 
     start_s: float = 0.0
     event: str = "the stimulus"
     tasks: Optional[List[str]] = None
     ids: Optional[np.ndarray] = None
+    names: Optional[np.ndarray] = None
 
     def seconds(self, times_ms: np.ndarray) -> np.ndarray:
         """Converts ms after the end of the stimulus to seconds after the event."""
@@ -37,6 +41,20 @@ class Alignment(NamedTuple):
     def unit_ids(self, neurons: int) -> np.ndarray:
         """The id of each neuron in the recording, or its number from 0 if there are no ids."""
         return self.ids if self.ids is not None and len(self.ids) == neurons else np.arange(neurons)
+
+    def indices(self, name: str, given: Any, neurons: int) -> np.ndarray:
+        """The indices of the neurons that the argument ``name`` selects."""
+        return units.indices(name, given, self.unit_ids(neurons), self.names)
+
+    def labelled(self, table: Record) -> Record:
+        """A table of the command, whose neurons and tasks count from 1, with the columns ``unit_id`` and ``condition``."""
+        result = Record(table)
+        if "neuron" in table:
+            rows = table.neuron.astype(int) - 1
+            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=rows if self.ids is None else self.ids[rows])
+        if "task" in table and self.tasks is not None and np.isin(table.task, 1 + np.arange(len(self.tasks))).all():
+            result.setdefault("condition", np.array(self.tasks)[table.task.astype(int) - 1])
+        return result
 
 
 def read_json(file: Path) -> Record:
@@ -78,14 +96,16 @@ def _checksum(file: Path, _version: object) -> str:
 def of(directory: Path) -> Alignment:
     """The alignment of the network in a directory. Without a recording, times count from the end of the stimulus."""
     table = directory / "neurons.csv"
-    ids = read_table(table, whole_numbers=True).get("id") if table.is_file() else None
+    neurons = read_table(table, whole_numbers=True) if table.is_file() else Record()
+    rows = np.argsort(neurons.neuron) if "neuron" in neurons else slice(None)
+    ids, names = (neurons[column][rows] if column in neurons else None for column in ("id", "name"))
     files = recording_files(directory)
     if not files:
-        return _without_recording(directory, ids)
+        return _without_recording(directory, ids)._replace(names=names)
     first_row = int((read_json(directory / "provenance.json").get("sources") or {}).get("rows", "0:").split(":")[0])
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
-        return Alignment(start_s, "the event", [str(task) for task in source["tasks"].asstr()[:]], ids)
+        return Alignment(start_s, "the event", [str(task) for task in source["tasks"].asstr()[:]], ids, names)
 
 
 def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:

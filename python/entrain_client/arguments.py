@@ -1,36 +1,34 @@
 """Converts the arguments of calls to what the command reads."""
 
 import numbers
-from typing import Iterable, Optional, Sequence, Union
+from pathlib import Path
+from typing import Optional, Sequence, Union
 
+import h5py
 import numpy as np
 
+from . import alignment
 from .command import EntrainError
-
-# A condition; the numbers of neurons; or a Boolean mask with an entry for each neuron.
-Neurons = Union[str, Iterable[int], np.ndarray, None]
+from .units import Neurons
 
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
 
 
-def neurons(name: str, given: Neurons, count: int) -> Optional[str]:
-    """Neurons as on the command line, where they count from 1. ``count``: the number of neurons of the network."""
+def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
+    """Neurons of the network in a directory, as on the command line, where they count from 1."""
     if given is None or isinstance(given, str):
         return given
-    chosen = np.asarray(list(given))
-    if chosen.dtype == bool:
-        if chosen.shape != (count,):
-            raise EntrainError(f"{name}: a Boolean mask of shape {chosen.shape}: must have an entry for each of the {count} neurons")
-        chosen = np.flatnonzero(chosen)
+    if not (directory / "wpIndexIn.h5").exists():
+        raise EntrainError(f"{directory}: has no network; run init() first")
+    with h5py.File(directory / "wpIndexIn.h5", "r") as file:
+        chosen = alignment.of(directory).indices(name, given, len(file["wpIndexIn/offsets"]) - 1)
     if chosen.size == 0:
         raise EntrainError(f"{name}: selects no neuron")
-    if chosen.ndim != 1 or chosen.dtype.kind not in "iuf" or (chosen != np.round(chosen)).any():
-        raise EntrainError(f"{name}: must be a condition, a Boolean mask, or numbers of neurons")
     if chosen.min() < 0:
         raise EntrainError(f"{name}: neuron {chosen.min()}: must not be negative")
     # Runs of consecutive neurons keep the command line short.
-    runs = np.split(chosen.astype(int) + 1, np.flatnonzero(np.diff(chosen.astype(int)) != 1) + 1)
+    runs = np.split(chosen + 1, np.flatnonzero(np.diff(chosen) != 1) + 1)
     return ",".join(f"{run[0]}:{run[-1]}" if len(run) > 8 else ",".join(map(str, run)) for run in runs)
 
 

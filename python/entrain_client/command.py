@@ -11,8 +11,9 @@ import tempfile
 import warnings
 from contextlib import closing
 from pathlib import Path
-from typing import Generator, List, Mapping, Sequence, Set
+from typing import Callable, Generator, List, Mapping, Sequence, Set
 
+from .messages import for_python
 from .progress import Progress
 from .record import Record
 
@@ -79,18 +80,21 @@ def ready() -> str:
 
 
 def options(given: Mapping[str, object], joined: bool = False) -> List[str]:
-    """Command-line options from keyword arguments: ``save_best=True`` is ``--save-best``; lists repeat an option.
+    """Command-line options from keyword arguments: ``save_best=True`` is ``--save-best``; lists and mappings repeat an option.
 
     ``joined``: as ``--window=-1s:2s``, for values that begin with a hyphen.
     """
     words: List[str] = []
     for name, value in given.items():
         option = "--" + name.replace("_", "-")
+        if isinstance(value, Mapping):
+            value = [f"{key} = {json.dumps(each, ensure_ascii=False, default=lambda array: array.tolist())}" for key, each in value.items()]
         if value is True:
             words.append(option)
         elif value is not None and value is not False:
             for each in value if isinstance(value, (list, tuple)) else [value]:
-                words += [f"{option}={each}"] if joined else [option, str(each)]
+                text = os.fspath(each) if isinstance(each, os.PathLike) else str(each)
+                words += [f"{option}={text}"] if joined else [option, text]
     return words
 
 
@@ -99,11 +103,11 @@ def run(*words: object) -> List[Record]:
     return list(lines(*words))
 
 
-def lines(*words: object) -> Generator[Record, None, None]:
+def lines(*words: object, ended: Callable[[], None] = lambda: None) -> Generator[Record, None, None]:
     """Runs a command and yields its results as they are printed.
 
     If the caller stops early or is interrupted, the command is asked to end: training then finishes the current loop and saves a
-    checkpoint. This waits for it. A second interrupt ends the command at once.
+    checkpoint. This waits for it. A second interrupt ends the command at once. ``ended`` is called before warnings are issued.
     """
     with tempfile.TemporaryFile("w+", encoding="utf-8", errors="replace") as messages:
         process = subprocess.Popen(
@@ -126,16 +130,17 @@ def lines(*words: object) -> Generator[Record, None, None]:
             code = process.wait()
             messages.seek(0)
             text = _WARNING.sub("", messages.read()).strip()
+        ended()
         if code != 0:
             raise _error(words, code, text)
         for message in filter(None, map(str.strip, re.split("(?m)^entrain: ", text))):
-            warn(message)
+            warn(for_python(message, str(words[0])))
 
 
 def follow(*words: object) -> List[Record]:
     """As ``run``, with a progress display. If it is interrupted, this waits until the command has saved what it can continue from."""
     results = []
-    with closing(Progress()) as progress, closing(lines(*words, "--progress")) as records:
+    with closing(Progress()) as progress, closing(lines(*words, "--progress", ended=progress.close)) as records:
         for record in records:
             if "progress" in record:
                 progress.show(record.progress)
@@ -153,7 +158,8 @@ def show(*words: object) -> List[str]:
 
 
 def _error(words: Sequence[object], code: int, messages: str) -> EntrainError:
-    return EntrainError(re.sub("(?m)^entrain: ", "", messages) or f"entrain {words[0]} ended with exit code {code}")
+    message = for_python(re.sub("(?m)^entrain: ", "", messages), str(words[0]))
+    return EntrainError(message or f"entrain {words[0]} ended with exit code {code}")
 
 
 def _stop(process: "subprocess.Popen[str]") -> None:

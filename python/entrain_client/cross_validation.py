@@ -2,17 +2,16 @@
 
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
-import h5py
 import numpy as np
 
 from . import alignment, arguments, command, stored
-from .arguments import Neurons
 from .command import EntrainError
 from .record import Record
 from .recordings import FittedNetwork
 from .tables import Tables
+from .units import Neurons
 
 
 class CrossValidation:
@@ -45,6 +44,10 @@ class CrossValidation:
         network, baseline = (f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline))
         return f"noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
 
+    def to_pandas(self) -> Any:
+        """The ``scores`` as a DataFrame. Needs pandas."""
+        return self.scores.to_pandas()
+
     @property
     def networks(self) -> List[FittedNetwork]:
         """The fitted networks, in the order of ``scores``."""
@@ -67,12 +70,11 @@ class CrossValidation:
 
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
-        with h5py.File(Path(self.scores.directory[0]) / "wpIndexIn.h5", "r") as file:
-            count = len(file["wpIndexIn/offsets"]) - 1
+        first = Path(self.scores.directory[0])
         begin, end = (None, None) if during_s is None else map(arguments.time, during_s)
         given: Dict[str, object] = {
-            "ntrials": trials, "silence": arguments.neurons("silence", silence, count), "cut": cut, "from": begin, "to": end,
-            "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], count)}: {drive[1]}", **options,
+            "ntrials": trials, "silence": arguments.neurons("silence", silence, first), "cut": cut, "from": begin, "to": end,
+            "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], first)}: {drive[1]}", **options,
         }  # fmt: skip
         (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
         folds = [
@@ -92,6 +94,15 @@ def cross_validate(
     recording: Union[str, "os.PathLike[str]"],
     *,
     seeds: Optional[int] = None,
+    seed: Optional[int] = None,
+    nloops: Optional[int] = None,
+    excitatory: Optional[str] = None,
+    inputs: Optional[str] = None,
+    events: Union[str, Sequence[str], None] = None,
+    predict: Union[str, Sequence[str], None] = None,
+    no_couplings: bool = False,
+    set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
+    threads: Optional[int] = None,
     **options: object,
 ) -> CrossValidation:
     """Fits a network for each fold of a recording from :func:`convert`, and scores each in its held-out fold.
@@ -102,7 +113,11 @@ def cross_validate(
     >>> study = entrain.cross_validate("study", "two-areas.h5")
     >>> study.scores.to_pandas()
     """
-    words = command.options({"seeds": seeds, **options}, joined=True)
+    given: Dict[str, object] = {
+        "seeds": seeds, "seed": seed, "nloops": nloops, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
+        "no_couplings": no_couplings, "set": set, "threads": threads, **options,
+    }  # fmt: skip
+    words = command.options(given, joined=True)
     (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)
     return CrossValidation(directory, result)
 

@@ -13,40 +13,22 @@ import h5py
 import numpy as np
 
 from . import alignment, arguments, checkpoints, command, stored
-from .arguments import Neurons, Time
+from .arguments import Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults, TestResults
+from .spikes import Spikes
 from .synapses import Synapses
 from .tables import Tables, read_cells, read_table  # noqa: F401 (programs import read_cells from here)
 from .training import Training
+from .units import Neurons
 
 # Recorded activity: an array, a file, or several files.
 Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
 
-_PARAMETERS = "entrain.conf"
+PARAMETERS = "entrain.conf"
 _SHORTEST_PERTURBATION_MS = 3
-_WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
-
-
-def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> "Experiment":  # noqa: A001
-    """Opens a data directory.
-
-    ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
-    of the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
-    creates one with default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
-    """
-    directory = Path(directory)
-    if (directory / "cross-validation-plan.json").exists():
-        raise EntrainError(f"{directory}: has the fits of a cross-validation; open it with CrossValidation.open(), or open one of them")
-    if parameters:
-        _write_parameters(directory / _PARAMETERS, parameters)
-    elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):
-        from .recordings import FittedNetwork  # that module imports this one
-
-        return FittedNetwork.open(directory)
-    return Experiment(directory)
 
 
 def import_run(
@@ -68,16 +50,7 @@ def perturb(directory: "Union[str, os.PathLike[str]]", trials: Optional[int] = N
     return Experiment(directory).perturb(trials, **options)
 
 
-def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
-    if file.exists() and not file.read_text(encoding="utf-8").startswith(_WRITTEN_HERE):
-        raise EntrainError(f"{file}: was not written by Python; change the parameters there, or give another directory")
-    command.ready()  # nothing is created if it cannot be used
-    file.parent.mkdir(parents=True, exist_ok=True)
-    lines = [f"{name} = {json.dumps(_plain(value), ensure_ascii=False)}\n" for name, value in parameters.items()]
-    file.write_text(_WRITTEN_HERE + "".join(lines), encoding="utf-8")
-
-
-def _plain(value: object) -> object:
+def plain_value(value: object) -> object:
     return value.tolist() if isinstance(value, (np.ndarray, np.generic)) else value
 
 
@@ -99,13 +72,10 @@ class Experiment:
         return self.directory
 
     def _neurons(self, name: str, given: Neurons) -> Optional[str]:
-        if given is None or isinstance(given, str):
-            return given
-        with h5py.File(self._file("wpIndexIn.h5", "run init() first"), "r") as file:
-            return arguments.neurons(name, given, len(file["wpIndexIn/offsets"]) - 1)
+        return arguments.neurons(name, given, self._ready())
 
     def __repr__(self) -> str:
-        return f"experiment in {self.directory}"
+        return f"experiment in {self.directory}" + ("" if self.directory.exists() else ", which does not exist yet")
 
     # --- commands ---
 
@@ -129,7 +99,7 @@ class Experiment:
         options["bin"] = arguments.time(bin)
         with tempfile.TemporaryDirectory() as temporary:
             # A directory without parameter file must be empty.
-            folder = self.directory if (self.directory / _PARAMETERS).exists() else Path(temporary)
+            folder = self.directory if (self.directory / PARAMETERS).exists() else Path(temporary)
             for name, given in (("rates", rates), ("targets", targets)):
                 if isinstance(given, np.ndarray):
                     options["time_axis"] = "first"
@@ -172,15 +142,29 @@ class Experiment:
     ) -> Union[TestResults, PerturbationResults]:
         """Simulates trials with frozen weights (by default, one of each task) and returns the results.
 
-        ``neurons``: the neurons to record; by default, the first ``example_neurons``, and some that figures show. Other options are those
-        of ``entrain test``. With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
+        ``neurons``: the neurons whose currents are recorded, or ``"all"``; by default, the first ``example_neurons``, and some that
+        figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.
+        With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
         """
         if options.keys() & {"silence", "drive", "cut", "shift", "strength", "mix"}:
             return self.perturb(trials, **options)
-        chosen = self._neurons("neurons", neurons)
+        everything = isinstance(neurons, str) and neurons == "all"
+        chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
         words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
         command.run("test", self._ready(), *words)
         return TestResults(self.directory / "test.h5", alignment.of(self.directory))
+
+    def simulate(self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None) -> Spikes:
+        """Simulates trials of each condition with frozen weights, and returns the spikes of all neurons. This replaces the last test.
+
+        ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. ``restore``: the checkpoint.
+
+        >>> network.simulate(20, seed=1).to_pandas()
+        """
+        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "no_plot": True}
+        command.run("test", self._ready(), *command.options(given))
+        results = TestResults(self.directory / "test.h5")
+        return Spikes(self.directory / "spikes.h5", alignment.of(self.directory), results.times_ms[-1], results.learn_every_ms)
 
     def perturb(
         self,
@@ -202,8 +186,9 @@ class Experiment:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
 
         ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that
-        have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, their numbers, or a Boolean mask; synapses are a
-        filter such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds
+        have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows of a table with their ids, a mapping such as
+        ``{"id": [55, 8]}``, their indices, or a Boolean mask; synapses are a filter such as ``"from.area == 'TH' and to.area == 'ALM'"``.
+        ``during_s``: beginning and end of the perturbation, in seconds
         after the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during`` is the same in ms
         after the end of the stimulus, or as texts such as ``"go+100ms"``.
 
@@ -265,7 +250,9 @@ class Experiment:
         """
         (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
         names = ("neurons", "weights", "similarity", "eigenvalues", "currents")
-        return Tables({name: read_table(self.directory / f"analysis-{name}.csv") for name in names}, warnings=result.warnings)
+        aligned = alignment.of(self.directory)
+        tables = {name: aligned.labelled(read_table(self.directory / f"analysis-{name}.csv")) for name in names}
+        return Tables(tables, warnings=result.warnings)
 
     def export(self, to: str, **options: object) -> Path:
         """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``.
@@ -292,7 +279,8 @@ class Experiment:
         """The learning curve: a record with an array for each column of ``learning-curve.csv``."""
         with self._file("learning-curve.csv", "run train() first").open(encoding="ascii", newline="") as file:
             header, *rows = csv.reader(file)
-        return Record((name, _column(name, [row[i] for row in rows])) for i, name in enumerate(header))
+        curve = Record((name, _column(name, [row[i] for row in rows])) for i, name in enumerate(header))
+        return alignment.of(self.directory).labelled(curve)
 
     def plastic_synapses(self, checkpoint: Optional[Checkpoint] = None) -> Synapses:
         """The synapses that learn, by postsynaptic neuron.
@@ -340,7 +328,8 @@ class Experiment:
         with h5py.File(self._file(index + ".h5", advice), "r") as partners, h5py.File(self._file(weights + ".h5", advice), "r") as values:
             offsets, indices = partners[index + "/offsets"][:], partners[index + "/values"][:]
             neurons = len(offsets) - 1
-            return Synapses(offsets, indices, values[weights + "/values"][:], max(neurons, int(indices.max(initial=-1)) + 1))
+            columns, ids = max(neurons, int(indices.max(initial=-1)) + 1), alignment.of(self.directory).unit_ids(neurons)
+            return Synapses(offsets, indices, values[weights + "/values"][:], columns, ids, rows_are_postsynaptic=index == "wpIndexIn")
 
     def _file(self, name: str, advice: str) -> Path:
         file = self._ready() / name
@@ -357,8 +346,9 @@ def _warn_of_seconds(begin: object, end: object) -> None:
 
 def _values(given: object) -> str:
     """The values of a parameter, separated by commas, as ``entrain sweep --set`` reads them."""
-    plain = _plain(given)
-    return ", ".join(json.dumps(_plain(value), ensure_ascii=False) for value in (plain if isinstance(plain, (list, tuple)) else [plain]))
+    plain = plain_value(given)
+    values = plain if isinstance(plain, (list, tuple)) else [plain]
+    return ", ".join(json.dumps(plain_value(value), ensure_ascii=False) for value in values)
 
 
 def _or_nan(value: object) -> object:

@@ -1,6 +1,6 @@
 """Figures of arrays. Needs Matplotlib."""
 
-from typing import Any, Collection, Sequence, Tuple
+from typing import Any, Collection, Optional, Sequence, Tuple
 
 import numpy as np
 
@@ -22,7 +22,7 @@ def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tup
 
 
 def neurons(
-    chosen: Collection[int], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
+    chosen: Collection[object], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
     label: str, event: str, ax: Any,
 ) -> Figure:
     """Currents and rates of neurons beside their targets. ``currents`` is (trials, time, neurons), the others are (time, neurons)."""
@@ -33,7 +33,7 @@ def neurons(
         current.fill_between(times, mean - spread, mean + spread, color="tab:blue", alpha=0.3, linewidth=0)
         current.plot(times, mean, color="tab:blue", label="model, mean ± s.d.")
         current.plot(times, targets[:, m], color="black", linewidth=1, label="target")
-        current.set_title(f"neuron {neuron}")
+        current.set_title(_literal(f"unit {neuron}"))
         rate.plot(times, model_hz[:, m], color="tab:blue", label="model")
         rate.plot(times, target_hz[:, m], color="black", linewidth=1, label=label)
         rate.set_xlabel(f"time after {event} (s)")
@@ -71,17 +71,41 @@ def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str],
 
 def effect(
     times_s: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray, names: Sequence[str], which: str, event: str,
-    ax: Any,
+    during_s: Optional[Tuple[float, float]], title: str, ax: Any,
 ) -> Figure:
     """The mean rate of the neurons that ``which`` names, with and without the perturbation, for each task."""
-    figure, axes = _axes(ax, 1, len(names), (1 + 3.5 * len(names), 3.2))
+    figure, axes = _axes(ax, 1, len(names), (max(7.5, 1 + 3.5 * len(names)), 3.2 + 0.2 * len(title.splitlines())))
+    if ax is None:
+        figure.suptitle(_literal(title), fontsize="medium")
+    else:  # the figure may have other panels
+        axes[0, 0].text(0.01, 0.01, _literal(title), transform=axes[0, 0].transAxes, fontsize="x-small")
     for axis, name, rate, change, error in zip(axes[0], names, rates_hz, changes_hz, errors_hz):
         axis.plot(times_s, rate, color="black", label="without")
         axis.plot(times_s, rate + change, color="tab:red", label="with the perturbation")
         axis.fill_between(times_s, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
+        if during_s is not None:
+            axis.axvspan(*during_s, color="0.9", zorder=0, label="perturbation")
         axis.set(title=_literal(name), xlabel=f"time after {event} (s)")
     axes[0, 0].set_ylabel(f"mean rate of {which} (Hz)")
     axes[0, 0].legend(fontsize="small")
+    return figure
+
+
+def trajectories(
+    times_s: np.ndarray, model: np.ndarray, recorded: np.ndarray, variance: np.ndarray, names: Sequence[str], label: str, ax: Any
+) -> Figure:
+    """Two principal components against each other and over time. ``model`` and ``recorded`` are (tasks, time, components)."""
+    figure, ((plane, *courses),) = _axes(plt.subplots(1, 3, figsize=(12, 3.8), layout="constrained")[1] if ax is None else ax, 1, 3, (0, 0))
+    components = [f"PC {number} ({share:.0%} of the variance), Hz" for number, share in enumerate(variance, 1)]
+    for task, name in enumerate(names):
+        for paths, style in ((model, {"label": _literal(name)}), (recorded, {"linestyle": "--", "linewidth": 1})):
+            plane.plot(*paths[task].T, color=f"C{task}", **style)
+            for axis, course in zip(courses, paths[task].T):
+                axis.plot(times_s, course, color=f"C{task}", **style)
+    plane.set(xlabel=components[0], ylabel=components[1], title=f"network (solid) and {label} (dashed)")
+    for axis, component in zip(courses, components):
+        axis.set(xlabel="time after the event (s)", ylabel=component)
+    courses[-1].legend(fontsize="small")
     return figure
 
 

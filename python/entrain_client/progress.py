@@ -29,6 +29,7 @@ class Progress:
             self._show("")
         elif self._length:
             print("\r" + " " * self._length + "\r", end="", file=sys.stderr, flush=True)
+            self._length = 0
 
     def _show(self, text: str) -> None:
         from IPython.display import HTML

@@ -2,6 +2,8 @@
 
 from typing import Any, Dict, List
 
+import numpy as np
+
 
 class Record(Dict[str, Any]):
     """A dictionary whose entries can also be read as attributes: ``loop.correlation`` is ``loop["correlation"]``."""
@@ -13,13 +15,25 @@ class Record(Dict[str, Any]):
             raise AttributeError(f"there is no {name!r}; there are {', '.join(map(str, self))}") from None
 
     def to_pandas(self) -> Any:
-        """A DataFrame, if this is a table with an array for each column. Needs pandas."""
+        """A DataFrame: of the columns, if this is a table with an array for each; otherwise with one row. Needs pandas."""
         import pandas
 
-        return pandas.DataFrame(dict(self))
+        if all(isinstance(value, np.ndarray) for value in self.values()):
+            return pandas.DataFrame({name: np.asarray(column) for name, column in self.items()})
+        return pandas.json_normalize(dict(self))
 
     def __dir__(self) -> List[str]:
         return [*super().__dir__(), *self]
 
     def __repr__(self) -> str:
         return ", ".join(f"{name}={value!r}" for name, value in self.items())
+
+
+class Records(List[Record]):
+    """A list of records with the same entries."""
+
+    def to_pandas(self) -> Any:
+        """A DataFrame with a row for each record. Needs pandas."""
+        import pandas
+
+        return pandas.DataFrame([dict(record) for record in self])

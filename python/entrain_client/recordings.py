@@ -1,7 +1,6 @@
 """From a recording to a fitted network: ``inspect``, ``convert``, ``fit`` and ``compare``, with the options of the commands."""
 
 import os
-import tempfile
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
@@ -12,8 +11,10 @@ from . import alignment, arguments, command, stored
 from .arguments import Time
 from .command import EntrainError
 from .experiment import Experiment
+from .messages import folder_for_arguments
 from .prediction import Prediction
 from .record import Record
+from .results import long_table
 from .sessions import Session, Trials, session_file, trials_file
 from .tables import Tables, read_ids, read_table
 
@@ -26,6 +27,7 @@ class Recording:
 
     ``rates_hz`` (tasks, time, neurons): mean rates of the trials of each task. ``times_s`` (time): the beginning of each bin, after the
     event. ``tasks``: what the trials of each task have in common. ``neurons`` and ``trials``: records with an array for each column.
+    ``unit_ids``: the id of each neuron.
     ``warnings``: those of the conversion, each with a ``kind`` and a ``message``. They name the units and trials that were dropped
     although no filter expression excludes them.
     """
@@ -39,7 +41,8 @@ class Recording:
             self.rates_hz: np.ndarray = source["rates"][:]
             self.tasks: List[str] = [str(task) for task in source["tasks"].asstr()[:]]
             self.neurons = _columns(source, "neurons")
-            self.trials = _columns(source, "trial_attributes")
+            self.unit_ids: np.ndarray = self.neurons.setdefault("unit_id", self.neurons.get("id", np.arange(self.rates_hz.shape[2])))
+            self.trials = alignment.Alignment(tasks=self.tasks).labelled(_columns(source, "trial_attributes"))
             self.times_s: np.ndarray = source.attrs["start_s"] + source.attrs["bin_s"] * np.arange(self.rates_hz.shape[1])
 
     def __fspath__(self) -> str:
@@ -48,6 +51,10 @@ class Recording:
     def __repr__(self) -> str:
         tasks, rows, neurons = self.rates_hz.shape
         return f"{neurons} neurons, {tasks} tasks, {rows} bins from {self.times_s[0]:g} s ({self.file})"
+
+    def to_pandas(self) -> Any:
+        """A DataFrame with a row for each task, time and neuron: ``rate_hz``. Needs pandas."""
+        return long_table(self.tasks, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, rate_hz=self.rates_hz)
 
     def plot(self, ax: Any = None) -> Any:
         """Draws the rates of all neurons, sorted by the time of their peak, on an axes for each task. Needs Matplotlib."""
@@ -61,7 +68,9 @@ class Comparison(Tables):
 
     ``variance``: the noise-corrected R² (``explained``) and the share of the variance that is not noise (``explainable``), in percent,
     in a row for each group of trials and neurons.
-    ``neurons``: rates, correlations and R² of each neuron. ``areas``: as ``variance``, for each area, if there are several.
+    ``neurons``: the ``unit_id``, rates, correlations and R² of each neuron; here, ``explained`` is a fraction and ``explained_percent``
+    the same in percent, and the column ``neuron`` counts from 1.
+    ``areas``: as ``variance``, for each area, if there are several.
     ``warnings``: each with a ``kind`` and a ``message``.
     """
 
@@ -107,7 +116,7 @@ class FittedNetwork(Experiment):
         """How well it explains the recording. None if it was not compared, or if the compared weights were replaced since."""
         if not (self._ready() / _COMPARISON).exists() or self._state(_COMPARISON) == "stale":
             return None
-        return _comparison(self.directory, self.warnings)
+        return _comparison(self.directory, self.directory, self.warnings)
 
     @property
     def verdict(self) -> Optional[Record]:
@@ -118,6 +127,15 @@ class FittedNetwork(Experiment):
     def checkpoint_loop(self) -> Optional[int]:
         """The checkpoint that was scored, and that other calls use by default. None if the network was trained since."""
         return self._fit.get("checkpoint_loop") if self._state("fit.json") == "current" else None
+
+    @property
+    def connectivity_check(self) -> Optional[Record]:
+        """Whether the weights predict the residuals of held-out single trials. None if that was not checked for the current weights.
+
+        It has their ``correlation``, that of the ``shuffle_control``, and whether the check has ``passed``.
+        """
+        found = alignment.read_json(self.directory / "fit.json").get("single_trials") if self._state("fit.json") == "current" else None
+        return Record(correlation=found.network, shuffle_control=found.chance, passed=found.determined) if found else None
 
     def _state(self, file: str) -> str:
         """The state of a result. Warns unless it is current."""
@@ -185,7 +203,7 @@ def inspect(
     >>> entrain.inspect("session.nwb").trials.columns
     ['cue', 'id', 'side', 'start_time', 'stop_time']
     """
-    with tempfile.TemporaryDirectory() as folder:
+    with folder_for_arguments() as folder:
         file = session_file(session, Path(folder), binned=source_bin is not None)
         given = {"source_bin": arguments.time(source_bin), "time_unit": time_unit, "dataset": dataset, **options}
         (found,) = command.run("inspect", file, *command.options(given, joined=True))
@@ -219,7 +237,8 @@ def convert(
 
     ``session`` is as for :func:`inspect`. ``trials``, for recordings without them: a file, a DataFrame, a mapping of columns or an
     IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. ``units``, for spike times or arrays in memory: a
-    DataFrame or a mapping of columns, such as ``area``, with a row for each unit.
+    DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names its units, the rows are
+    joined to them by a column ``id`` or ``unit_id``, or else by the index; a table with neither is taken in its order.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
     condition. ``folds``: number of interleaved folds for cross-validation; with ``contiguous``, each is a block of consecutive trials.
@@ -231,7 +250,7 @@ def convert(
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
     """
-    with tempfile.TemporaryDirectory() as folder:
+    with folder_for_arguments() as folder:
         given: Dict[str, object] = {
             "trials": None if trials is None else trials_file(trials, Path(folder)), "align": align, "window": arguments.window(window),
             "by": by, "folds": folds, "contiguous": contiguous, "fold_column": fold_column,
@@ -256,7 +275,7 @@ def fit(
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
     no_couplings: bool = False,
-    set: Union[str, Sequence[str], None] = None,  # noqa: A002
+    set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
     threads: Optional[int] = None,
     **options: object,
 ) -> FittedNetwork:
@@ -265,12 +284,12 @@ def fit(
     If it is interrupted, the same call continues it. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the
     largest number of training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal
     time and condition, ``"tiled"``, ``"cues"`` or ``"none"``. ``events``: the events that they follow. ``predict``: stimulations that are
-    left out of training. ``no_couplings``: fit the PSTHs only. ``set``: parameters, such as ``"penlambda = 0.1"``. Other options are those
+    left out of training. ``no_couplings``: fit the PSTHs only. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those
     of ``entrain fit``.
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    noise-corrected R² 90.9 % (baseline 91.9 %)
+    noise-corrected R² 95.9 % (baseline 96.5 %)
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
@@ -302,12 +321,15 @@ def compare(
     given: Dict[str, object] = {"fold": fold, "perturbation": perturbation, **options}
     scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
     folder = Path(directory) if perturbation is None else Path(directory) / "perturbations" / str(perturbation)
-    return _comparison(folder, scores[0].warnings)
+    return _comparison(Path(directory), folder, scores[0].warnings)
 
 
-def _comparison(directory: Path, warnings: List[Record]) -> Comparison:
+def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:
     files = {"variance": _COMPARISON, "neurons": "comparison.csv", "areas": "comparison-areas.csv"}
-    tables = {name: read_table(directory / file) for name, file in files.items() if (directory / file).exists()}
+    aligned = alignment.of(directory)
+    tables = {name: aligned.labelled(read_table(folder / file)) for name, file in files.items() if (folder / file).exists()}
+    if "explained" in tables.get("neurons", ()):
+        tables["neurons"]["explained_percent"] = 100 * tables["neurons"].explained
     return Comparison(tables, warnings=warnings)
 
 

@@ -1,14 +1,17 @@
 """Results of test trials."""
 
+import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Collection, Optional, Sequence, Union
+from typing import TYPE_CHECKING, Any, Collection, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
 from .alignment import Alignment
 from .command import EntrainError
-from .record import Record
+from .record import Record, Records
+from .tables import read_table
+from .units import Neurons
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -56,7 +59,7 @@ class TestResults:
         """Position of a neuron on the axes with M elements."""
         (found,) = np.nonzero(self.neurons == neuron)
         if not len(found):
-            raise EntrainError(f"neuron {neuron}: not among the tested neurons {self.neurons.tolist()}")
+            raise EntrainError(f"neuron {neuron}: not among the tested neurons {self.neurons.tolist()}; see simulate()")
         return int(found[0])
 
     def spikes(self, trial: int, neuron: int, task: int = 0) -> np.ndarray:
@@ -90,12 +93,12 @@ class TestResults:
         model_hz = np.stack([self.psths(task) for task in range(self.tasks)])
         return long_table(self.task_names, self.times_s, self.neurons, self.unit_ids, model_hz=model_hz, target_hz=self.rates_hz)
 
-    def plot(self, neurons: Optional[Collection[int]] = None, task: int = 0, ax: Any = None) -> "Figure":
+    def plot(self, neurons: Neurons = None, task: int = 0, ax: Any = None) -> "Figure":
         """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure.
 
         ``ax``: axes to draw on, two for each neuron: first those for currents, then those for rates.
         """
-        chosen = self.neurons[:4] if neurons is None else neurons
+        chosen = self.neurons[:4] if neurons is None else self._alignment.indices("neurons", neurons, self.correlation_mean.shape[1])
         model_hz = np.stack([self.psth(neuron, task) for neuron in chosen], axis=1)
         target_hz = self.rates_hz[task][:, [self.position(neuron) for neuron in chosen]]
         return self._plot(chosen, task, model_hz, target_hz, "recorded" if self.recorded else "predicted from target", ax)
@@ -107,7 +110,7 @@ class TestResults:
         columns = [self.position(neuron) for neuron in chosen]
         currents, targets = (table[task][..., columns] for table in (self.currents, self.targets))
         centres_s = self.times_s + self.learn_every_ms / 2000
-        return figures.neurons(chosen, centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax)
+        return figures.neurons(self.unit_ids[columns], centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax)
 
     def plot_raster(self, trial: int = 0, task: int = 0, ax: Any = None) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""
@@ -133,11 +136,13 @@ class PerturbationResults:
     ``other_task`` (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that
     end nearer to another task.
 
-    ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval ``low_hz``
-    to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an ``explanation``.
+    ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval of sampling
+    noise ``low_hz`` to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an
+    ``explanation``.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
-    conditions. ``unit_ids``: the id of each neuron of the network in the recording.
+    conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the
+    perturbation on the same clock; None if they are not known.
 
     ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
     """
@@ -146,7 +151,7 @@ class PerturbationResults:
         self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = (), alignment: Alignment = Alignment()
     ) -> None:
         self.warnings = list(warnings)
-        self.verdicts = list(verdicts)
+        self.verdicts = Records(verdicts)
         with h5py.File(file, "r") as source:
             perturbation = source.attrs["perturbation"]
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
@@ -176,36 +181,58 @@ class PerturbationResults:
         self.task_names = alignment.task_names(len(self.rates_hz))
         self.unit_ids = alignment.unit_ids(self.rates_hz.shape[2])
         self.name = Path(file).stem
+        self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
         self._alignment = alignment
 
     def __repr__(self) -> str:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
-        return f"{self.perturbation}: {neurons}{self.pairs} pairs of trials"
+        return f"{self._title()}: {neurons}{self.pairs} pairs of trials"
+
+    def _title(self) -> str:
+        """The perturbation, with times that count from the alignment event."""
+        if self.during_s is None or self._alignment.tasks is None:
+            return self.perturbation
+        period = f" from {self.during_s[0]:g} s to {self.during_s[1]:g} s after {self._alignment.event}"
+        return re.sub(r" from -?[\d.]+ ms to -?[\d.]+ ms$", period, self.perturbation)
 
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas."""
         columns = {"rate_hz": self.rates_hz, "change_hz": self.change_hz, "change_error_hz": self.change_error_hz}
         return long_table(self.task_names, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, **columns)
 
-    def plot(self, ax: Any = None, *, neurons: Union[Sequence[int], np.ndarray, None] = None) -> "Figure":
-        """Draws a mean rate with and without the perturbation. Needs Matplotlib; returns its figure.
+    def plot(self, ax: Any = None, *, neurons: Neurons = None) -> "Figure":
+        """Draws a mean rate with and without the perturbation, its period, and the verdicts. Needs Matplotlib; returns its figure.
 
-        ``ax``: axes to draw on, one for each task. ``neurons``: those to average, as numbers or a Boolean mask; by default all that are not
-        perturbed. Only their mean has a band for its standard error.
+        ``ax``: axes to draw on, one for each task. ``neurons``: those to average, as rows of a table, indices or a Boolean mask; by default
+        all that are not perturbed. Only their mean has a band for its standard error.
         """
         from . import figures
 
         curves = (self.mean_rate_hz, self.mean_change_hz, self.mean_change_error_hz)
         which = "the other neurons"
         if neurons is not None:
-            rates_hz, change_hz = (table[:, :, np.asarray(neurons)] for table in (self.rates_hz, self.change_hz))
+            chosen = self._alignment.indices("neurons", neurons, len(self.unit_ids))
+            rates_hz, change_hz = (table[:, :, chosen] for table in (self.rates_hz, self.change_hz))
             curves = (rates_hz.mean(axis=2), change_hz.mean(axis=2), np.zeros_like(self.mean_rate_hz))
             which = f"{rates_hz.shape[2]} neurons"
-        return figures.effect(self._alignment.seconds(self.times_ms), *curves, self.task_names, which, self._alignment.event, ax)
+        title = "\n".join([self._title(), *map(_verdict_line, self.verdicts)])
+        times_s = self._alignment.seconds(self.times_ms)
+        return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax)
+
+
+def _period_s(verdicts: Path) -> Optional[Tuple[float, float]]:
+    table = read_table(verdicts) if verdicts.is_file() else Record(from_ms=())
+    return (float(table.from_ms[0]) / 1000, float(table.to_ms[0]) / 1000) if len(table.from_ms) else None
+
+
+def _verdict_line(effect: Record) -> str:
+    supported = "consistent with the recording" if effect.reason == "directed_influence" else "confirmed by perturbation trials"
+    verdict = {"supported": supported, "doubted": "Do not rely"}.get(effect.verdict, "not checked")
+    return f"{effect.group}: {effect.change_hz:+.2f} Hz, {verdict} ({effect.explanation})"
 
 
 def long_table(tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, **columns: np.ndarray) -> Any:
     """A DataFrame of arrays with the axes (tasks, time, neurons)."""
     task, time, neuron = np.indices((len(tasks), len(times_s), len(neurons))).reshape(3, -1)
     labels = Record(task=np.array(tasks)[task], time_s=times_s[time], neuron=neurons[neuron], unit_id=ids[neuron])
-    return Record(labels, **{name: values.ravel() for name, values in columns.items()}).to_pandas()
+    return Record(labels, **{name: values.ravel() for name, values in columns.items()}, condition=labels.task).to_pandas()

@@ -9,6 +9,7 @@ import h5py
 import numpy as np
 
 from .command import EntrainError, warn
+from .units import joined
 
 # A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity; a
 # DataFrame; a TsGroup or TsdFrame of pynapple; an NWBFile.
@@ -29,6 +30,7 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
     ``binned``: whether the session is known to be binned activity. ``units``: columns that describe the units.
     """
     file = folder / "session.h5"
+    keys = None  # lists and arrays do not name their units
     if isinstance(session, (str, os.PathLike)):
         file = Path(session)
     elif hasattr(session, "session_start_time"):
@@ -37,10 +39,12 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
         file = _save_table(session, folder / "session.csv")
     elif hasattr(session, "time_support") and hasattr(session, "d"):
         _save_frame(session, file)
+        keys = list(getattr(session, "columns", ())) or None
     elif not hasattr(session, "items") and (binned or _is_binned(session)):
         with h5py.File(file, "w") as target:
             target["activity"] = np.asarray(session, dtype=float)
     else:
+        keys = list(dict(session.items())) if hasattr(session, "items") else None
         _save_units(dict(session.items()) if hasattr(session, "items") else dict(enumerate(session)), file)
         if hasattr(session, "time_support"):
             with h5py.File(file, "a") as target:
@@ -49,7 +53,8 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
         if units is not None:
             raise EntrainError("units: applies to spike times and arrays in memory; files and DataFrames describe their units themselves")
         return file
-    _describe_units({**_metadata(session), **({} if units is None else dict(units.items()))}, file)
+    given = {} if units is None else dict(units.items()) if keys is None else joined(units, keys)
+    _describe_units({**_metadata(session), **given}, file)
     return file
 
 

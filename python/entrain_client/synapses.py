@@ -1,8 +1,10 @@
 """Synapse tables: rows of different lengths."""
 
-from typing import Tuple
+from typing import Any, Optional, Tuple
 
 import numpy as np
+
+from .record import Record
 
 
 class Synapses:
@@ -13,13 +15,23 @@ class Synapses:
 
     In plastic synapses, a row belongs to the postsynaptic neuron, and the partners are its presynaptic neurons; those from ``neurons`` on
     are feed-forward neurons. In static synapses, a row belongs to the presynaptic neuron.
+
+    ``unit_ids``: the id of the neuron of each row in the recording. ``partner_ids``: those of the columns; feed-forward neurons are called
+    ``"input 0"`` and so on.
     """
 
-    def __init__(self, indptr: np.ndarray, indices: np.ndarray, data: np.ndarray, partners: int) -> None:
+    def __init__(
+        self, indptr: np.ndarray, indices: np.ndarray, data: np.ndarray, partners: int, unit_ids: Optional[np.ndarray] = None,
+        rows_are_postsynaptic: bool = True,
+    ) -> None:
         self.indptr = indptr
         self.indices = indices
         self.data = data
         self.shape = (len(indptr) - 1, partners)
+        self.unit_ids: np.ndarray = np.arange(len(self)) if unit_ids is None else unit_ids
+        inputs = [f"input {number}" for number in range(partners - len(self))]
+        self.partner_ids: np.ndarray = np.array([*self.unit_ids.tolist(), *inputs], dtype=object) if inputs else self.unit_ids
+        self._axes = ("post_id", "pre_id") if rows_are_postsynaptic else ("pre_id", "post_id")
 
     def __len__(self) -> int:
         return self.shape[0]
@@ -37,6 +49,19 @@ class Synapses:
         rows = np.repeat(np.arange(len(self)), np.diff(self.indptr))
         np.add.at(matrix, (rows, self.indices), self.data)
         return matrix
+
+    def to_pandas(self, matrix: bool = False) -> Any:
+        """A DataFrame with a row for each synapse: ``post_id``, ``pre_id`` and ``weight_ms``. Needs pandas.
+
+        ``matrix``: instead, :meth:`toarray` with the ids as the labels of its rows and columns.
+        """
+        import pandas
+
+        rows, columns = self._axes
+        if matrix:
+            return pandas.DataFrame(self.toarray(), pandas.Index(self.unit_ids, name=rows), pandas.Index(self.partner_ids, name=columns))
+        ids = {rows: np.repeat(self.unit_ids, np.diff(self.indptr)), columns: self.partner_ids[self.indices]}
+        return Record(ids, weight_ms=self.data).to_pandas()
 
     def __repr__(self) -> str:
         return f"{len(self.data)} synapses in {len(self)} rows"

@@ -29,6 +29,10 @@ class Tables(Record):
     def get(self, name: str, default: Any = None) -> Any:
         return self[name] if name in self else default
 
+    def to_pandas(self) -> Any:
+        """A DataFrame of the main table: ``neurons`` if there is one, otherwise the first. Each table has this method, too."""
+        return self["neurons" if "neurons" in self else next(iter(self))].to_pandas()
+
 
 def read_table(path: Path, whole_numbers: bool = False) -> Record:
     """Reads a CSV file: a record with an array for each column, of numbers if all its cells are numbers or empty.

@@ -1,7 +1,6 @@
 """Sends data directories to a cluster and fetches them, by running ``entrain submit`` and ``entrain fetch``."""
 
 import os
-import re
 import tempfile
 from pathlib import Path
 from typing import NamedTuple, Optional, Sequence
@@ -9,9 +8,6 @@ from typing import NamedTuple, Optional, Sequence
 from . import command
 from .command import EntrainError
 from .record import Record
-
-_ARGUMENTS = {"--as NAME": "send_as=NAME", "--as": "send_as", "--replace": "replace=True", "--to": "to=DIR", "--init": "init_tasks=1"}
-_OPTION = re.compile("(" + "|".join(_ARGUMENTS) + r")\b")
 
 
 class RefusedError(EntrainError):
@@ -27,13 +23,10 @@ class Access(NamedTuple):
 
 
 def run(access: Access, *words: object) -> Record:
-    """Runs a command that transfers files, and returns its result. Its messages name the arguments of this package."""
+    """Runs a command that transfers files, and returns its result."""
     with tempfile.TemporaryDirectory() as folder:
         token = Path(folder) / "token"
         with open(os.open(token, os.O_WRONLY | os.O_CREAT, 0o600), "w", encoding="ascii") as file:
             file.write(access.token + "\n")
         options = command.options({"address": ",".join(access.addresses), "token": token, "ca": access.ca})
-        try:
-            return command.follow(*words, *options)[-1]
-        except EntrainError as e:
-            raise EntrainError(_OPTION.sub(lambda option: _ARGUMENTS[option.group(1)], str(e))) from None
+        return command.follow(*words, *options)[-1]

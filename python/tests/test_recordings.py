@@ -86,7 +86,7 @@ class RecordingsTest(unittest.TestCase):
             np.testing.assert_array_equal(self.convert(times).rates_hz, expected)
 
     def test_asks_for_the_bins_of_an_array_of_counts(self) -> None:
-        with self.assertRaisesRegex(entrain.EntrainError, "--source-bin: must be given"):
+        with self.assertRaisesRegex(entrain.EntrainError, "^session.*source_bin: must be given"):
             self.convert(np.random.default_rng(1).poisson(0.2, (100 * TRIALS, 3)).astype(float))
 
     def test_reads_an_array_as_counts_in_bins(self) -> None:

@@ -79,6 +79,28 @@ class PythonClientIT {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
   }
 
+  /** An interpreter with pandas and mypy. */
+  private String withTools() throws IOException, InterruptedException {
+    return run(Map.of(), TESTS.resolve("../../.ci/python-tools").toString()).lines().toList().getLast();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldKnowUnitsByTheirIds() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
+    String tools = withTools();
+    assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString())).contains("done: study", "done: sweeps");
+    assertThat(List.of("simulated-spikes.csv", "effect.png", "trajectories.png")).allMatch(name -> Files.exists(folder.resolve(name)));
+    run(
+        Map.of("MYPYPATH", folder.resolve("python").toString()), tools, "-m", "mypy", "--strict", "--ignore-missing-imports",
+        "--follow-imports=silent", "study.py");
+  }
+
   /** In 24 trials, each of 10 units fires most at another time. */
   private static String spikes() {
     StringBuilder spikes = new StringBuilder("trial,unit,time\n");

@@ -1,0 +1,41 @@
+"""Opens a data directory as what it contains."""
+
+import json
+import os
+from pathlib import Path
+from typing import Mapping, Union
+
+from . import alignment, command
+from .command import EntrainError
+from .experiment import PARAMETERS, Experiment, plain_value
+from .recordings import FittedNetwork
+
+_WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
+
+
+def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Experiment:  # noqa: A001
+    """Opens a data directory.
+
+    ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
+    of the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
+    creates one with default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
+    """
+    directory = Path(directory)
+    if directory.is_file():
+        raise EntrainError(f"{directory}: is a file, not a data directory; Recording() opens a converted recording")
+    if (directory / "cross-validation-plan.json").exists():
+        raise EntrainError(f"{directory}: has the fits of a cross-validation; open it with CrossValidation.open(), or open one of them")
+    if parameters:
+        _write_parameters(directory / PARAMETERS, parameters)
+    elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):
+        return FittedNetwork.open(directory)
+    return Experiment(directory)
+
+
+def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
+    if file.exists() and not file.read_text(encoding="utf-8").startswith(_WRITTEN_HERE):
+        raise EntrainError(f"{file}: was not written by Python; change the parameters there, or give another directory")
+    command.ready()  # nothing is created if it cannot be used
+    file.parent.mkdir(parents=True, exist_ok=True)
+    lines = [f"{name} = {json.dumps(plain_value(value), ensure_ascii=False)}\n" for name, value in parameters.items()]
+    file.write_text(_WRITTEN_HERE + "".join(lines), encoding="utf-8")

@@ -1,0 +1,42 @@
+"""Rewrites the messages of the command for Python: they name arguments instead of flags and temporary files."""
+
+import re
+import tempfile
+
+# The beginning of the name of a folder in which arguments are saved for the command.
+_FOLDER = "entrain-arguments-"
+_SAVED = re.compile(re.escape(tempfile.gettempdir()) + r"\S*?" + _FOLDER + r"\w+[/\\](\w+)\.\w+")
+
+# A command that the user is to type keeps its flags, up to the end of its clause.
+_COMMAND = r"entrain [a-z].*?(?=[;\n]|[.,] |$)"
+_FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =])('[^']*'|\S*[^\s.,;:)]))?""")
+_SWITCH = re.compile(r"no-.*|(keep|drop)-silence|contiguous|save-best|dry-run|replace")
+_WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore")
+_WORDS = ("tiled", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
+_RENAMED = {
+    "submit": {"as": "send_as", "init": "init_tasks"},
+    "test": {"ntrials": "trials", "from": "during_s", "to": "during_s"},
+    "perturb": {"ntrials": "trials", "from": "during_s", "to": "during_s"},
+    "train": {"nloops": "loops"},
+}
+
+
+def folder_for_arguments() -> "tempfile.TemporaryDirectory[str]":
+    """A temporary folder whose files, such as ``trials.csv``, messages call by the name of their argument."""
+    return tempfile.TemporaryDirectory(prefix=_FOLDER)
+
+
+def for_python(message: str, command: str) -> str:
+    """A message of a command such as ``fit``, with ``inputs='cues'`` in place of ``--inputs cues``."""
+    return _FLAG.sub(lambda found: found.group(1) or _argument(command, *found.groups("")[1:]), _SAVED.sub(r"\1", message))
+
+
+def _argument(command: str, flag: str, separator: str, following: str) -> str:
+    name = _RENAMED.get(command, {}).get(flag, flag.replace("-", "_"))
+    if _SWITCH.fullmatch(flag):
+        return f"{name}=True{separator}{following}"
+    if re.fullmatch(r"-?[\d.]+|[A-Z]+|'.*'", following):
+        return f"{name}={following}"
+    if re.search(r"[\d/,_]", following) and not following.startswith("--") or flag in _WITH_WORDS and following in _WORDS:
+        return f"{name}={following!r}"
+    return f"{name}{separator}{for_python(following, command)}"
