@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the names of classes and packages in the documents for developers. */
 class DocumentedNamesTest {
   private static final Path ROOT = Path.of("../..");
+  private static final String FEATURES = "docs/development/features.md";
   private static final String ARCHITECTURE = "docs/explanation/architecture.md";
   private static final List<String> MODULES =
       List.of("config", "hdf5", "engine", "formats", "training", "analysis", "api", "cluster", "gpu-worker", "cli");
@@ -53,7 +54,9 @@ class DocumentedNamesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"CONTRIBUTING.md", ARCHITECTURE})
+  @ValueSource(
+      strings = {"CONTRIBUTING.md", FEATURES, "docs/development/checks.md", "docs/development/releases.md", "docs/development/terms.md",
+        ARCHITECTURE})
   void shouldNameOnlyExistingClasses(String document) throws IOException {
     Set<String> classes =
         sources("src").stream().map(file -> file.getFileName().toString().replace(".java", "")).collect(Collectors.toSet());
@@ -98,6 +101,6 @@ class DocumentedNamesTest {
       packages.add(packageOf(file));
     }
     assertThat(packagesInOrder()).containsExactlyInAnyOrderElementsOf(packages);
-    assertThat(packages).containsAll(names(PACKAGE, 1, "CONTRIBUTING.md"));
+    assertThat(packages).containsAll(names(PACKAGE, 1, FEATURES));
   }
 }
