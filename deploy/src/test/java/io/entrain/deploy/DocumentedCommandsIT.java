@@ -343,7 +343,7 @@ class DocumentedCommandsIT {
   /** The beginning of each line up to its first number or JSON object. */
   private static Set<String> beginnings(String text) {
     return text.lines()
-        .filter(line -> !line.equals("...") && !line.equals("<SNIP>"))
+        .filter(line -> !line.equals("..."))
         .map(line -> line.replaceFirst("[-{]?[0-9{].*", "").strip().replaceAll("\\s+", " "))
         .filter(line -> !DURING_TRAINING.matcher(line).matches() && !OF_A_REAL_FIT.matcher(line).matches())
         .collect(Collectors.toCollection(TreeSet::new));
