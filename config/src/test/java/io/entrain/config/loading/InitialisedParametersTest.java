@@ -148,20 +148,20 @@ class InitialisedParametersTest {
 
   @Test
   void shouldGiveAddedParametersTheValueOfDirectoriesThatLackThem() {
-    AddedParameters added = new AddedParameters(Map.of("noise_model", "current"));
+    AddedParameters added = new AddedParameters(Map.of("correlation_var", "uplastic"));
     Map<String, String> recorded = new TreeMap<>(ParameterSnapshot.of(parameters("seed = 1")).values());
-    recorded.remove("noise_model");
+    recorded.remove("correlation_var");
     ParameterReading reading =
         new InitialisedParameters(new ParameterSnapshot(recorded), added, () -> Seed.drawn(OptionalLong.of(1)))
             .read(ConfigFactory.empty(), path);
-    assertThat(reading.parameters()).contains(new Parameter("noise_model", "current", "", "param.json"));
+    assertThat(reading.parameters()).contains(new Parameter("correlation_var", "uplastic", "", "param.json"));
   }
 
   @Test
   void shouldLeaveAddedParametersOutOfTheDigestIfResultsAreAsBefore() {
-    AddedParameters added = new AddedParameters(Map.of("noise_model", "current"));
-    List<Parameter> without = parameters("seed = 1").stream().filter(parameter -> !parameter.key().equals("noise_model")).toList();
-    assertThat(ParameterDigest.of(parameters("seed = 1, noise_model = current"), added)).isEqualTo(ParameterDigest.of(without, added));
+    AddedParameters added = new AddedParameters(Map.of("correlation_var", "uplastic"));
+    List<Parameter> without = parameters("seed = 1").stream().filter(parameter -> !parameter.key().equals("correlation_var")).toList();
+    assertThat(ParameterDigest.of(parameters("seed = 1, correlation_var = uplastic"), added)).isEqualTo(ParameterDigest.of(without, added));
     assertThat(ParameterDigest.of(parameters("seed = 1"), added)).isNotEqualTo(ParameterDigest.of(without, added));
   }
 }
