@@ -14,8 +14,8 @@ Indices of neurons, tasks and trials count from 0, and loops from 1. Join and se
 from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
 from .cross_validation import CrossValidation, cross_validate
-from .directories import open  # noqa: A004 (this module is used as entrain.open)
-from .experiment import Experiment, import_run, perturb
+from .data_directory import Experiment
+from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect

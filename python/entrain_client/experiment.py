@@ -1,34 +1,37 @@
-"""Experiments in data directories on this machine."""
+"""Opens or imports a data directory."""
 
-import csv
 import json
-import numbers
 import os
-import tempfile
-import weakref
 from pathlib import Path
-from typing import Any, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Mapping, Optional, Union
 
-import h5py
-import numpy as np
-
-from . import alignment, arguments, checkpoints, command, stored
-from .arguments import Time
-from .checkpoints import Checkpoint
+from . import alignment, command
 from .command import EntrainError
-from .record import Record
-from .results import PerturbationResults, TestResults
-from .spikes import Spikes
-from .synapses import Synapses
-from .tables import Tables, read_cells, read_table  # noqa: F401 (programs import read_cells from here)
-from .training import Training
-from .units import Neurons
+from .data_directory import Experiment, PARAMETERS, plain_value  # noqa: F401 (programs import Experiment from here)
+from .recordings import FittedNetwork
+from .results import PerturbationResults
+from .tables import read_cells, read_table  # noqa: F401 (programs import them from here)
 
-# Recorded activity: an array, a file, or several files.
-Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
+_WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
 
-PARAMETERS = "entrain.conf"
-_SHORTEST_PERTURBATION_MS = 3
+
+def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Experiment:  # noqa: A001
+    """Opens a data directory.
+
+    ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
+    of the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
+    creates one with default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
+    """
+    directory = Path(directory)
+    if directory.is_file():
+        raise EntrainError(f"{directory}: is a file, not a data directory; Recording() opens a converted recording")
+    if (directory / "cross-validation-plan.json").exists():
+        raise EntrainError(f"{directory}: has the fits of a cross-validation; open it with CrossValidation.open(), or open one of them")
+    if parameters:
+        _write_parameters(directory / PARAMETERS, parameters)
+    elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):
+        return FittedNetwork.open(directory)
+    return Experiment(directory)
 
 
 def import_run(
@@ -36,7 +39,7 @@ def import_run(
     directory: "Union[str, os.PathLike[str]]",
     restore: Union[int, str, None] = None,
     **options: object,
-) -> "Experiment":
+) -> Experiment:
     """Imports a data directory of TrainSpikingNet.jl. ``restore``: its checkpoint. Other options are those of ``entrain import``."""
     command.run("import", os.fspath(source), os.fspath(directory), *command.options({"restore": restore, **options}))
     return Experiment(directory)
@@ -50,328 +53,10 @@ def perturb(directory: "Union[str, os.PathLike[str]]", trials: Optional[int] = N
     return Experiment(directory).perturb(trials, **options)
 
 
-def plain_value(value: object) -> object:
-    return value.tolist() if isinstance(value, (np.ndarray, np.generic)) else value
-
-
-class Experiment:
-    """The network, the targets and the results in a data directory. Created by :func:`open`."""
-
-    def __init__(self, directory: "Union[str, os.PathLike[str]]") -> None:
-        self.directory = Path(directory)
-        self._training: "Optional[weakref.ref[Training]]" = None
-        self._failures: List[EntrainError] = []
-
-    def _ready(self) -> Path:
-        """The directory, after a training that nobody iterates has run. Raises the error of such a training."""
-        training = None if self._training is None else self._training()
-        if training is not None:
-            training.wait_unless_begun()
-        if self._failures:
-            raise self._failures.pop()
-        return self.directory
-
-    def _neurons(self, name: str, given: Neurons) -> Optional[str]:
-        return arguments.neurons(name, given, self._ready())
-
-    def __repr__(self) -> str:
-        return f"experiment in {self.directory}" + ("" if self.directory.exists() else ", which does not exist yet")
-
-    # --- commands ---
-
-    @property
-    def param(self) -> Record:
-        """All parameters with their values, in ms, mV and Hz: ``net.param.dt`` or ``net.param["stimulus.args.mu"]``."""
-        (shown,) = command.run("param", self.directory)
-        return Record((name, parameter["value"]) for name, parameter in shown.items())
-
-    def init(
-        self, rates: Activity = None, targets: Activity = None, *, bin: Optional[Time] = None, **options: object  # noqa: A002
-    ) -> Record:
-        """Generates network, stimulus and targets. Returns the firing rates of the static network.
-
-        ``rates`` (Hz) or ``targets`` (currents) are recorded activity to learn: files, or arrays with the shape (time, neurons) or (tasks,
-        time, neurons), with one row for each ``learn_every``. ``bin``: the time between rows of rates, for which a new network then gets
-        its parameters. Other options are those of ``entrain init``, such as ``tasks=2``.
-
-        An array is saved in the data directory, so that :meth:`sweep` can use it.
-        """
-        options["bin"] = arguments.time(bin)
-        with tempfile.TemporaryDirectory() as temporary:
-            # A directory without parameter file must be empty.
-            folder = self.directory if (self.directory / PARAMETERS).exists() else Path(temporary)
-            for name, given in (("rates", rates), ("targets", targets)):
-                if isinstance(given, np.ndarray):
-                    options["time_axis"] = "first"
-                    given = _save(folder / f"given-{name}.h5", given)
-                options[name] = given
-            (report,) = command.run("init", self._ready(), *command.options(options))
-        return report
-
-    def plan(self, tasks: int = 1) -> Record:
-        """Estimates memory, disk space and time before :meth:`init`, in bytes and seconds. ``tasks``: the number of conditions."""
-        (estimate,) = command.run("plan", self._ready(), "--tasks", tasks)
-        return estimate
-
-    def train(
-        self,
-        loops: int = 1,
-        restore: Optional[Checkpoint] = None,
-        *,
-        save_best: bool = False,
-        validate_every: Optional[int] = None,
-        patience: Optional[int] = None,
-        threads: Optional[int] = None,
-        **options: object,
-    ) -> Training:
-        """Trains the network: ``net.train(100)``, or to see each loop, ``for loop in net.train(100): print(loop.correlation)``.
-
-        Leaving the iteration early, or interrupting it, stops training after the current loop. A checkpoint is saved in any case.
-        ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights.
-        ``save_best``: also keep the best checkpoint. ``validate_every``: loops between simulations with frozen weights. ``patience``: loops
-        without improvement before early stopping. Other options are those of ``entrain train``.
-        """
-        given = {"save_best": save_best, "validate_every": validate_every, "patience": patience, "threads": threads}
-        words = command.options({"nloops": loops, "restore": restore, **given, **options})
-        training = Training(command.lines("train", self._ready(), *words), loops, self._failures.append)
-        self._training = weakref.ref(training)
-        return training
-
-    def test(
-        self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any
-    ) -> Union[TestResults, PerturbationResults]:
-        """Simulates trials with frozen weights (by default, one of each task) and returns the results.
-
-        ``neurons``: the neurons whose currents are recorded, or ``"all"``; by default, the first ``example_neurons``, and some that
-        figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.
-        With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
-        """
-        if options.keys() & {"silence", "drive", "cut", "shift", "strength", "mix"}:
-            return self.perturb(trials, **options)
-        everything = isinstance(neurons, str) and neurons == "all"
-        chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
-        words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
-        command.run("test", self._ready(), *words)
-        return TestResults(self.directory / "test.h5", alignment.of(self.directory))
-
-    def simulate(self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None) -> Spikes:
-        """Simulates trials of each condition with frozen weights, and returns the spikes of all neurons. This replaces the last test.
-
-        ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. ``restore``: the checkpoint.
-
-        >>> network.simulate(20, seed=1).to_pandas()
-        """
-        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "no_plot": True}
-        command.run("test", self._ready(), *command.options(given))
-        results = TestResults(self.directory / "test.h5")
-        return Spikes(self.directory / "spikes.h5", alignment.of(self.directory), results.times_ms[-1], results.learn_every_ms)
-
-    def perturb(
-        self,
-        trials: Optional[int] = None,
-        silence: Neurons = None,
-        drive: Optional[Tuple[Neurons, float]] = None,
-        cut: Optional[str] = None,
-        during: Optional[Tuple[Union[float, str], Union[float, str]]] = None,
-        shift: Optional[Tuple[str, float]] = None,
-        strength: Optional[Tuple[str, float]] = None,
-        mix: Optional[Mapping[str, float]] = None,
-        *,
-        during_s: Optional[Tuple[float, float]] = None,
-        controls: Optional[int] = None,
-        restore: Optional[Checkpoint] = None,
-        spikes: Optional[str] = None,
-        **options: Any,
-    ) -> PerturbationResults:
-        """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
-
-        ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that
-        have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows of a table with their ids, a mapping such as
-        ``{"id": [55, 8]}``, their indices, or a Boolean mask; synapses are a filter such as ``"from.area == 'TH' and to.area == 'ALM'"``.
-        ``during_s``: beginning and end of the perturbation, in seconds
-        after the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during`` is the same in ms
-        after the end of the stimulus, or as texts such as ``"go+100ms"``.
-
-        Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
-        ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
-        others.
-
-        ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
-        checkpoint. ``spikes="all"`` keeps the spikes, for :func:`compare`. Other options are those of ``entrain test``.
-        """
-        aligned = alignment.of(self._ready())
-        if during_s is not None:
-            if during is not None:
-                raise EntrainError("during and during_s: only one of them can be given")
-            during = (aligned.milliseconds(during_s[0]), aligned.milliseconds(during_s[1]))
-        elif during is not None:
-            _warn_of_seconds(*during)
-        begin, end = (None, None) if during is None else during
-        driven = None if drive is None else f"{self._neurons('drive', drive[0])}: {drive[1]}"
-        silenced = self._neurons("silence", silence)
-        given = {"ntrials": trials, "silence": silenced, "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}
-        given.update(controls=controls, restore=restore, spikes=spikes)
-        given["shift"] = None if shift is None else f"{shift[0]}: {shift[1]}"
-        given["strength"] = None if strength is None else f"{strength[0]}: {100 * strength[1]}%"
-        given["mix"] = None if mix is None else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items())
-        shown = command.run("test", self._ready(), *command.options({**given, **options}))
-        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned)
-
-    def sweep(
-        self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object
-    ) -> Record:
-        """Trains networks that differ in seeds and parameters, several side by side, and compares them.
-
-        ``net.sweep(seeds=10, penlambda=[0.01, 0.04])`` trains 20 networks. A list gives the values of a parameter; a list in a list is one
-        value. Write ``**{"stimulus.args.mu": [0, 0.1]}`` for names with dots. Returns a record with an array for each column, with one
-        entry for each network: ``network`` (its data directory, for :func:`open`), ``seed``, the parameters, ``state``, ``rate_hz``,
-        ``correlation``, ``explained`` and others. A network that has failed has NaN, and a ``reason``. If the sweep is interrupted, the
-        same call continues it.
-        """
-        values = [f"{name} = {_values(given)}" for name, given in parameters.items()]
-        words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "set": values})
-        networks: List[Record] = []
-        try:
-            networks.extend(command.lines("sweep", self._ready(), *words))
-        except EntrainError:
-            if not networks:  # otherwise, some networks have failed
-                raise
-        names = [name for name in networks[0] if name not in ("settings", "warnings")]
-        columns = {name: np.array([_or_nan(network[name]) for network in networks]) for name in names}
-        swept = {name: np.array([_number(network.settings[name]) for network in networks]) for name in networks[0].settings}
-        return Record({"network": columns.pop("network"), **swept, **columns})
-
-    def analyse(self, trials: int = 20, **options: object) -> Record:
-        """Measures what the network has learned and how it works. Returns a record of tables, each of which has an array for each column.
-
-        ``analysis.neurons.excitation`` is the column ``excitation`` of ``analysis-neurons.csv``; the other tables are ``weights``,
-        ``similarity``, ``eigenvalues`` and ``currents``. Its attribute ``warnings`` is a list. Other options are those of
-        ``entrain analyse``.
-        """
-        (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
-        names = ("neurons", "weights", "similarity", "eigenvalues", "currents")
-        aligned = alignment.of(self.directory)
-        tables = {name: aligned.labelled(read_table(self.directory / f"analysis-{name}.csv")) for name in names}
-        return Tables(tables, warnings=result.warnings)
-
-    def export(self, to: str, **options: object) -> Path:
-        """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``.
-
-        Returns the path of a script that runs it. Other options are those of ``entrain export``.
-        """
-        (exported,) = command.run("export", self._ready(), *command.options({"to": to, **options}))
-        return Path(exported.script)
-
-    def report(self, **options: object) -> Path:
-        """Writes all results to one HTML page, and returns its path. Options are those of ``entrain report``."""
-        (written,) = command.run("report", self._ready(), *command.options(options))
-        return Path(written.file)
-
-    # --- files ---
-
-    def results(self) -> TestResults:
-        """Results of the last test. Warns if it was not one of the default checkpoint, and fails if its weights were replaced since."""
-        file = self._file("test.h5", "run test() first")
-        stored.check(self.directory, file.name)
-        return TestResults(file, alignment.of(self.directory))
-
-    def learning_curve(self) -> Record:
-        """The learning curve: a record with an array for each column of ``learning-curve.csv``."""
-        with self._file("learning-curve.csv", "run train() first").open(encoding="ascii", newline="") as file:
-            header, *rows = csv.reader(file)
-        curve = Record((name, _column(name, [row[i] for row in rows])) for i, name in enumerate(header))
-        return alignment.of(self.directory).labelled(curve)
-
-    def plastic_synapses(self, checkpoint: Optional[Checkpoint] = None) -> Synapses:
-        """The synapses that learn, by postsynaptic neuron.
-
-        ``checkpoint``: ``"latest"`` (the initial weights if there is none), ``"best"``, a loop, or 0 for the initial weights. By default,
-        it is the one that ``fit`` has selected, unless the network was trained since; otherwise the latest.
-        """
-        manifest = None if checkpoint == 0 else checkpoints.find(self._ready(), checkpoint)
-        synapses = self._synapses("wpIndexIn", "wpWeightIn")
-        if manifest is not None:
-            synapses.data = checkpoints.weights(self.directory, manifest)
-        return synapses
-
-    def static_synapses(self) -> Synapses:
-        """The synapses that do not learn, by presynaptic neuron."""
-        return self._synapses("w0Index", "w0Weights")
-
-    def covariance(self, neuron: int, checkpoint: Optional[Checkpoint] = None) -> np.ndarray:
-        """The covariance P of a neuron, a matrix over its plastic inputs in the order of :meth:`plastic_synapses`."""
-        manifest = checkpoints.find(self._ready(), checkpoint)
-        if manifest is None:
-            raise EntrainError(f"{self.directory}: there is no checkpoint; run train() first")
-        return checkpoints.covariance(self.directory, manifest, neuron)
-
-    def targets(self) -> np.ndarray:
-        """Target currents, (tasks, time, neurons), in units of the threshold; NaN for neurons that are not trained."""
-        return self._table("utarg")
-
-    def stimulus(self) -> np.ndarray:
-        """External stimulus, (tasks, steps, neurons), in units of the threshold."""
-        return self._table("X_stim")
-
-    def rates(self) -> np.ndarray:
-        """Recorded rates that the targets were computed from, (tasks, time, neurons), in Hz."""
-        return self._table("rates")
-
-    def _table(self, name: str) -> np.ndarray:
-        with h5py.File(self._file(name + ".h5", "it does not exist for this network, or init() has not run"), "r") as file:
-            if name not in file:
-                raise EntrainError(f"{self.directory}: {name} is not stored, because it is large")
-            return file[name][:]
-
-    def _synapses(self, index: str, weights: str) -> Synapses:
-        advice = "it does not exist for this network, or init() has not run"
-        with h5py.File(self._file(index + ".h5", advice), "r") as partners, h5py.File(self._file(weights + ".h5", advice), "r") as values:
-            offsets, indices = partners[index + "/offsets"][:], partners[index + "/values"][:]
-            neurons = len(offsets) - 1
-            columns, ids = max(neurons, int(indices.max(initial=-1)) + 1), alignment.of(self.directory).unit_ids(neurons)
-            return Synapses(offsets, indices, values[weights + "/values"][:], columns, ids, rows_are_postsynaptic=index == "wpIndexIn")
-
-    def _file(self, name: str, advice: str) -> Path:
-        file = self._ready() / name
-        if not file.exists():
-            raise EntrainError(f"{file}: there is no such file; {advice}")
-        return file
-
-
-def _warn_of_seconds(begin: object, end: object) -> None:
-    """No perturbation is meant to last for less than the time constant of a synapse."""
-    if isinstance(begin, numbers.Real) and isinstance(end, numbers.Real) and float(end) - float(begin) < _SHORTEST_PERTURBATION_MS:
-        command.warn(f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end})")
-
-
-def _values(given: object) -> str:
-    """The values of a parameter, separated by commas, as ``entrain sweep --set`` reads them."""
-    plain = plain_value(given)
-    values = plain if isinstance(plain, (list, tuple)) else [plain]
-    return ", ".join(json.dumps(plain_value(value), ensure_ascii=False) for value in values)
-
-
-def _or_nan(value: object) -> object:
-    return np.nan if value is None else value
-
-
-def _number(text: str) -> object:
-    """A number if the text is one."""
-    try:
-        return json.loads(text)
-    except ValueError:
-        return text
-
-
-def _save(file: Path, table: np.ndarray) -> Path:
-    with h5py.File(file, "w") as target:
-        target["table"] = table
-    return file
-
-
-def _column(name: str, texts: Iterable[str]) -> np.ndarray:
-    if name == "digest":
-        return np.array(texts)
-    if name in ("loop", "task"):
-        return np.array([int(text) for text in texts])
-    return np.array([float(text) if text else np.nan for text in texts])
+def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
+    if file.exists() and not file.read_text(encoding="utf-8").startswith(_WRITTEN_HERE):
+        raise EntrainError(f"{file}: was not written by Python; change the parameters there, or give another directory")
+    command.ready()  # nothing is created if it cannot be used
+    file.parent.mkdir(parents=True, exist_ok=True)
+    lines = [f"{name} = {json.dumps(plain_value(value), ensure_ascii=False)}\n" for name, value in parameters.items()]
+    file.write_text(_WRITTEN_HERE + "".join(lines), encoding="utf-8")

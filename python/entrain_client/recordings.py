@@ -10,7 +10,7 @@ import numpy as np
 from . import alignment, arguments, command, stored
 from .arguments import Time
 from .command import EntrainError
-from .experiment import Experiment
+from .data_directory import Experiment
 from .messages import folder_for_arguments
 from .prediction import Prediction
 from .record import Record
