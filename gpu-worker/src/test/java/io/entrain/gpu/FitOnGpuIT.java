@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.LearningCurve;
-import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.training.ActorTrainer;
 import io.entrain.config.loading.ConfigLoader;

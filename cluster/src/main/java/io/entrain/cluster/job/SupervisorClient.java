@@ -1,6 +1,6 @@
 package io.entrain.cluster.job;
 
-import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.loading.ConfigLoader;

@@ -1,4 +1,4 @@
-package io.entrain.cluster.placement;
+package io.entrain.cluster.memory;
 
 import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.Failure;
@@ -75,7 +75,7 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
    *
    * @param count the number of them that it may use; 0: all
    */
-  Optional<String> shortage(List<NodeFacts> nodes, int count) {
+  public Optional<String> shortage(List<NodeFacts> nodes, int count) {
     NeuronMemory memory = new NeuronMemory(neuronBytes, threadBytes);
     int used = count == 0 ? nodes.size() : count;
     long room = nodes.stream().map(node -> Math.min(neurons, Math.max(fittingOnGpus(node), memory.limit(node))))
@@ -90,7 +90,7 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
   }
 
   /** Number of neurons of this network that fit on a node, on its GPUs or its processors. */
-  int fitting(NodeFacts node) {
+  public int fitting(NodeFacts node) {
     if (neuronBytes == 0) {
       return neurons;
     }
@@ -98,7 +98,7 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
   }
 
   /** Number of such neurons that the GPUs of a node can simulate. If their memory is not known, it is assumed to have room for all. */
-  long fittingOnGpus(NodeFacts node) {
+  public long fittingOnGpus(NodeFacts node) {
     Capacity capacity = node.capacity();
     if (!capacity.useGpus(gpusPossible)) {
       return 0;
@@ -117,7 +117,7 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
   }
 
   /** Number of such neurons that the processors of a node may simulate.  */
-  long fittingOnProcessors(NodeFacts node) {
+  public long fittingOnProcessors(NodeFacts node) {
     return node.capacity().gpusRequired() ? 0 : new NeuronMemory(neuronBytes, threadBytes).fitting(node);
   }
 }

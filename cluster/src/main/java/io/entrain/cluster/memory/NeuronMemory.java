@@ -1,4 +1,4 @@
-package io.entrain.cluster.placement;
+package io.entrain.cluster.memory;
 
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.config.CovarianceConfig;
@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  * @param bytes memory that a neuron needs
  * @param threadBytes memory that each thread needs for any number of them: one covariance P, however many neurons share it
  */
-record NeuronMemory(long bytes, long threadBytes) {
+public record NeuronMemory(long bytes, long threadBytes) {
   /** Heap that a node needs without neurons. */
-  static final long BASE = 96L << 20;
+  public static final long BASE = 96L << 20;
   /** Ratio of the heap to the data in it with which the JVM still works well. */
   private static final double ROOM = 1.3;
   /** The same two for a node that barely works. It is never given more. */
@@ -28,7 +28,7 @@ record NeuronMemory(long bytes, long threadBytes) {
   private static final double MIN_ROOM = 1.1;
 
   /** Estimates the memory of a network with this number of tasks. */
-  static NeuronMemory of(NetworkSize size, int tasks) {
+  public static NeuronMemory of(NetworkSize size, int tasks) {
     NetworkMemory memory =
         DataSizes.of(size.learns() ? size : new NetworkSize(size.config(), size.plasticInputs(), 0, false), tasks).memory();
     long covariances = size.learns() ? memory.covariances() : 0;
@@ -51,7 +51,7 @@ record NeuronMemory(long bytes, long threadBytes) {
   }
 
   /** Estimates the size of a network from its parameters. Plastic inputs are known only if the wiring has the usual arguments. */
-  static NetworkSize size(ExperimentConfig config) {
+  public static NetworkSize size(ExperimentConfig config) {
     PluginConfig wiring = config.generators().plasticWiring();
     int inputs = Stream.of("Lexc", "Linh").filter(wiring.args()::containsKey).mapToInt(wiring::integer).sum();
     int neurons = config.population().neurons();
@@ -60,12 +60,12 @@ record NeuronMemory(long bytes, long threadBytes) {
   }
 
   /** Number of neurons that fit well into the heap of a node; those of a process without a cluster are not limited. */
-  long fitting(NodeFacts node) {
+  public long fitting(NodeFacts node) {
     return fitting(node, BASE, ROOM);
   }
 
   /** Number of neurons above which the heap of a node would probably be exhausted. */
-  long limit(NodeFacts node) {
+  public long limit(NodeFacts node) {
     return fitting(node, MIN_BASE, MIN_ROOM);
   }
 

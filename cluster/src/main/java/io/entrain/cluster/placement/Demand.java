@@ -1,5 +1,7 @@
 package io.entrain.cluster.placement;
 
+import io.entrain.cluster.memory.Footprint;
+
 /**
  * A run that wants nodes.
  *

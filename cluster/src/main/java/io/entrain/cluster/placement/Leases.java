@@ -1,5 +1,6 @@
 package io.entrain.cluster.placement;
 
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.Lease.Phase;
 import io.entrain.cluster.placement.NodePlan.Need;
 import io.entrain.cluster.protocol.NodeFacts;

@@ -1,5 +1,6 @@
 package io.entrain.cluster.placement;
 
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeFacts.Membership;
 import io.entrain.cluster.protocol.NodeShare;

@@ -1,7 +1,7 @@
 package io.entrain.cluster.scheduling;
 
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.Demand;
-import io.entrain.cluster.placement.Footprint;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.store.RunEntry;

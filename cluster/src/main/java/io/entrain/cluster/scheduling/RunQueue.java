@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.cluster.job.JobInputs;
-import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;

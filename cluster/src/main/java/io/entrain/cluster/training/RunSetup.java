@@ -1,7 +1,7 @@
 package io.entrain.cluster.training;
 
 import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.plugin.PluginLoader;

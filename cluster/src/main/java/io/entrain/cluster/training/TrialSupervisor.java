@@ -5,7 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.placement.ShardPlacement;

@@ -2,6 +2,7 @@ package io.entrain.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;

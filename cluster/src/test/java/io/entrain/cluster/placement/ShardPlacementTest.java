@@ -2,6 +2,8 @@ package io.entrain.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cluster.memory.Footprint;
+import io.entrain.cluster.memory.NeuronMemory;
 import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeProcess;

@@ -2,6 +2,7 @@ package io.entrain.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.store.SharedDirectoryProbe.Reading;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.entrain.cluster.scheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.cluster.placement.Footprint;
+import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.store.RunEntry;
 import java.nio.file.Path;
 import java.util.ArrayList;
