@@ -64,7 +64,11 @@ final class Preparation {
     double[] values = trials.table().numbers(event);
     double[] later = Arrays.stream(values).filter(value -> value > 0).toArray();
     boolean ascending = IntStream.range(1, later.length).allMatch(i -> later[i] > later[i - 1]);
-    return !ascending && Arrays.stream(values).noneMatch(value -> value < 0);
+    double[] starts = trials.event(Trials.START);
+    double[] times = trials.event(event);
+    boolean onSessionClock = IntStream.range(0, values.length).allMatch(trial -> values[trial] <= 0 || times[trial] >= starts[trial])
+        && IntStream.range(0, values.length).anyMatch(trial -> values[trial] == 0 && times[trial] < starts[trial]);
+    return !onSessionClock && !ascending && Arrays.stream(values).noneMatch(value -> value < 0);
   }
 
   private SpikeRecording withinTrials(SpikeRecording spikes) {

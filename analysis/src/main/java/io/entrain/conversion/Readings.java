@@ -48,9 +48,21 @@ public final class Readings {
           double totalS = spikes.hasOneClock()
               ? spikes.lastS() - spikes.firstS()
               : IntStream.range(0, trials).mapToDouble(trial -> stops[trial] - starts[trial]).sum();
-          yield new Summary(units, trials, spikes.hasOneClock() ? totalS : totalS / trials, spikes.times().length / totalS / units);
+          double count = spikes.hasOneClock()
+              ? spikes.times().length
+              : IntStream.range(0, trials).mapToDouble(trial -> spikesIn(spikes, trial, starts[trial], stops[trial])).sum();
+          yield new Summary(units, trials, spikes.hasOneClock() ? totalS : totalS / trials, count / totalS / units);
         }
       };
+    }
+
+    /** With a wrong unit of time, most spikes of a trial lie beyond its end. */
+    private static double spikesIn(SpikeRecording spikes, int trial, double fromS, double toS) {
+      return IntStream.range(0, spikes.units().rows()).mapToDouble(unit -> {
+        double[] bin = new double[1];
+        spikes.count(trial, unit, fromS, toS - fromS, bin);
+        return bin[0];
+      }).filter(Double::isFinite).sum();
     }
 
     boolean isPlausible() {

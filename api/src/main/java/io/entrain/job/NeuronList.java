@@ -15,7 +15,7 @@ public final class NeuronList {
   /**
    * Returns the neurons, counted from 0, in the given order.
    *
-   * @param option begins the message of a refusal, such as {@code "--neurons: "}; may be empty
+   * @param option begins the message of a refusal, and names the option; may be empty
    * @throws ConfigException if the text has another form
    */
   public static int[] parse(String option, String text) {

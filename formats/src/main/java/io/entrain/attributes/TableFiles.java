@@ -111,6 +111,7 @@ public final class TableFiles {
   }
 
   /** Opens each file only when the one before it has ended. */
+  @SuppressWarnings("JdkObsolete") // SequenceInputStream takes only an Enumeration
   private static BufferedReader joined(List<Path> parts) {
     Iterator<Path> files = parts.iterator();
     Enumeration<InputStream> streams = new Enumeration<>() {

@@ -16,7 +16,7 @@ class PlausibilityChecksTest {
   @Test
   void shouldRecogniseMilliseconds() {
     assertThat(Misreading.of(recording(1000, Trials.none()), false, Misreading.Assumed.NOTHING).orElseThrow().text())
-        .contains("look like milliseconds", "--time-unit ms");
+        .contains("read as seconds", "--time-unit", "--sampling-rate");
   }
 
   @Test

@@ -103,7 +103,7 @@ class ValuesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, false", "-1, false", "0, true"})
+  @CsvSource({"0, false", "-1, false", "-1, true"})
   void shouldDropTrialsWhoseEventIsAPlaceholder(double placeholder, boolean relative) throws IOException {
     double[] cues =
         KnownRates.ofTrials(trial -> trial % 7 == 0 ? placeholder : KnownRates.cueS(trial) - (relative ? KnownRates.startS(trial) : 0));

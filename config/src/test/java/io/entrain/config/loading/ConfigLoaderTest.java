@@ -137,7 +137,8 @@ class ConfigLoaderTest {
         .isEqualTo(
             new LearningConfig(
                 0.04, 2, 0, true, SynapticCurrent.PLASTIC, TaskOrder.BuiltIn.IN_TURN, LearningRule.BALANCED,
-                FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16), false));
+                FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16),
+                false));
     assertThat(config.numerics())
         .isEqualTo(new NumericsConfig(Precision.FLOAT64, new CovarianceConfig.Stored(CovarianceFormat.FLOAT64, 1)));
     assertThat(config.samples()).isEqualTo(new ExperimentConfig.Samples(50, 9));
