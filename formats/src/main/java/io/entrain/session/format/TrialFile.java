@@ -99,7 +99,7 @@ public final class TrialFile {
         log.leaveOut("sheet " + SafeText.quoted(name), e.what());
       }
     }
-    List<String> withTrials = tables.keySet().stream().filter(name -> Trials.areIn(tables.get(name))).toList();
+    List<String> withTrials = tables.entrySet().stream().filter(sheet -> Trials.areIn(sheet.getValue())).map(Map.Entry::getKey).toList();
     String chosen = withTrials.size() == 1 ? withTrials.getFirst() : names.getFirst();
     log.note(path + " has " + names.size() + " sheets; " + SafeText.quoted(chosen) + " is read");
     tables.remove(chosen);
