@@ -85,7 +85,7 @@ final class JobProcess {
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(OWN_OPTIONS.asMatchPredicate().negate()).forEach(command::add);
     String cache = System.getProperty(CACHE_PROPERTY, "");
-    if (new File(cache).length() > 0) {
+    if (new File(cache).isFile() && new File(cache).length() > 0) {
       command.addAll(List.of("-Xlog:aot*=off", "-XX:AOTCache=" + cache));
     }
     if (heapBytes > 0) {
