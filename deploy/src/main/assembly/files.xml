@@ -43,6 +43,7 @@
       <outputDirectory>benchmarks</outputDirectory>
       <includes>
         <include>README.md</include>
+        <include>validation/results.csv</include>
         <include>gpu.sh</include>
         <include>gpu-bundle.sh</include>
       </includes>

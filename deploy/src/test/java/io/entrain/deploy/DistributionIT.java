@@ -37,9 +37,10 @@ class DistributionIT {
     Archives.unpack(Archives.withoutJava(), folder);
   }
 
+  /** The native libraries for zstd, which serve all platforms, take 7 of them. */
   @Test
-  void shouldHaveLessThan45Megabytes() throws IOException {
-    assertThat(Files.size(Archives.withoutJava())).isLessThan(45L << 20);
+  void shouldHaveLessThan53Megabytes() throws IOException {
+    assertThat(Files.size(Archives.withoutJava())).isLessThan(53L << 20);
   }
 
   @Test
