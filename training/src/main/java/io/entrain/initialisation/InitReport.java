@@ -44,7 +44,7 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
       boolean balanced = config.dynamics().synapses().k() > 0;
       all.add(
           String.format(Locale.ROOT, HARDLY_FIRE + " (%.2f Hz), and a silent network does not learn; ", rateHz)
-              + (balanced ? "use a larger X_bale and X_bali, more static inputs (pree), or noise (sig = 0.65)" : "add noise (sig = 0.65)"));
+              + (balanced ? "use a larger X_bale and X_bali, or more static inputs (pree)" : "add noise (sig = 0.65)"));
     }
     return new InitReport(activity.excitatoryRateHz(), activity.inhibitoryRateHz(), tasks, all);
   }
