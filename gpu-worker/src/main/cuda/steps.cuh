@@ -13,7 +13,7 @@ struct Noise {
   /** Numbers of the host, from the first step of the launch on; null if the counter gives them. */
   const Real* numbers;
   NoiseCounter counter;
-  /** Whether the noise is a current; else it is added to the potential. */
+  /** 0: the noise is added to the potential. 1: it is a current. 2: it is a current that errors and measurements leave out. */
   int current;
   /** Number of the first neuron of the range in the network. */
   int firstNeuron;
@@ -92,7 +92,7 @@ __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
                                                    : normalNumber(a.noise.counter, step, a.noise.firstNeuron + i, Real());
     if (a.noise.current) {
       noiseCurrent = a.noise.amplitude[i] * number;
-      a.currents.noise[i] = noiseCurrent;
+      a.currents.noise[i] = a.noise.current == 1 ? noiseCurrent : 0;
     } else {
       v = fma(a.noise.amplitude[i], number, v);
     }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Synaptic currents that can be measured. */
 public enum SynapticCurrent {
-  /** Total synaptic current, including current noise. */
+  /** Total synaptic current, including current noise if {@code noise_in_error} is set. */
   TOTAL,
   /** Current of the plastic synapses. */
   PLASTIC,

@@ -28,6 +28,7 @@ class FloatPartition implements Partition, RangeView {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
   private final TimeConfig time;
+  private final boolean measuresNoise;
   private final NumericsConfig numerics;
   private final int delay;
   private final NeuronBlock[] blocks;
@@ -59,6 +60,7 @@ class FloatPartition implements Partition, RangeView {
     this.plasticSynapses = plasticSynapses;
     plasticDelivery = new FloatPlasticDelivery(plasticSynapses);
     time = model.time();
+    measuresNoise = model.learning().noiseInError();
     numerics = model.numerics();
     delay = time.delaySteps();
     blocks = NeuronBlock.of(range);
@@ -203,7 +205,7 @@ class FloatPartition implements Partition, RangeView {
     switch (current) {
       case TOTAL -> {
         for (int i = 0; i < size; i++) {
-          out[i] = ((ue[BEGIN + i] + ui[BEGIN + i]) + ofNoise[BEGIN + i]) + up[BEGIN + i];
+          out[i] = ((ue[BEGIN + i] + ui[BEGIN + i]) + (measuresNoise ? ofNoise[BEGIN + i] : 0)) + up[BEGIN + i];
         }
       }
       case PLASTIC -> {

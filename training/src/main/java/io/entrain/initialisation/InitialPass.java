@@ -55,7 +55,7 @@ public final class InitialPass {
   public static InitialActivity run(
       NetworkPart network, NetworkModel model, TrialInputs inputs, PopulationConfig population, int recorded) {
     CurrentStatistics statistics =
-        new CurrentStatistics(model.time().skippedSteps(), recorded, model.neurons(), model.learning().noiseInError());
+        new CurrentStatistics(model.time().skippedSteps(), recorded, model.neurons());
     int[] counts = network.run(TrialKind.INITIAL, inputs, statistics);
     return activity(model.time(), population, counts, statistics);
   }

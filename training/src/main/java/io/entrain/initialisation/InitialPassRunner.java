@@ -44,7 +44,7 @@ public final class InitialPassRunner {
     this.cut = cut;
     this.network = network;
     statistics = new CurrentStatistics(
-        config.time().skippedSteps(), config.samples().initialPass(), constants.neurons(), config.dynamics().learning().noiseInError());
+        config.time().skippedSteps(), config.samples().initialPass(), constants.neurons());
   }
 
   /**

@@ -15,7 +15,6 @@ public final class CurrentStatistics implements TrialObserver {
   /** Currents are rounded to multiples of this before they are added, so that their sum does not depend on the order. */
   private static final double RESOLUTION = 0x1p-20;
 
-  private final SynapticCurrent measured;
   private final int skip;
   private final int recorded;
   private final double[] mean;
@@ -23,12 +22,6 @@ public final class CurrentStatistics implements TrialObserver {
   private double[] populationSums = {};
 
   public CurrentStatistics(int skip, int recorded, int neurons) {
-    this(skip, recorded, neurons, true);
-  }
-
-  /** {@code withNoise}: whether a noise current is a part of the current. Without it, the network must have no plastic current. */
-  public CurrentStatistics(int skip, int recorded, int neurons, boolean withNoise) {
-    measured = withNoise ? SynapticCurrent.TOTAL : SynapticCurrent.BALANCED;
     this.skip = skip;
     this.recorded = Math.min(recorded, neurons);
     mean = new double[neurons];
@@ -90,7 +83,7 @@ public final class CurrentStatistics implements TrialObserver {
 
     @Override
     public void stepped(int step, RangeView view) {
-      view.copyCurrents(measured, sample);
+      view.copyCurrents(SynapticCurrent.TOTAL, sample);
       if (samples++ == 0) {
         System.arraycopy(sample, 0, origin, 0, sample.length);
       }

@@ -45,11 +45,6 @@ final class DeviceCurrents {
     List.of(ue, ui, up, noise, charge).forEach(buffer -> buffer.fill(0));
   }
 
-  /** Sets the noise current to 0 until the next step draws it. */
-  void clearNoise() {
-    noise.fill(0);
-  }
-
   /** Adds the structure {@code Currents}. */
   void addTo(KernelArguments arguments) {
     arguments.pointer(ue).pointer(ui).pointer(up).pointer(noise).pointer(charge).pointer(leakP).pointer(gainP).pointer(external);

@@ -57,7 +57,7 @@ final class DeviceNeurons {
     synapses = inputs.synapses();
     currents = new DeviceCurrents(device, constants.synapses(), range);
     cells = DeviceCells.of(device, constants.cell(), range, constants.synapses().dtMs());
-    noise = new DeviceNoise(device, constants.noise(), range, MOST_STEPS);
+    noise = new DeviceNoise(device, constants.noise(), range, MOST_STEPS, model.learning().noiseInError());
     stimulus = new DeviceStimulus(device, time, range.size(), MOST_STEPS);
     refractorySteps = constants.refractorySteps();
     potentials = device.zeros(range.size());

@@ -19,7 +19,8 @@ final class DeviceNoise {
 
   private final Device device;
   private final NeuronRange range;
-  private final boolean current;
+  /** The field {@code current} of the structure {@code Noise}. */
+  private final int current;
   private final @Nullable DeviceBuffer amplitude;
   private final int steps;
   private @Nullable DeviceBuffer numbers;
@@ -29,12 +30,14 @@ final class DeviceNoise {
   /**
    * @param noise empty: no noise
    * @param steps number of steps that are simulated at most at a time
+   * @param inError whether errors and measured currents include a noise current
    */
-  DeviceNoise(Device device, Optional<WhiteNoise> noise, NeuronRange range, int steps) {
+  DeviceNoise(Device device, Optional<WhiteNoise> noise, NeuronRange range, int steps, boolean inError) {
     this.device = device;
     this.range = range;
     this.steps = steps;
-    current = noise.filter(white -> white.model() == NoiseModel.CURRENT).isPresent();
+    int ofCurrent = inError ? 1 : 2;
+    current = noise.filter(white -> white.model() == NoiseModel.CURRENT).isPresent() ? ofCurrent : 0;
     amplitude = noise.map(white -> device.reals(range.size(), i -> white.amplitude()[range.from() + i])).orElse(null);
   }
 
@@ -71,7 +74,7 @@ final class DeviceNoise {
   void addTo(KernelArguments arguments) {
     add(arguments, amplitude);
     add(arguments, source == null ? null : numbers);
-    arguments.int64(counter.key()).int32(counter.trial()).int32(counter.task()).int32(current ? 1 : 0).int32(range.from());
+    arguments.int64(counter.key()).int32(counter.trial()).int32(counter.task()).int32(current).int32(range.from());
   }
 
   private static void add(KernelArguments arguments, @Nullable DeviceBuffer buffer) {

@@ -27,7 +27,6 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
 
   private final DeviceGain gain;
   private final WeightStep weightStep;
-  private final boolean omitsNoise;
   private final @Nullable DeviceBounds bounds;
   private RangeObserver observer = TrialObserver.NOTHING;
   private boolean training;
@@ -46,7 +45,6 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
         model.feedForward() > 0 && model.learning().feedForwardTraces() == FeedForwardTraces.EXPECTED ? new ExpectedTraces(model) : null;
     view.show(traces);
     weightStep = WeightStep.of(model.learning());
-    omitsNoise = !model.learning().noiseInError();
     bounds = model.learning().bounds().exist() ? new DeviceBounds(device, model, inputs) : null;
     table = NeuronTable.empty(range());
   }
@@ -100,9 +98,6 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
 
   private void learn(int step) {
     int row = time.targetRow(step);
-    if (omitsNoise) {
-      neurons.currents().clearNoise();
-    }
     gain.update(traces.values());
     DeviceBuffer learned = bounds == null ? inputs.weights().buffer() : bounds.unlimited();
     inputs.weights().update(step, learned, gain.vectors(), neurons.currents(), targets.address(table, row), weightStep);
