@@ -15,7 +15,8 @@ public final class OptionNames {
       "mean_rate", "neuron_map",
       "no_couplings",
       "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
-      "recording", "set", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values", "window");
+      "recording", "set", "static_wiring", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values",
+      "window");
 
   private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");
   private static final Pattern OF_READERS = Pattern.compile("(?<![\\w-])--(" + String.join("|", ALL).replace('_', '-') + ")(?![\\w-])");
