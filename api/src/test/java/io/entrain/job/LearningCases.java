@@ -77,7 +77,7 @@ final class LearningCases {
       Map.entry("example_neurons", "it only chooses the neurons of figures"),
       Map.entry("predict", "it needs trials with a stimulation, and leaves the other ones as they are"),
       Map.entry("inputs none", "nothing tells the network the time, and training says so"),
-      Map.entry("alm", "its recording is not a part of the sources; see shouldEmbedARecording"),
+      Map.entry("alm", "its recording is not a part of the sources; shouldEmbedARecording uses its parameters"),
       Map.entry("connectome", "ConnectomeExampleTest trains it"),
       Map.entry("java", "it has no parameter file"),
       Map.entry("known-network", "it is a teacher for a recording"),

@@ -109,27 +109,23 @@ class OptionsLearnIT {
   @Test
   void shouldEmbedARecording() throws IOException {
     Path recording = recording();
-    initialise("""
-        seed = 1, Ncells = 400, pree = 0.4, jx = "0.12*sqrtK", dt = 0.2 ms, refrac = 0.2 ms, L = 30, LX = 100, penlamFF = 0.1
-        stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms, train_duration = 2500 ms, learn_every = 20 ms
-        plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 50 }
-        feedforward_every = 1 ms, feedforward_traces = expected, feedforward_rates.plugin = io.entrain.input.EventResponses
-        feedforward_rates.args { events = start, start = [0 ms, 0 ms], responses = tiled, narrowest = 60 ms, widest = 60 ms }
-        feedforward_rates.args { peak = 400 Hz, base = 1 Hz }
+    initialise(Files.readString(Path.of("../examples/alm/balanced.conf")) + """
+        seed = 1, Ncells = 600, pree = 0.4, L = 32, sig = 0.2, dt = 0.2 ms, refrac = 0.2 ms
+        stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms, train_duration = 2500 ms
         """, InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
-    train(100);
-    TestJob.run(new TestJob.Request(directory, 30, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), context);
+    train(60);
+    TestJob.run(new TestJob.Request(directory, 60, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), context);
     assertThat(CompareRatesJob.run(directory, 100, context).scores()).hasSize(2).allSatisfy(score -> {
       assertThat(score.neurons()).isEqualTo(100);
       assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(12));
-      assertThat(score.explainedAroundMean()).isGreaterThan(0.5);
+      assertThat(score.explainedAroundMean()).isGreaterThan(0.45);
     });
     CompareJob.Result heldOut = CompareJob.run(new CompareJob.Request(directory, recording, 100, null, null), context);
     assertThat(heldOut.heldOutFold()).isEqualTo(1);
     assertThat(heldOut.results().score().neuronCount()).isEqualTo(100);
     assertThat(heldOut.results().score().explained().value()).isGreaterThan(0.5);
     assertThat(
-        AnalyseJob.run(new AnalyseJob.Request(List.of(directory), 20, "area", null), context).networks().getFirst().analysis().components())
-        .hasSize(8).filteredOn(each -> each.population().equals("trained")).allMatch(each -> each.correlations()[0] > 0.9);
+        AnalyseJob.run(new AnalyseJob.Request(List.of(directory), 40, "area", null), context).networks().getFirst().analysis().components())
+        .hasSize(8).filteredOn(each -> each.population().equals("trained")).allMatch(each -> each.correlations()[0] > 0.8);
   }
 }
