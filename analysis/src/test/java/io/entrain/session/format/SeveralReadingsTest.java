@@ -3,6 +3,7 @@ package io.entrain.session.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.session.Trials;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import us.hebi.matlab.mat.format.Mat5;
 import us.hebi.matlab.mat.types.Cell;
+import us.hebi.matlab.mat.types.Matrix;
 import us.hebi.matlab.mat.types.Struct;
 
 /** A file that can be read in several ways is read in the only plausible one, or the message lists them with their options. */
@@ -124,5 +126,45 @@ class SeveralReadingsTest {
     assertThatThrownBy(() -> KnownFiles.readAlone(samples, ReadingOptions.DEFAULT))
         .hasMessageContainingAll("--time-unit ms gives 6 units, 1 trial, 2600 s, 1.25 Hz", "--sampling-rate");
     assertTrueRates(files.read(samples, files.trials(KnownRates.trials()), ReadingOptions.DEFAULT.withSamplingRate(RandomSession.HZ)));
+  }
+
+  @Test
+  void shouldNameTheUnitOfEventsThatAreSamples() throws IOException {
+    Path samples = files.npz(truth, time -> Math.rint(time * RandomSession.HZ), Map.of());
+    Path trials = files.trials(
+        AttributeTable.ofRows(KnownRates.TRIALS)
+            .with("cue", KnownRates.ofTrials(trial -> Math.rint(KnownRates.cueS(trial) * RandomSession.HZ))));
+    ReadingOptions options = ReadingOptions.DEFAULT.withSamplingRate(RandomSession.HZ);
+
+    assertThatThrownBy(() -> KnownFiles.convert(files.read(samples, trials, options))).hasMessageContaining("--event-time-unit");
+    assertTrueRates(files.read(samples, trials, options.withTrialUnit(1 / RandomSession.HZ)));
+  }
+
+  @Test
+  void shouldAcceptUnitsThatRarelyFireThroughoutTheTrials() throws IOException {
+    Random random = new Random(1);
+    long[][] samples = new long[KnownRates.UNITS][];
+    Arrays.setAll(samples, _ -> random.longs(180, 0, (long) (6000 * RandomSession.HZ)).sorted().toArray());
+    AttributeTable trials = AttributeTable.ofRows(KnownRates.TRIALS).with(Trials.START, KnownRates.ofTrials(trial -> 150.0 * trial))
+        .with(Trials.STOP, KnownRates.ofTrials(trial -> 150.0 * trial + 2));
+
+    RecordingSource source =
+        files.read(files.npz(new KnownRates(samples, truth.gaps()), time -> time, Map.of()), files.trials(trials), ReadingOptions.DEFAULT);
+
+    assertThat(source.notes()).noneMatch(note -> note.startsWith("time-unit"));
+  }
+
+  @Test
+  void shouldReadTheOnlyFieldWithAMatrixForEachTrial() throws IOException {
+    Struct trials = Mat5.newStruct(1, 12);
+    for (int trial = 0; trial < 12; trial++) {
+      Matrix counts = Mat5.newMatrix(4, 500);
+      IntStream.range(0, 20).forEach(spike -> counts.setDouble(spike % 4, 25 * spike, 1));
+      trials.set("data", trial, counts).set("condition", trial, Mat5.newString(trial % 2 == 0 ? "left" : "right"));
+    }
+
+    RecordingSource source = KnownFiles.readAlone(files.matlab(Map.of("D", trials)), ReadingOptions.DEFAULT.withBin(0.001));
+
+    assertThat(source.notes().getFirst()).contains("gives 4 units, 12 trials, 0.5 s, 10 Hz");
   }
 }
