@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 public final class Misreading {
   /** Median interval between spikes above which times are probably not in seconds. */
   private static final double LONG_INTERVAL_S = 10;
-  private static final double LONGEST_TRIAL_S = 60;
+  private static final double MAX_TRIAL_LENGTH_S = 60;
   private static final int MANY_TRIALS = 5;
   /** No neuron fires faster than this for long, Hz. */
   private static final double HIGHEST_HZ = 500;
@@ -81,7 +81,7 @@ public final class Misreading {
     DoubleSummaryStatistics starts = Arrays.stream(spikes.trials().event(Trials.START)).filter(Double::isFinite).summaryStatistics();
     double ratio = (starts.getMax() - starts.getMin()) / (spikes.lastS() - spikes.firstS());
     return spikes.hasOneClock() && starts.getCount() >= MANY_TRIALS && ratio > 0.5 && ratio < 2
-        && medianLengthS(spikes.trials()) < LONGEST_TRIAL_S;
+        && medianLengthS(spikes.trials()) < MAX_TRIAL_LENGTH_S;
   }
 
   private static Optional<Finding> highRate(SpikeRecording spikes) {
