@@ -34,7 +34,7 @@ public enum Reason {
   UNKNOWN_FEEDBACK(Verdict.DOUBTED, "the local feedback is not known"),
   /** The perturbation changes the inputs of the network, for which single trials say nothing. */
   CHANGED_INPUTS(Verdict.UNCHECKED, "no check for other inputs"),
-  /** The effect has passed the checks, but for this kind of question, it was not shown that they tell right effects from wrong ones. */
+  /** The effect has passed the checks, but they have not been validated for this kind of question. */
   NOT_VALIDATED(Verdict.UNCHECKED, "this kind of question is not validated"),
   /** The network has learned no recording, so its effects are no predictions. */
   NO_RECORDING(Verdict.UNCHECKED, "no recording was learned");
