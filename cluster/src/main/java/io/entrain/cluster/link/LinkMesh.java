@@ -25,6 +25,9 @@ public final class LinkMesh implements Closeable {
   /** A peer is reported as slow after this fraction of the time limit: one in {@value}. */
   private static final int SLOW = 4;
 
+  /** A thread that has polled for so long yields between polls, so that the other threads of the machine can run. */
+  private static final long UNYIELDING_NANOS = 20_000;
+
   private final LinkEpoch epoch;
   private final LinkSettings settings;
   private final ExpectedLinks expected;
@@ -85,7 +88,6 @@ public final class LinkMesh implements Closeable {
 
   /**
    * Sends the spikes of this node to all others and waits for theirs. All nodes must call this method for the same steps in the same order.
-   *
    * @return the spikes of each other node in the same steps, ascending by node; unchanged until the exchange after the next
    * @throws LinkException if a link fails or has failed before; always the first failure
    */
@@ -116,8 +118,10 @@ public final class LinkMesh implements Closeable {
         LOG.warn("{}; the epoch ends after {} ms", exchange.describeWait(waited), settings.silence().toMillis());
         reportAfter = Long.MAX_VALUE;
       }
-      if (waited < spin) {
+      if (waited < Math.min(spin, UNYIELDING_NANOS)) {
         Thread.onSpinWait();
+      } else if (waited < spin) {
+        Thread.yield();
       } else {
         sleep();
       }

@@ -15,7 +15,7 @@ import java.time.Duration;
 public record LinkSettings(Duration spin, Duration silence, Duration opening, Duration handshake, int pending) {
   /** Defaults for nodes that have a core for each computing thread. */
   public static final LinkSettings DEFAULT =
-      new LinkSettings(Duration.ofNanos(50_000), Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(5), 32);
+      new LinkSettings(Duration.ofMillis(10), Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(5), 32);
 
   public LinkSettings {
     if (spin.isNegative() || !silence.isPositive() || !opening.isPositive() || !handshake.isPositive() || pending < 1) {
