@@ -8,6 +8,9 @@ import io.entrain.simulation.TrialInputs.NoiseSource;
 import io.entrain.synapse.FloatNeuronArrays;
 import io.entrain.synapse.FloatNoiseKernel;
 import io.entrain.synapse.NeuronBlock;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** White noise of a partition. In each step, a normal number is added to every potential, or becomes the noise current of every neuron. */
 final class FloatNoise {
@@ -20,31 +23,55 @@ final class FloatNoise {
   private final boolean uniform;
 
   private final FloatNoiseKernel kernel = FloatNoiseKernel.create();
-  private float[] normals = {};
+  private final NeuronBlock[] blocks;
+
+  /** Numbers of each block. Unless they are drawn in advance, all blocks use the first array, which stays in the first-level cache. */
+  private final float[][] normals;
+
+  private @Nullable NoiseSource source;
+
+  /** The step whose numbers have been drawn in advance; 0 if there is none. */
+  private int prepared;
 
   FloatNoise(WhiteNoise noise, NeuronRange range) {
     model = noise.model();
     FloatNeuronArrays arrays = new FloatNeuronArrays(range);
     amplitude = arrays.of(neuron -> noise.amplitude()[neuron]);
     uniform = arrays.isUniform(amplitude);
+    blocks = NeuronBlock.of(range);
+    normals = Arrays.stream(blocks).map(block -> new float[block.size()]).toArray(float[][]::new);
   }
 
-  /** Draws the numbers of a block for a step. Modifies {@code potentials} or {@code currents}, according to the model. */
-  void add(NoiseSource source, int step, NeuronBlock block, float[] potentials, float[] currents) {
-    if (normals.length < block.size()) {
-      normals = new float[block.size()];
+  void begin(NoiseSource ofTrial) {
+    source = ofTrial;
+    prepared = 0;
+  }
+
+  /** Draws the numbers of all blocks for the next step. */
+  void prepare(int step) {
+    for (int i = 0; i < blocks.length; i++) {
+      Objects.requireNonNull(source).draw(step, blocks[i], normals[i]);
     }
-    source.draw(step, block, normals);
+    prepared = step;
+  }
+
+  /** Applies the noise of a step to a block of {@link NeuronBlock#of}. Modifies {@code potentials} or {@code currents}. */
+  void add(int step, int blockIndex, float[] potentials, float[] currents) {
+    NeuronBlock block = blocks[blockIndex];
+    float[] drawn = normals[step == prepared ? blockIndex : 0];
+    if (step != prepared) {
+      Objects.requireNonNull(source).draw(step, block, drawn);
+    }
     int begin = BEGIN + block.from();
     switch (model) {
       case VOLTAGE -> {
         if (uniform) {
-          kernel.add(amplitude[BEGIN], normals, potentials, begin, block.size());
+          kernel.add(amplitude[BEGIN], drawn, potentials, begin, block.size());
         } else {
-          kernel.add(amplitude, normals, potentials, begin, block.size());
+          kernel.add(amplitude, drawn, potentials, begin, block.size());
         }
       }
-      case CURRENT -> kernel.set(amplitude, normals, currents, begin, block.size());
+      case CURRENT -> kernel.set(amplitude, drawn, currents, begin, block.size());
     }
   }
 }

@@ -10,7 +10,6 @@ import io.entrain.learning.FloatPlasticDelivery;
 import io.entrain.learning.FloatPlasticSynapses;
 import io.entrain.learning.NoRows;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.TrialInputs.NoiseSource;
 import io.entrain.simulation.TrialObserver.RangeObserver;
 import io.entrain.synapse.FloatNeuronArrays;
 import io.entrain.synapse.FloatStaticSynapses;
@@ -45,7 +44,7 @@ class FloatPartition implements Partition, RangeView {
 
   private TrialKind kind = TrialKind.INITIAL;
   private RangeObserver observer = new RangeObserver() {};
-  private @Nullable NoiseSource noiseSource;
+
   /** Null except in guided loops, and if neurons are held. */
   private @Nullable FloatGuidance guidance;
   private @Nullable NeuronPerturbation perturbation;
@@ -100,7 +99,9 @@ class FloatPartition implements Partition, RangeView {
     inputs.initialPotentials(range(), v0);
     currents.begin();
     cells.begin(v0);
-    noiseSource = noise == null ? null : inputs.noise(range());
+    if (noise != null) {
+      noise.begin(inputs.noise(range()));
+    }
     external.begin(trialKind == TrialKind.INITIAL ? null : inputs.stimulus(range()));
     perturbation = inputs.perturbation().orElse(null);
     double share = trialKind == TrialKind.TRAINING ? inputs.guidance() : 0;
@@ -128,6 +129,13 @@ class FloatPartition implements Partition, RangeView {
     }
   }
 
+  @Override
+  public final void computeAhead(int step) {
+    if (noise != null) {
+      noise.prepare(step);
+    }
+  }
+
   private void list(int step, int firedCount, SpikeList list) {
     list.clear();
     for (int i = 0; i < firedCount; i++) {
@@ -143,9 +151,10 @@ class FloatPartition implements Partition, RangeView {
   private int integrate(int step) {
     float[] input = drive == null ? external.at(step) : drive.add(step, external.at(step));
     int firedCount = 0;
-    for (NeuronBlock block : blocks) {
-      if (noise != null && noiseSource != null) {
-        noise.add(noiseSource, step, block, cells.potentials(), currents.noise);
+    for (int index = 0; index < blocks.length; index++) {
+      NeuronBlock block = blocks[index];
+      if (noise != null) {
+        noise.add(step, index, cells.potentials(), currents.noise);
       }
       float[] seen = guidance == null ? input : guidance.add(step, block, input);
       firedCount = cells.advance(currents, block, seen, step, fired, firedCount);

@@ -66,9 +66,10 @@ public final class LocalSpikeExchange {
     }
 
     @Override
-    public void exchange(int trial, int first, int last, LocalSpikes local) {
+    public void exchange(int trial, int first, int last, LocalSpikes local, Runnable meanwhile) {
       List<SpikeList> message = IntStream.rangeClosed(first, last).mapToObj(step -> copy(local, step)).toList();
       IntStream.of(others).forEach(other -> queues.get(own).get(other).add(message));
+      meanwhile.run();
       received.clear();
       firstStep = first;
       for (int other : others) {

@@ -141,6 +141,8 @@ final class Lockstep implements LocalSpikes {
     private final ThreadTeam.Member member;
     private final long begin = System.nanoTime();
     private final SpikeList joined = new SpikeList(MOST_JOINED);
+    private final Runnable meanwhile = this::computeAhead;
+    private int nextStep;
     private long paused;
     private long threads;
     private long processes;
@@ -250,14 +252,26 @@ final class Lockstep implements LocalSpikes {
 
     private void exchange(RemoteSpikes others, int first, int last) {
       long arrived = System.nanoTime();
+      nextStep = last + 1;
       if (thread == 0) {
-        others.exchange(trial, first, last, Lockstep.this);
+        others.exchange(trial, first, last, Lockstep.this, meanwhile);
         if (kind == TrialKind.TRAINING) {
           addRemoteSpikes(others, first, last);
         }
+      } else {
+        computeAhead();
       }
       member.awaitOthers();
       processes += System.nanoTime() - arrived;
+    }
+
+    /** Computes in advance what the next step needs apart from spikes. This is no part of the time of an exchange. */
+    private void computeAhead() {
+      long started = System.nanoTime();
+      for (int partition = thread; partition < member.end() && nextStep <= time.steps(); partition++) {
+        partitions.get(partition).computeAhead(nextStep);
+      }
+      processes -= System.nanoTime() - started;
     }
   }
 

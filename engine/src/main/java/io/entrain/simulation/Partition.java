@@ -34,6 +34,9 @@ public interface Partition {
    */
   void advance(int first, int last, boolean connected);
 
+  /** May do a part of the next step that needs no spikes, while those of other processes travel. This changes no result. */
+  default void computeAhead(int step) {}
+
   /**
    * Ends a wait for other partitions, in the present or a later call of {@link #advance}, which then fails. The partition cannot be used
    * any more. May be called from any thread.

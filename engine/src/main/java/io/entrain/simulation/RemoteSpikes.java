@@ -17,9 +17,10 @@ public interface RemoteSpikes {
    *
    * @param trial number of the trial, the same in all processes
    * @param local spikes of the neurons that this process simulates
+   * @param meanwhile work that needs no spikes; it runs once, between sending and waiting
    * @throws NetworkPartLostException if another process does not answer, or sends invalid data
    */
-  void exchange(int trial, int first, int last, LocalSpikes local);
+  void exchange(int trial, int first, int last, LocalSpikes local, Runnable meanwhile);
 
   /**
    * Neurons of range {@code index} of {@link #ranges} that fired in {@code step}, a step of the last exchange. Valid until the next

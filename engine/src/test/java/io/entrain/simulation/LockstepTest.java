@@ -38,7 +38,8 @@ class LockstepTest {
     }
 
     @Override
-    public void exchange(int trial, int first, int last, LocalSpikes local) {
+    public void exchange(int trial, int first, int last, LocalSpikes local, Runnable meanwhile) {
+      meanwhile.run();
       remoteCalls.add("exchange " + first + "-" + last + " of trial " + trial + " with " + local.ranges() + " ranges");
     }
 
@@ -108,6 +109,16 @@ class LockstepTest {
                     .boxed()
                     .flatMap(step -> IntStream.of(0, 20, 32).mapToObj(neuron -> "deliver " + step + ": neuron " + neuron))
                     .toList()));
+  }
+
+  @Test
+  void shouldLetEveryThreadPrepareTheNextStepDuringAnExchange() {
+    List<RecordingPartition> partitions = List.of(new RecordingPartition(0, 16, 3), new RecordingPartition(32, 40, 3));
+    Lockstep lockstep = new Lockstep(partitions, new OneRemoteRange(), null, List.of(), time(0, 3), 1);
+    PartitionThreads.run(0, 2, lockstep, index -> lockstep.run(index, 1, TrialKind.TEST, null, TrialObserver.NONE));
+    assertThat(partitions).allSatisfy(
+        partition -> assertThat(partition.calls()).filteredOn(call -> !call.startsWith("deliver"))
+            .containsExactly("begin", "steps 1-3", "ahead 4", "steps 4-6", "ahead 7", "steps 7-8", "end"));
   }
 
   @Test

@@ -53,6 +53,11 @@ final class RecordingPartition implements TrainablePartition {
   }
 
   @Override
+  public void computeAhead(int step) {
+    calls.add("ahead " + step);
+  }
+
+  @Override
   public void advanceTraces(int step) {
     calls.add("traces " + step);
   }

@@ -88,12 +88,14 @@ public final class LinkMesh implements Closeable {
 
   /**
    * Sends the spikes of this node to all others and waits for theirs. All nodes must call this method for the same steps in the same order.
+   * @param meanwhile work that is done while the frames travel
    * @return the spikes of each other node in the same steps, ascending by node; unchanged until the exchange after the next
    * @throws LinkException if a link fails or has failed before; always the first failure
    */
-  public SpikeBatch[] exchange(SpikeBatch own) {
+  public SpikeBatch[] exchange(SpikeBatch own, Runnable meanwhile) {
     try {
       exchange.begin(own);
+      meanwhile.run();
       await(own);
       return exchange.received();
     } catch (LinkException e) {

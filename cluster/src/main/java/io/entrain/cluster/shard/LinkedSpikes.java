@@ -30,7 +30,7 @@ public final class LinkedSpikes implements RemoteSpikes {
   }
 
   @Override
-  public void exchange(int trial, int first, int last, LocalSpikes local) {
+  public void exchange(int trial, int first, int last, LocalSpikes local, Runnable meanwhile) {
     own.begin(trial, first, last);
     for (int step = first; step <= last; step++) {
       SpikeList fired = own.spikes(step);
@@ -42,7 +42,7 @@ public final class LinkedSpikes implements RemoteSpikes {
       }
     }
     try {
-      received = mesh.exchange(own);
+      received = mesh.exchange(own, meanwhile);
     } catch (LinkException e) {
       throw new NetworkPartLostException(e.getMessage(), e);
     }

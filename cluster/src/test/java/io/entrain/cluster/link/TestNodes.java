@@ -83,7 +83,7 @@ final class TestNodes {
 
   /** Sends the spikes of one step and returns those of the peers. */
   static SpikeBatch[] exchange(LinkMesh mesh, int trial, int step, int... neurons) {
-    return mesh.exchange(spikes(trial, step, neurons));
+    return mesh.exchange(spikes(trial, step, neurons), () -> {});
   }
 
   /** Neurons that fired in the first step of a batch. */
