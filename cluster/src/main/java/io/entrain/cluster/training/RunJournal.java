@@ -340,6 +340,7 @@ final class RunJournal implements AutoCloseable {
     if (!earlyStop.isEmpty()) {
       events.accept(new JournalActor.StoppedEarly(earlyStop));
     }
+    closeCurve(); // whoever hears of the end may fetch the files at once
     run.change(RunCommand.COMPLETE, earlyStop);
     reportState();
   }

@@ -26,7 +26,10 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.network.NeuronRange;
 import io.entrain.plugin.PluginLoader;
+import io.entrain.simulation.TrialTime;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.ShardTime;
+import io.entrain.training.ShardTimesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,6 +119,18 @@ class JournalActorIT {
     skipAndSave(journal, NextStep.END);
     assertThat(next(JournalActor.Changed.class).state()).isEqualTo(RunState.STOPPED);
     assertThat(new CheckpointStore(directory, loaded.experiment().digest()).list()).extracting("loop").containsExactly(1);
+  }
+
+  @Test
+  void shouldWriteTheTimesOfAllLoopsBeforeItReportsTheEnd() throws IOException {
+    ActorRef<JournalActor.Command> journal = begin(2);
+    List<ShardTime> times = List.of(new ShardTime("here", new NeuronRange(0, 16), TrialTime.NONE));
+    for (int loop = 1; loop <= 2; loop++) {
+      journal.tell(new JournalActor.RecordLoop(epoch, run(next(JournalActor.Next.class)), times, NextStep.CONTINUE));
+    }
+    save(journal, beginToSave(journal, NextStep.CONTINUE), NextStep.CONTINUE);
+    assertThat(next(JournalActor.Changed.class).state()).isEqualTo(RunState.COMPLETED);
+    assertThat(directory.resolve(ShardTimesFile.NAME)).content().contains("here,1,16,2,");
   }
 
   @Test
