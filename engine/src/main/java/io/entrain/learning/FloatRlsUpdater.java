@@ -160,7 +160,7 @@ public final class FloatRlsUpdater {
     for (int column = 0; column < matrices.columns(matrix); column++) {
       int i = matrices.neuron(matrix, column);
       int at = FloatNeuronArrays.BEGIN + i;
-      error[column] = i < 0 ? 0 : ((currents.ue[at] + currents.ui[at]) + currents.noise[at]) - target[firstTarget + i];
+      error[column] = i < 0 ? 0 : ((currents.ue[at] + currents.ui[at]) + currents.measuredNoise[at]) - target[firstTarget + i];
     }
   }
 

@@ -27,7 +27,6 @@ class FloatPartition implements Partition, RangeView {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
   private final TimeConfig time;
-  private final boolean measuresNoise;
   private final NumericsConfig numerics;
   private final int delay;
   private final NeuronBlock[] blocks;
@@ -59,11 +58,11 @@ class FloatPartition implements Partition, RangeView {
     this.plasticSynapses = plasticSynapses;
     plasticDelivery = new FloatPlasticDelivery(plasticSynapses);
     time = model.time();
-    measuresNoise = model.learning().noiseInError();
     numerics = model.numerics();
     delay = time.delaySteps();
     blocks = NeuronBlock.of(range);
-    currents = new FloatSynapticCurrents(model.constants().synapses(), range, model.constants().hasNoise(NoiseModel.CURRENT));
+    boolean noisy = model.constants().hasNoise(NoiseModel.CURRENT);
+    currents = new FloatSynapticCurrents(model.constants().synapses(), range, noisy, model.learning().noiseInError());
     cells = FloatCells.of(model.constants(), range);
     external = new FloatExternalInput(time, currents);
     noise = model.constants().noise().map(white -> new FloatNoise(white, range)).orElse(null);
@@ -209,12 +208,12 @@ class FloatPartition implements Partition, RangeView {
     float[] ue = currents.ue;
     float[] ui = currents.ui;
     float[] up = currents.up;
-    float[] ofNoise = currents.noise;
+    float[] ofNoise = currents.measuredNoise;
     int size = range().size();
     switch (current) {
       case TOTAL -> {
         for (int i = 0; i < size; i++) {
-          out[i] = ((ue[BEGIN + i] + ui[BEGIN + i]) + (measuresNoise ? ofNoise[BEGIN + i] : 0)) + up[BEGIN + i];
+          out[i] = ((ue[BEGIN + i] + ui[BEGIN + i]) + ofNoise[BEGIN + i]) + up[BEGIN + i];
         }
       }
       case PLASTIC -> {

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** A partition in single precision that learns in training trials. */
 final class FloatTrainablePartition extends FloatPartition implements TrainablePartition {
   private final TimeConfig time;
-  private final boolean omitsNoise;
   private final FloatSpikeTraces traces;
   private final TraceUpdater traceUpdater;
   private final FloatGainSolver solver;
@@ -57,7 +56,6 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
     super(model, range, staticSynapses, plasticSynapses);
     this.time = model.time();
     this.traces = traces;
-    omitsNoise = !model.learning().noiseInError();
     this.solver = solver;
     traceUpdater = traces.updater(range);
     bounds =
@@ -92,9 +90,6 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
       observer.learned(first, time.targetRow(first), errors);
     }
     super.advance(first, last, connected);
-    if (omitsNoise && training && time.updatesWeights(last + 1)) {
-      Arrays.fill(currents().noise, 0); // only the update reads it before it is drawn again
-    }
   }
 
   @Override

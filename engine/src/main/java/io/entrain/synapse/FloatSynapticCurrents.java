@@ -50,6 +50,9 @@ public final class FloatSynapticCurrents {
   /** Noise current of the last step; zero without current noise. */
   public final float[] noise;
 
+  /** What errors and measured currents contain of the noise current: {@link #noise} itself, or zeros. */
+  public final float[] measuredNoise;
+
   /** Whether {@link #noise} can differ from zero. */
   public final boolean noisy;
 
@@ -72,6 +75,11 @@ public final class FloatSynapticCurrents {
    * @param noisy whether the neurons receive white noise as a current
    */
   public FloatSynapticCurrents(SynapseConstants constants, NeuronRange range, boolean noisy) {
+    this(constants, range, noisy, true);
+  }
+
+  /** As the other constructor. {@code measuresNoise}: whether errors and measured currents contain the noise current. */
+  public FloatSynapticCurrents(SynapseConstants constants, NeuronRange range, boolean noisy, boolean measuresNoise) {
     this.range = range;
     this.noisy = noisy;
     size = range.paddedSize();
@@ -90,6 +98,7 @@ public final class FloatSynapticCurrents {
     ui = arrays.zeros();
     up = arrays.zeros();
     noise = arrays.zeros();
+    measuredNoise = noisy && !measuresNoise ? arrays.zeros() : noise;
     inE = new float[constants.delaySteps()][];
     inI = new float[constants.delaySteps()][];
     inP = new float[constants.delaySteps()][];
