@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -93,6 +94,35 @@ public final class PerturbationResultsFile {
       }
     }
     return all;
+  }
+
+  /** The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks. */
+  public record MeanCourse(double[] timesMs, double[] rateHz, double[] changeHz) {}
+
+  /** Reads the mean course that belongs to a table with verdicts; empty if its file is missing. */
+  public static Optional<MeanCourse> meanCourse(Path verdicts) {
+    String name = String.valueOf(verdicts.getFileName());
+    Path path = verdicts.resolveSibling(name.substring(0, name.length() - VERDICTS_SUFFIX.length()) + ENDING);
+    if (!Files.exists(path)) {
+      return Optional.empty();
+    }
+    try (Hdf5File file = Hdf5File.open(path)) {
+      double[] edgesMs = file.doubles("bin_edges_ms");
+      int bins = edgesMs.length - 1;
+      double[] timesMs = IntStream.range(0, bins).mapToDouble(bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2).toArray();
+      return Optional.of(
+          new MeanCourse(timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins)));
+    }
+  }
+
+  private static double[] meanOverTasks(double[] hz, int bins) {
+    double[] means = new double[bins];
+    for (int bin = 0; bin < bins; bin++) {
+      means[bin] =
+          IntStream.iterate(bin, at -> at < hz.length, at -> at + bins).mapToDouble(at -> hz[at]).filter(Double::isFinite).average()
+              .orElse(Double.NaN);
+    }
+    return means;
   }
 
   private static List<String> names(Path directory) {

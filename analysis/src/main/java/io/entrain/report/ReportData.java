@@ -17,7 +17,6 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
-import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.perturbation.PerturbationResultsFile;
@@ -134,26 +133,12 @@ public final class ReportData {
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
   private static ObjectNode perturbation(Path verdicts) {
     ObjectNode json = table(AttributeCsv.read(verdicts));
-    String name = String.valueOf(verdicts.getFileName());
-    Path results = verdicts.resolveSibling(name.substring(0, name.length() - PerturbationResultsFile.VERDICTS_SUFFIX.length()) + ".h5");
-    if (Files.exists(results)) {
-      try (Hdf5File file = Hdf5File.open(results)) {
-        double[] edgesMs = file.doubles("bin_edges_ms");
-        int bins = edgesMs.length - 1;
-        ObjectNode course = json.putObject("course");
-        course
-            .set("times_ms", Series.numbers(IntStream.range(0, bins).mapToDouble(bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2).toArray()));
-        for (String dataset : List.of("mean_rate_hz", "mean_change_hz")) {
-          double[] hz = file.doubles(dataset);
-          course.set(
-              dataset, Series.numbers(
-                  IntStream.range(0, bins).mapToDouble(
-                      bin -> IntStream.range(0, hz.length / bins).mapToDouble(task -> hz[task * bins + bin]).filter(Double::isFinite)
-                          .average().orElse(Double.NaN))
-                      .toArray()));
-        }
-      }
-    }
+    PerturbationResultsFile.meanCourse(verdicts).ifPresent(mean -> {
+      ObjectNode course = json.putObject("course");
+      course.set("times_ms", Series.numbers(mean.timesMs()));
+      course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
+      course.set("mean_change_hz", Series.numbers(mean.changeHz()));
+    });
     return json;
   }
 
