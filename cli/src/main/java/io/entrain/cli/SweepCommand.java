@@ -84,7 +84,7 @@ final class SweepCommand extends BaseCommand {
       paramLabel = "PATH",
       defaultValue = "",
       description = "With --submit: if this is the root directory of the nodes, the networks are initialised here, and each becomes a "
-          + "run of its own; run the command without --submit to compare them. Otherwise, the whole sweep is one run (default: the working "
+          + "separate run; run the command without --submit to compare them. Otherwise, the whole sweep is one run (default: the working "
           + "directory).")
   private Path root;
 
