@@ -7,15 +7,19 @@ import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.Doubt;
+import io.entrain.session.format.MissingOption;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Settles a {@link Doubt} about how to read a recording. It tries each reading, and lists what it would give. If the usual reading cannot
@@ -92,8 +96,9 @@ public final class Readings {
    * @throws ConfigException if the user must choose
    */
   static Optional<Decision> decide(Doubt doubt, Optional<Recording> usual, Function<Doubt.Reading, Recording> read) {
-    Map<Doubt.Reading, Summary> plausible = plausible(doubt, read);
-    if (plausible.isEmpty()) {
+    Attempts attempts = attempt(doubt, read);
+    Map<Doubt.Reading, Summary> plausible = attempts.plausible();
+    if (plausible.isEmpty() && (usual.isPresent() || attempts.incomplete().isEmpty())) {
       return Optional.empty();
     }
     Optional<Summary> standing = usual.map(Summary::of).filter(summary -> summary.isPlausible() && !doubt.needsChoice());
@@ -101,8 +106,9 @@ public final class Readings {
       return Optional.of(
           new Decision(Optional.empty(), IN_DOUBT + doubt.reason() + ". It is read as " + standing.get().text() + "; " + list(plausible)));
     }
-    if (plausible.size() > 1 || doubt.readings().size() > MAX_READINGS) {
-      throw new ConfigException(doubt.reason() + "; choose how to read it: " + list(plausible) + others(doubt));
+    if (plausible.size() > 1 || !attempts.incomplete().isEmpty() || doubt.readings().size() > MAX_READINGS) {
+      String choices = Stream.concat(attempts.incomplete().stream(), described(plausible)).collect(Collectors.joining("; "));
+      throw new ConfigException(doubt.reason() + "; choose how to read it: " + choices + others(doubt));
     }
     Doubt.Reading only = plausible.keySet().iterator().next();
     return Optional.of(new Decision(Optional.of(only), doubt.reason() + "; it is read in the only plausible way: " + list(plausible)));
@@ -110,7 +116,7 @@ public final class Readings {
 
   /** Lists the plausible readings, and takes none of them. */
   static String describe(Doubt doubt, Function<Doubt.Reading, Recording> read) {
-    Map<Doubt.Reading, Summary> plausible = plausible(doubt, read);
+    Map<Doubt.Reading, Summary> plausible = attempt(doubt, read).plausible();
     return doubt.reason() + (plausible.isEmpty() ? "" : ". " + list(plausible));
   }
 
@@ -119,21 +125,28 @@ public final class Readings {
         .collect(Collectors.joining());
   }
 
-  private static Map<Doubt.Reading, Summary> plausible(Doubt doubt, Function<Doubt.Reading, Recording> read) {
+  /** {@code incomplete}: the options of readings that need a further one, so that it is not known whether they are plausible. */
+  private record Attempts(Map<Doubt.Reading, Summary> plausible, List<String> incomplete) {}
+
+  private static Attempts attempt(Doubt doubt, Function<Doubt.Reading, Recording> read) {
     Map<Doubt.Reading, Summary> summaries = new LinkedHashMap<>();
+    List<String> incomplete = new ArrayList<>();
     for (Doubt.Reading reading : doubt.readings().stream().limit(MAX_READINGS).toList()) {
       try {
         summaries.put(reading, Summary.of(read.apply(reading)));
-      } catch (ConfigException | DataFileException _) {
-        // The files cannot be read in this way.
+      } catch (ConfigException | DataFileException e) {
+        MissingOption.of(e).ifPresent(option -> incomplete.add(reading.option() + " needs " + option));
       }
     }
     summaries.values().removeIf(summary -> !summary.isPlausible());
-    return summaries;
+    return new Attempts(summaries, incomplete);
+  }
+
+  private static Stream<String> described(Map<Doubt.Reading, Summary> readings) {
+    return readings.entrySet().stream().map(each -> each.getKey().option() + " gives " + each.getValue().text());
   }
 
   private static String list(Map<Doubt.Reading, Summary> readings) {
-    return readings.entrySet().stream().map(each -> each.getKey().option() + " gives " + each.getValue().text())
-        .collect(Collectors.joining("; "));
+    return described(readings).collect(Collectors.joining("; "));
   }
 }

@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import us.hebi.matlab.mat.format.Mat5;
 import us.hebi.matlab.mat.types.Cell;
 import us.hebi.matlab.mat.types.Matrix;
@@ -76,6 +78,24 @@ class SeveralReadingsTest {
         .hasMessageContaining("--axes unit,unit gives 6 units, 1 trial, 130 s, 25 Hz");
     assertThat(KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withAxes("unit,unit")).recording().units().rows())
         .isEqualTo(KnownRates.UNITS);
+  }
+
+  /** DataHigh keeps the spikes of each trial in a matrix, beside the colour in which it is drawn, which can pass for spike times. */
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.5})
+  void shouldNotRuleOutAReadingThatOnlyLacksTheWidthOfItsBins(double green) throws IOException {
+    Struct trials = Mat5.newStruct(1, 112);
+    for (int trial = 0; trial < 112; trial++) {
+      Matrix spikes = Mat5.newMatrix(5, 500 + trial);
+      IntStream.range(0, 25).forEach(spike -> spikes.setDouble(spike % 5, 20 * spike, 1));
+      trials.set("data", trial, spikes).set("epochColors", trial, SessionFiles.row(new double[] {0, green, 1}));
+    }
+    Path file = files.matlab(Map.of("D", trials));
+
+    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))
+        .hasMessageContaining("choose how to read it: --dataset D/data needs --source-bin");
+    assertThat(KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withDataset("D/data").withBin(0.001)).recording().trials().count())
+        .isEqualTo(112);
   }
 
   @Test

@@ -52,13 +52,13 @@ record BinnedTable(String name, long[] shape, double[] values) {
     int columns = size(axes[2]);
     String what = name + " (" + (parts > 1 ? parts + " trials, " : "") + bins + " bins, " + columns + " units)";
     double binWidthS = options.binWidthS().or(() -> options.samplingHz().map(hz -> 1 / hz)).orElseThrow(
-        () -> new ConfigException("--source-bin: must be given, such as 10ms, because " + what + " does not say how long its bins are"));
+        () -> MissingOption.refusal("--source-bin", "10ms", what + " does not say how long its bins are"));
     Values kind = options.values().orElseGet(() -> guess(binWidthS, log));
     float[] counts = counts(axes, parts, bins, columns, kind == Values.RATES ? binWidthS : 1);
     if (kind == Values.DECONVOLVED) {
       double meanHz = options.meanHz().orElseThrow(
-          () -> new ConfigException(
-              "--mean-rate: must be given, such as 1.5, because " + what
+          () -> MissingOption.refusal(
+              "--mean-rate", "1.5", what
                   + " has deconvolved traces, which do not say how often a cell fires"));
       scale(counts, columns, meanHz * binWidthS);
       log.note("deconvolved traces are no rates: those of each cell are scaled to a mean of " + AttributeTable.cell(meanHz) + " Hz");
