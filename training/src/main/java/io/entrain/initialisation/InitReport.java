@@ -1,6 +1,7 @@
 package io.entrain.initialisation;
 
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.NeuronValues;
 import io.entrain.metrics.FiringRate;
 import io.entrain.network.InitialActivity;
 import java.util.ArrayList;
@@ -11,6 +12,9 @@ import java.util.Locale;
 public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int tasks, List<String> notes) {
   /** Mean rate below which the user is told that the neurons hardly fire. */
   private static final double LOW_RATE_HZ = 0.5;
+
+  /** The same with noise and without static synapses. The fit of a recording with low rates begins with such a network, and learns. */
+  private static final double LOW_NOISY_RATE_HZ = 0.1;
 
   private static final String HARDLY_FIRE = "the neurons hardly fire";
 
@@ -40,11 +44,13 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
 
     int[] counts = activity.spikeCounts();
     double rateHz = FiringRate.hz(counts, 0, counts.length, config.time().dtMs(), config.time().steps());
-    if (rateHz < LOW_RATE_HZ) {
-      boolean balanced = config.dynamics().synapses().k() > 0;
-      all.add(
-          String.format(Locale.ROOT, HARDLY_FIRE + " (%.2f Hz), and a silent network does not learn; ", rateHz)
-              + (balanced ? "use a larger X_bale and X_bali, or more static inputs (pree)" : "add noise (sig = 0.65)"));
+    boolean balanced = config.dynamics().synapses().k() > 0;
+    boolean noisy = !config.dynamics().noise().sig().equals(new NeuronValues.Uniform(0));
+    if (rateHz < (noisy && !balanced ? LOW_NOISY_RATE_HZ : LOW_RATE_HZ)) {
+      String remedy = balanced
+          ? "use a larger X_bale and X_bali, or more static inputs (pree)"
+          : noisy ? "use a larger X_bale and X_bali" : "add noise (sig = 0.65)";
+      all.add(String.format(Locale.ROOT, HARDLY_FIRE + " (%.2f Hz), and a silent network does not learn; %s", rateHz, remedy));
     }
     return new InitReport(activity.excitatoryRateHz(), activity.inhibitoryRateHz(), tasks, all);
   }
