@@ -77,7 +77,7 @@ final class RecordedCouplings {
   List<String> candidates(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
     estimate(OptionalDouble.empty());
     if (determined().isEmpty() && excitatory == null) {
-      warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them: `excitatory`");
+      warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them, select them with `excitatory`");
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
