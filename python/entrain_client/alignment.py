@@ -3,6 +3,7 @@
 import functools
 import hashlib
 import json
+import re
 from pathlib import Path
 from typing import Any, List, NamedTuple, Optional
 
@@ -12,6 +13,8 @@ import numpy as np
 from . import command, units
 from .record import Record
 from .tables import read_table
+
+_MAX_LISTED_IDS = 8
 
 
 class Alignment(NamedTuple):
@@ -45,6 +48,16 @@ class Alignment(NamedTuple):
     def indices(self, name: str, given: Any, neurons: int) -> np.ndarray:
         """The indices of the neurons that the argument ``name`` selects."""
         return units.indices(name, given, self.unit_ids(neurons), self.names)
+
+    def with_ids(self, perturbation: str) -> str:
+        """A perturbation of the command, such as ``silence 1:3``, with the ids of the units in place of their numbers from 1."""
+        found = re.match(r"(?:silence|drive) (\d+(?:[,:]\d+)*)(?=$|: | from )", perturbation)
+        if found is None or self.ids is None:
+            return perturbation
+        runs = [[int(number) for number in run.split(":")] for run in found[1].split(",")]
+        ids = [str(unit) for run in runs for unit in self.ids[run[0] - 1:run[-1]]]
+        listed = ", ".join(ids[:_MAX_LISTED_IDS]) + (f" and {len(ids) - _MAX_LISTED_IDS} more" if len(ids) > _MAX_LISTED_IDS else "")
+        return perturbation.replace(found[1], f"{'unit' if len(ids) == 1 else 'units'} {listed}", 1)
 
     def labelled(self, table: Record) -> Record:
         """A table of the command, whose neurons and tasks count from 1, with the columns ``unit_id`` and ``condition``."""

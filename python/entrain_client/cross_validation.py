@@ -77,13 +77,14 @@ class CrossValidation:
             "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], first)}: {drive[1]}", **options,
         }  # fmt: skip
         (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
+        named = alignment.of(first).with_ids
         folds = [
-            {"perturbation": group.perturbation, "fold": fit.fold, "seed": fit.seed, **fit.effect}
+            {"perturbation": named(group.perturbation), "fold": fit.fold, "seed": fit.seed, **fit.effect}
             for group in result.effects
             for fit in group.fits
         ]
         means = [
-            {"perturbation": group.perturbation, "group": group.group, "change_hz": group.change_hz.mean, "error_hz": group.change_hz.error}
+            dict(perturbation=named(group.perturbation), group=group.group, change_hz=group.change_hz.mean, error_hz=group.change_hz.error)
             for group in result.effects
         ]
         return Tables(folds=_table(folds), mean=_table(means), warnings=result.warnings)

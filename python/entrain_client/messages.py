@@ -10,6 +10,7 @@ _SAVED = re.compile(re.escape(tempfile.gettempdir()) + r"\S*?" + _FOLDER + r"\w+
 # A command that the user is to type keeps its flags, up to the end of its clause.
 _COMMAND = r"entrain [a-z].*?(?=[;\n]|[.,] |$)"
 _FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =])('[^']*'|\S*[^\s.,;:)]))?""")
+_NUMBERED = re.compile(r"\((silence|drive) (\d+(?:[,:]\d+)*)(?=\)|: )")
 _SWITCH = re.compile(r"no-.*|(keep|drop)-silence|contiguous|save-best|dry-run|replace")
 _WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore")
 _WORDS = ("tiled", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
@@ -28,6 +29,7 @@ def folder_for_arguments() -> "tempfile.TemporaryDirectory[str]":
 
 def for_python(message: str, command: str) -> str:
     """A message of a command such as ``fit``, with ``inputs='cues'`` in place of ``--inputs cues``."""
+    message = _NUMBERED.sub(r"(\1 the neurons \2, counted from 1", message)
     return _FLAG.sub(lambda found: found.group(1) or _argument(command, *found.groups("")[1:]), _SAVED.sub(r"\1", message))
 
 

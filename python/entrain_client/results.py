@@ -189,11 +189,12 @@ class PerturbationResults:
         return f"{self._title()}: {neurons}{self.pairs} pairs of trials"
 
     def _title(self) -> str:
-        """The perturbation, with times that count from the alignment event."""
+        """The perturbation, with the ids of its units, and times that count from the alignment event."""
+        title = self._alignment.with_ids(self.perturbation)
         if self.during_s is None or self._alignment.tasks is None:
-            return self.perturbation
+            return title
         period = f" from {self.during_s[0]:g} s to {self.during_s[1]:g} s after {self._alignment.event}"
-        return re.sub(r" from -?[\d.]+ ms to -?[\d.]+ ms$", period, self.perturbation)
+        return re.sub(r" from -?[\d.]+ ms to -?[\d.]+ ms$", period, title)
 
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas."""

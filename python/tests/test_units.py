@@ -116,12 +116,18 @@ class UnitsTest(unittest.TestCase):
         self.assertEqual(effect.verdicts.to_pandas().group.tolist(), ["B", "C"])
         self.assertEqual(self.network.param.penlambda, 0.5)
 
+    def test_names_perturbed_units_by_their_ids(self) -> None:
+        first, last = self.network.recording.unit_ids[[0, -1]]
+        self.assertIn(f"silence units {first}, {last}: ", repr(self.network.perturb(2, silence={"id": [first, last]})))
+        self.assertIn(f"drive unit {last}: 0.2", repr(self.network.perturb(2, drive=({"id": [last]}, 0.2))))
+
     def test_does_not_open_a_file_as_a_network(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "is a file"):
             entrain.open(self.network.recording.file)
 
     def test_names_arguments_in_messages(self) -> None:
         for message, expected in {
+            "the change (silence 9,1:3).": "the change (silence the neurons 9,1:3, counted from 1).",
             "choose --window 0s:1.5s.": "choose window='0s:1.5s'.",
             "fit with --inputs cues, or --drop-silence; --by must not": "fit with inputs='cues', or drop_silence=True; by must not",
             "--fold 3: run entrain test a--b --spikes all; or --folds": "fold=3: run entrain test a--b --spikes all; or folds",
