@@ -80,10 +80,10 @@ class Cluster:
     ) -> "Run":
         """Submits a run and returns it.
 
-        ``directory``: data directory, relative to the root of the cluster. If only this machine has it, it is sent first, under its own
-        name or as ``send_as``: up to 16 GiB, without links and plugins. ``key``: submissions with the same key create only one run.
-        ``until``, in place of ``loops``: train up to this loop, from the latest checkpoint. Runs with a higher ``priority`` go first.
-        ``nodes``: train on exactly so many (default: on the free ones).
+        ``loops``: the number of training loops. ``directory``: data directory, relative to the root of the cluster. If only this machine
+        has it, it is sent first, under its own name or as ``send_as``: up to 16 GiB, without links and plugins. ``key``: submissions with
+        the same key create only one run. ``until``, in place of ``loops``: train up to this loop, from the latest checkpoint. ``priority``:
+        runs with a higher one go first. ``nodes``: train on exactly so many (default: on those free ones that make it faster).
         ``settings``: as in the control API, such as ``checkpoint_loops=10``, ``init_tasks=1`` or ``restore="latest"``.
         """
         if (loops is None) == (until is None):

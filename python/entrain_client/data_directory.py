@@ -71,7 +71,7 @@ class Experiment:
     ) -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
-        ``rates`` (Hz) or ``targets`` (currents) are recorded activity to learn: files, or arrays with the shape (time, neurons) or (tasks,
+        ``rates``, ``targets``: recorded activity to learn, in Hz or as currents: files, or arrays with the shape (time, neurons) or (tasks,
         time, neurons), with one row for each ``learn_every``. ``bin``: the time between rows of rates, for which a new network then gets
         its parameters. Other options are those of ``entrain init``, such as ``tasks=2``.
 
@@ -166,19 +166,19 @@ class Experiment:
     ) -> PerturbationResults:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
 
-        ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that they receive in addition. ``cut``: synapses that
-        have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows of a table with their ids, a mapping such as
-        ``{"id": [55, 8]}``, their indices, or a Boolean mask; synapses are a filter such as ``"from.area == 'TH' and to.area == 'ALM'"``.
-        ``during_s``: beginning and end of the perturbation, in seconds
-        after the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during`` is the same in ms
-        after the end of the stimulus, or as texts such as ``"go+100ms"``.
+        ``trials``: the number of pairs for each condition. ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that
+        they receive in addition. ``cut``: synapses that have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows
+        of a table with their ids, a mapping such as ``{"id": [55, 8]}``, their indices, or a Boolean mask; synapses are a filter such as
+        ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds after the event that
+        the recorded trials are aligned to; by default, it lasts for the whole trial. ``during``: the same in ms after the end of the
+        stimulus, or as texts such as ``"go+100ms"``.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
         others.
 
         ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
-        checkpoint. ``spikes="all"`` keeps the spikes, for :func:`compare`. Other options are those of ``entrain test``.
+        checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare`. Other options are those of ``entrain test``.
         """
         aligned = alignment.of(self._ready())
         if during_s is not None:

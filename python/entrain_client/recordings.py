@@ -195,10 +195,10 @@ def inspect(
 ) -> Record:
     """Says what a recording contains, and what each part of it is read as.
 
-    ``session`` is a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple
-    or an NWBFile; or binned activity as a TsdFrame, or as an array (time, units) or (trials, time, units) with the width ``source_bin``
-    of its bins. ``time_unit``: that of spike times and trials, ``"s"`` or ``"ms"``. ``dataset``: the array or table to read, if a file has
-    several. Other options are those of ``entrain inspect``.
+    ``session``: a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple or
+    an NWBFile; or binned activity as a TsdFrame, or as an array (time, units) or (trials, time, units). ``source_bin``: the width of the
+    bins of such an array. ``time_unit``: that of spike times and trials, ``"s"`` or ``"ms"``. ``dataset``: the array or table to read, if a
+    file has several. Other options are those of ``entrain inspect``.
 
     >>> entrain.inspect("session.nwb").trials.columns
     ['cue', 'id', 'side', 'start_time', 'stop_time']
@@ -235,17 +235,18 @@ def convert(
 ) -> Recording:
     """Cuts a recording into trials, and computes the PSTHs of each condition. Writes them to the file ``target``.
 
-    ``session`` is as for :func:`inspect`. ``trials``, for recordings without them: a file, a DataFrame, a mapping of columns or an
-    IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. ``units``, for spike times or arrays in memory: a
-    DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names its units, the rows are
-    joined to them by a column ``id`` or ``unit_id``, or else by the index; a table with neither is taken in its order.
+    ``session``, ``source_bin``, ``time_unit`` and ``dataset``: as for :func:`inspect`. ``trials``, for recordings without them: a file, a
+    DataFrame, a mapping of columns or an IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. ``units``, for
+    spike times or arrays in memory: a DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names
+    its units, the rows are joined to them by a column ``id`` or ``unit_id``, or else by the index; a table with neither is taken in its
+    order.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
-    condition. ``folds``: number of interleaved folds for cross-validation; with ``contiguous``, each is a block of consecutive trials.
+    condition. ``folds``: number of interleaved folds for cross-validation. ``contiguous``: makes each fold a block of consecutive trials.
     ``fold_column``: a column with your own folds, in place of ``folds``. ``keep_units``, ``keep_trials``: filter expressions such as
     ``"quality == 'good' and rate > 1"``. ``stimulations``: a CSV file that describes optogenetic trials. ``bin``: width of the bins of the
     PSTHs. ``smooth``: standard deviation of their Gaussian kernel, or a text such as ``"box:50ms"``. ``clock_offset``: what is added to
-    spike times. Times are seconds, or texts with a unit. Other options are those of :func:`inspect` and ``entrain convert``.
+    spike times. Other options are those of :func:`inspect` and ``entrain convert``.
 
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
@@ -281,11 +282,13 @@ def fit(
 ) -> FittedNetwork:
     """Trains a network on a recording from :func:`convert`, tests it, and compares both.
 
-    If it is interrupted, the same call continues it. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the
-    largest number of training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal
-    time and condition, ``"tiled"``, ``"cues"`` or ``"none"``. ``events``: the events that they follow. ``predict``: stimulations that are
-    left out of training. ``no_couplings``: fit the PSTHs only. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those
-    of ``entrain fit``.
+    If it is interrupted, the same call continues it. ``directory``: where the network is stored. ``recording``: a result of
+    :func:`convert`, or its file. ``seed``: the seed of all random numbers; by default, one is drawn. ``threads``: how many compute; by
+    default, one for each processor. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the largest number of
+    training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal time and
+    condition, ``"tiled"``, ``"cues"`` or ``"none"``. ``events``: the events that they follow. ``predict``: stimulations that are left out
+    of training. ``no_couplings``: fit the PSTHs only. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those of
+    ``entrain fit``.
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
@@ -309,7 +312,9 @@ def compare(
 ) -> Comparison:
     """Compares the last test of a network with a recording, after ``test(100, spikes="all")``.
 
-    ``fold``: the fold that is scored separately; by default the held-out one. Other options are those of ``entrain compare``.
+    ``directory``: that of the network. ``recording``: a result of :func:`convert`, or its file. ``perturbation``: the name of a
+    perturbation whose spikes were kept. ``fold``: the fold that is scored separately; by default the held-out one. Other options are those
+    of ``entrain compare``.
 
     >>> entrain.compare("my-network", "session.h5").neurons.to_pandas()
 
