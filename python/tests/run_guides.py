@@ -1,12 +1,13 @@
 """Runs the Python of each how-to guide: run_guides.py [PAGE...]. A page continues with the names of those before it."""
 
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = ("study", "recordings", "perturbations", "analysis", "export", "sweeps")
+PAGES = ("study", "recordings", "perturbations", "analysis", "export", "sweeps", "connectomes")
 
 
 def code(page: str) -> str:
@@ -16,6 +17,7 @@ def code(page: str) -> str:
 def main(pages: "list[str]") -> None:
     for example, folder in (("two-areas", "two-areas"), ("recording", "session")):
         subprocess.run([sys.executable, ROOT / f"examples/{example}/make_session.py", folder], check=True)
+    shutil.copytree(ROOT / "examples/connectome", "my-connectome")
     names: "dict[str, object]" = {}
     for page in pages:
         Path(f"{page}.py").write_text(code(page), encoding="utf-8")

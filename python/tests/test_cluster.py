@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 import entrain_client as entrain
+from run_guides import code
 
 PARAMETERS = "seed = 11, Ncells = 64, K = 8, L = 4, train_duration = 100 ms, stim_on = 30 ms, stim_off = 40 ms, u0_skip_time = 50 ms\n"
 
@@ -66,6 +67,13 @@ class TransferTest(unittest.TestCase):
         self.assertIn(("py-swept", ["ben"]), [(each.name, each.shared_with) for each in self.cluster.directories()])
         self.cluster.remove("py-swept")
         self.assertEqual(self.cluster.runs("py-swept"), [])
+
+    def test_runs_the_python_of_the_guide(self) -> None:
+        entrain.open(self.network("my-network")).init()
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(self.folder)
+        exec(code("cluster"), {})
+        self.assertEqual(entrain.open("my-network").learning_curve().loop[-1], 20)
 
     def test_sends_neither_links_nor_plugins(self) -> None:
         sent = self.network("py-refused")
