@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,11 +97,27 @@ class PythonClientIT {
   @Tag("slow")
   void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
     String tools = withTools();
-    assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString())).contains("done: study", "done: sweeps");
+    assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString())).contains("done: study", "done: connectomes");
     assertThat(List.of("simulated-spikes.csv", "effect.png", "trajectories.png")).allMatch(name -> Files.exists(folder.resolve(name)));
     run(
         Map.of("MYPYPATH", folder.resolve("python").toString()), tools, "-m", "mypy", "--strict", "--ignore-missing-imports",
         "--follow-imports=silent", "study.py");
+  }
+
+  /** The property names the file {@code ex2_rawspiketrains.mat}, which belongs to its authors. */
+  @Test
+  @Tag("slow")
+  @EnabledIfSystemProperty(named = "entrain.reaches", matches = ".+")
+  void shouldPrintWhatTheTutorialOnRealSpikesShows() throws IOException, InterruptedException {
+    Files.copy(Path.of(System.getProperty("entrain.reaches")), folder.resolve("ex2_rawspiketrains.mat"));
+    Map<String, String> blocks =
+        MarkdownCode.in(folder.resolve("docs/tutorials/reaches.md")).stream()
+            .collect(Collectors.groupingBy(MarkdownCode::language, Collectors.mapping(MarkdownCode::text, Collectors.joining("\n"))));
+
+    String printed = run(Map.of("PYTHONWARNINGS", "ignore"), withTools(), "-c", Objects.requireNonNull(blocks.get("python")));
+
+    assertThat(printed).isEqualToIgnoringWhitespace(blocks.get("text"));
+    assertThat(folder.resolve("reach-trajectories.png")).exists();
   }
 
   /** In 24 trials, each of 10 units fires most at another time. */
