@@ -8,7 +8,6 @@ import io.entrain.config.TimeConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * A direct implementation of the equations: one neuron at a time, in double precision, with full matrices, and not optimised. It checks the
@@ -130,6 +129,10 @@ final class TextbookSimulation implements CaseSimulation {
     private final double[] up = new double[n];
     private final double[] ub = new double[n];
     private final double[] u = new double[n];
+
+    /** The current that moves the potential. Unlike the measured one, {@link #u}, it always contains the noise current. */
+    private final double[] input = new double[n];
+
     private final double[][] inE = new double[time.delaySteps()][n];
     private final double[][] inI = new double[time.delaySteps()][n];
     private final double[][] inP = new double[time.delaySteps()][n];
@@ -168,9 +171,7 @@ final class TextbookSimulation implements CaseSimulation {
 
     private void learn() {
       int row = (task * time.targetRows() + errors.size()) * n;
-      double[] balanced =
-          IntStream.range(0, n).mapToDouble(i -> config.dynamics().learning().noiseInError() ? ub[i] : ue[i] + ui[i]).toArray();
-      errors.add(learning.update(r, balanced, Arrays.copyOfRange(in.targets(), row, row + n)));
+      errors.add(learning.update(r, ub, Arrays.copyOfRange(in.targets(), row, row + n)));
     }
 
     private void moveCurrents(int step) {
@@ -182,8 +183,10 @@ final class TextbookSimulation implements CaseSimulation {
         ue[i] += balanced ? (inE[arriving][i] - dt * ue[i]) / config.dynamics().synapses().tauBaleMs() : 0;
         ui[i] += balanced ? (inI[arriving][i] - dt * ui[i]) / config.dynamics().synapses().tauBaliMs() : 0;
         up[i] += initial ? 0 : (inP[arriving][i] - dt * up[i]) / in.cells().tauPlasMs()[i];
-        ub[i] = ue[i] + ui[i] + noise(step, i, NoiseModel.CURRENT, noiseScale);
+        double noisy = ue[i] + ui[i] + noise(step, i, NoiseModel.CURRENT, noiseScale);
+        ub[i] = config.dynamics().learning().noiseInError() ? noisy : ue[i] + ui[i];
         u[i] = ub[i] + up[i];
+        input[i] = noisy + up[i];
       }
     }
 
@@ -234,7 +237,7 @@ final class TextbookSimulation implements CaseSimulation {
         spiked[trace] = false;
         boolean refractory = step <= lastSpike[i] + time.steps(cell.refracMs());
         if (!refractory) {
-          v[i] = cells.advance(i, v[i], external(step, i) + u[i]);
+          v[i] = cells.advance(i, v[i], external(step, i) + input[i]);
           spiked[trace] = cells.isAboveThreshold(i, v[i]);
         }
         beforeReset[i] = v[i];
