@@ -56,7 +56,8 @@ class SharedInitialisationIT {
     InitReport report = initialisation.complete(1, measure(shared, processes, shardsEach), _ -> {});
     assertThat(initialisation.isComplete()).isTrue();
     assertThat(files("parts")).containsExactlyInAnyOrder("entrain.conf", "experiment.id", "init.h5", "param.json");
-    assertThat(open("parts").files().readInitial()).usingRecursiveComparison().isEqualTo(open("whole").files().readInitial());
+    assertThat(open("parts").files().readInitial()).usingRecursiveComparison().withComparatorForType(Double::compare, Double.class)
+        .isEqualTo(open("whole").files().readInitial());
     assertThat(report.excitatoryRateHz()).isEqualTo(open("whole").files().readInitial().excitatoryRateHz());
     assertThat(SmallExperiment.digests(parts.train(3, null, 2))).isEqualTo(SmallExperiment.digests(whole.train(3, null, 1)));
   }
