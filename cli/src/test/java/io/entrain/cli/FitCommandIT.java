@@ -63,7 +63,7 @@ class FitCommandIT {
     assertNeedsTheRecordingForAVerdict(directory);
   }
 
-  /** In the process that made the recording, these perturbations change the rate of B by -5.0 Hz, and that of A not at all. */
+  /** In the process that made the recording, silencing A changes the rate of B by -5.0 Hz, and silencing B leaves A unchanged. */
   private static void assertFindsThatAreaADrivesAreaB(Path network) throws IOException {
     JsonNode ofA = effect(network, "A", "B");
     assertThat(ofA.path("change_hz").asDouble()).isBetween(-7.5, -2.5);
@@ -71,15 +71,15 @@ class FitCommandIT {
     JsonNode ofB = effect(network, "B", "A");
     assertThat(ofB.path("change_hz").asDouble()).isBetween(-1.0, 1.0);
     assertThat(ofB.path("reason").asText()).isIn("no_influence", "reverse_influence");
-    assertThat(network.resolve("perturbations/silence-area-A-and-type-exc-from-tone-plus-0.2s-to-tone-plus-400ms-effects.pdf"))
+    assertThat(network.resolve("perturbations/silence-area-A-from-tone-plus-0.2s-to-tone-plus-400ms-effects.pdf"))
         .isNotEmptyFile();
     CommandRun.succeed("report", network);
     assertThat(network.resolve("report.html")).content().contains("\"directed_influence\"");
   }
 
-  /** The effect on an area while the excitatory neurons of another one are silenced. */
+  /** The effect on an area while another one is silenced. */
   private static JsonNode effect(Path network, String silenced, String area) throws IOException {
-    String neurons = "area == \"" + silenced + "\" && type == \"exc\"";
+    String neurons = "area == \"" + silenced + "\"";
     String out =
         CommandRun.succeed("perturb", network, "--silence", neurons, "--from", "0.2s", "--to", "400ms", "-n", 6, "--output", "json");
     JsonNode result = new ObjectMapper().readTree(out);
