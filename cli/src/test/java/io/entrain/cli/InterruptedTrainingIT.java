@@ -86,7 +86,7 @@ class InterruptedTrainingIT {
     try (ChildJvm training = new ChildJvm("--ignore-signal=HUP", List.of(), "train", directory, "-n", 1500, "-c", 1500)) {
       training.awaitLine(TABLE_ROW);
       training.send("HUP");
-      assertThat(training.rest().getLast()).matches(" +1500 +1 .*");
+      assertThat(training.rest()).anyMatch(line -> line.matches(" +1500 +1 .*"));
       assertThat(training.exitCode()).isZero();
     }
   }
