@@ -97,10 +97,10 @@ public final class PerturbationResultsFile {
   }
 
   /** The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks. */
-  public record MeanCourse(double[] timesMs, double[] rateHz, double[] changeHz) {}
+  public record MeanTimeCourse(double[] timesMs, double[] rateHz, double[] changeHz) {}
 
-  /** Reads the mean course that belongs to a table with verdicts; empty if its file is missing. */
-  public static Optional<MeanCourse> meanCourse(Path verdicts) {
+  /** Reads the mean time course that belongs to a table with verdicts; empty if its file is missing. */
+  public static Optional<MeanTimeCourse> meanTimeCourse(Path verdicts) {
     String name = String.valueOf(verdicts.getFileName());
     Path path = verdicts.resolveSibling(name.substring(0, name.length() - VERDICTS_SUFFIX.length()) + ENDING);
     if (!Files.exists(path)) {
@@ -111,7 +111,8 @@ public final class PerturbationResultsFile {
       int bins = edgesMs.length - 1;
       double[] timesMs = IntStream.range(0, bins).mapToDouble(bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2).toArray();
       return Optional.of(
-          new MeanCourse(timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins)));
+          new MeanTimeCourse(
+              timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins)));
     }
   }
 

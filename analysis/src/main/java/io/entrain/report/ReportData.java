@@ -133,7 +133,7 @@ public final class ReportData {
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
   private static ObjectNode perturbation(Path verdicts) {
     ObjectNode json = table(AttributeCsv.read(verdicts));
-    PerturbationResultsFile.meanCourse(verdicts).ifPresent(mean -> {
+    PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
       ObjectNode course = json.putObject("course");
       course.set("times_ms", Series.numbers(mean.timesMs()));
       course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
