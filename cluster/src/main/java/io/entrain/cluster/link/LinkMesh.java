@@ -26,7 +26,7 @@ public final class LinkMesh implements Closeable {
   private static final int SLOW = 4;
 
   /** A thread that has polled for so long yields between polls, so that the other threads of the machine can run. */
-  private static final long UNYIELDING_NANOS = 20_000;
+  private static final long YIELD_AFTER_NANOS = 20_000;
 
   private final LinkEpoch epoch;
   private final LinkSettings settings;
@@ -120,7 +120,7 @@ public final class LinkMesh implements Closeable {
         LOG.warn("{}; the epoch ends after {} ms", exchange.describeWait(waited), settings.silence().toMillis());
         reportAfter = Long.MAX_VALUE;
       }
-      if (waited < Math.min(spin, UNYIELDING_NANOS)) {
+      if (waited < Math.min(spin, YIELD_AFTER_NANOS)) {
         Thread.onSpinWait();
       } else if (waited < spin) {
         Thread.yield();

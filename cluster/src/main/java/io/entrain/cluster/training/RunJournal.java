@@ -340,7 +340,7 @@ final class RunJournal implements AutoCloseable {
     if (!earlyStop.isEmpty()) {
       events.accept(new JournalActor.StoppedEarly(earlyStop));
     }
-    closeCurve(); // whoever hears of the end may fetch the files at once
+    closeCurve(); // A client may fetch the files as soon as the run is reported as completed.
     run.change(RunCommand.COMPLETE, earlyStop);
     reportState();
   }
