@@ -1,7 +1,6 @@
 package io.entrain.initialisation;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.NeuronValues;
 import io.entrain.metrics.FiringRate;
 import io.entrain.network.InitialActivity;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
     int[] counts = activity.spikeCounts();
     double rateHz = FiringRate.hz(counts, 0, counts.length, config.time().dtMs(), config.time().steps());
     boolean balanced = config.dynamics().synapses().k() > 0;
-    boolean noisy = !config.dynamics().noise().sig().equals(new NeuronValues.Uniform(0));
+    boolean noisy = !config.dynamics().noise().isZero();
     if (rateHz < (noisy && !balanced ? LOW_NOISY_RATE_HZ : LOW_RATE_HZ)) {
       String remedy = balanced
           ? "use a larger X_bale and X_bali, or more static inputs (pree)"

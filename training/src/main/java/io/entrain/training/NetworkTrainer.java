@@ -3,7 +3,6 @@ package io.entrain.training;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.NeuronValues;
 import io.entrain.config.RollingWindow;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
@@ -86,7 +85,7 @@ public final class NetworkTrainer {
   /** The number of threads that simulate the network of these parameters fastest on this machine. */
   public static int usefulThreads(ExperimentConfig config) {
     int neurons = config.population().neurons();
-    boolean noiseless = config.dynamics().noise().sig() instanceof NeuronValues.Uniform(double sig) && sig == 0;
+    boolean noiseless = config.dynamics().noise().isZero();
     return noiseless
         ? usefulThreads(neurons)
         : Math.clamp(neurons / NOISY_NEURONS_PER_THREAD, 1, Runtime.getRuntime().availableProcessors());
