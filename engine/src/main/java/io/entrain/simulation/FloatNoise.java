@@ -25,8 +25,11 @@ final class FloatNoise {
   private final FloatNoiseKernel kernel = FloatNoiseKernel.create();
   private final NeuronBlock[] blocks;
 
-  /** Numbers of each block. Unless they are drawn in advance, all blocks use the first array, which stays in the first-level cache. */
-  private final float[][] normals;
+  /** Numbers of one block at a time, which stay in the first-level cache. */
+  private final float[] normals;
+
+  /** Numbers of each block that were drawn in advance; empty until this is first done. */
+  private float[][] ahead = {};
 
   private @Nullable NoiseSource source;
 
@@ -39,7 +42,7 @@ final class FloatNoise {
     amplitude = arrays.of(neuron -> noise.amplitude()[neuron]);
     uniform = arrays.isUniform(amplitude);
     blocks = NeuronBlock.of(range);
-    normals = Arrays.stream(blocks).map(block -> new float[block.size()]).toArray(float[][]::new);
+    normals = new float[blocks.length == 0 ? 0 : blocks[0].size()];
   }
 
   void begin(NoiseSource ofTrial) {
@@ -49,8 +52,11 @@ final class FloatNoise {
 
   /** Draws the numbers of all blocks for the next step. */
   void prepare(int step) {
+    if (ahead.length < blocks.length) {
+      ahead = Arrays.stream(blocks).map(block -> new float[block.size()]).toArray(float[][]::new);
+    }
     for (int i = 0; i < blocks.length; i++) {
-      Objects.requireNonNull(source).draw(step, blocks[i], normals[i]);
+      Objects.requireNonNull(source).draw(step, blocks[i], ahead[i]);
     }
     prepared = step;
   }
@@ -58,7 +64,7 @@ final class FloatNoise {
   /** Applies the noise of a step to a block of {@link NeuronBlock#of}. Modifies {@code potentials} or {@code currents}. */
   void add(int step, int blockIndex, float[] potentials, float[] currents) {
     NeuronBlock block = blocks[blockIndex];
-    float[] drawn = normals[step == prepared ? blockIndex : 0];
+    float[] drawn = step == prepared ? ahead[blockIndex] : normals;
     if (step != prepared) {
       Objects.requireNonNull(source).draw(step, block, drawn);
     }
