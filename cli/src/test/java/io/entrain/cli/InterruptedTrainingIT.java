@@ -86,7 +86,9 @@ class InterruptedTrainingIT {
     try (ChildJvm training = new ChildJvm("--ignore-signal=HUP", List.of(), "train", directory, "-n", 1500, "-c", 1500)) {
       training.awaitLine(TABLE_ROW);
       training.send("HUP");
-      assertThat(training.rest()).anyMatch(line -> line.matches(" +1500 +1 .*"));
+      List<String> lastFirst = training.rest().reversed();
+      assertThat(lastFirst.get(0)).startsWith("entrain: loop 1500: the network has learned hardly anything");
+      assertThat(lastFirst.get(1)).matches(" +1500 +1 .*");
       assertThat(training.exitCode()).isZero();
     }
   }

@@ -97,7 +97,8 @@ class PythonClientIT {
   @Tag("slow")
   void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
     String tools = withTools();
-    assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString())).contains("done: study", "done: connectomes");
+    assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString()))
+        .contains("done: study", "done: sweeps", "done: connectomes");
     assertThat(List.of("simulated-spikes.csv", "effect.png", "trajectories.png")).allMatch(name -> Files.exists(folder.resolve(name)));
     run(
         Map.of("MYPYPATH", folder.resolve("python").toString()), tools, "-m", "mypy", "--strict", "--ignore-missing-imports",
