@@ -44,7 +44,7 @@ class EarlierReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534"})
+  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534", "8520b745"})
   void shouldLearnAConvertedRecordingAndCompareWithIt(String release) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-recorded.zip"), directory);
     Path recording = directory.resolve("recording.h5");
@@ -56,7 +56,8 @@ class EarlierReleaseIT {
 
   /** The same network gives the same numbers under the same names. If a wrong result is corrected, change it in the file. */
   @ParameterizedTest
-  @CsvSource({"9c1aea20, train", "9c1aea20, test", "3b7f51d1, train", "3b7f51d1, test", "b5276534, train", "b5276534, test"})
+  @CsvSource({"9c1aea20, train", "9c1aea20, test", "3b7f51d1, train", "3b7f51d1, test", "b5276534, train", "b5276534, test",
+    "8520b745, train", "8520b745, test"})
   void shouldPrintTheSameResults(String release, String command) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-validated.zip"), directory);
     CommandRun run =
@@ -108,6 +109,27 @@ class EarlierReleaseIT {
       node.leave();
       node.awaitEnd();
     }
+  }
+
+  /** Directories lie in the folders of their owners. The node was killed at loop 24 of 100, with a test job waiting for that training. */
+  @Test
+  void shouldCompleteTheRunsInTheFoldersOfOwners() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/8520b745.zip"), directory);
+    Path token = directory.resolve("token");
+    EntrainNode node = startNode(directory.resolve("runs"), token);
+    try {
+      String address = node.started().get(MINUTES, TimeUnit.MINUTES).membership().api();
+      for (JsonNode run : runs(address, token)) {
+        succeed("watch", run.path("id").asText(), "--address", address, "--token", token);
+      }
+      assertThat(runs(address, token)).hasSize(6).allMatch(run -> run.path("state").asText().equals("completed"))
+          .map(run -> run.path("owner").asText()).contains("user1", "user2");
+    } finally {
+      node.leave();
+      node.awaitEnd();
+    }
+    assertThat(StoredRelease.lastLoops(directory.resolve("runs/@user2/half"), 3))
+        .isEqualTo(Files.readAllLines(directory.resolve("half.expected")));
   }
 
   /**

@@ -1,0 +1,67 @@
+package io.entrain.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Continues the fits and the cross-validation that the commit 8520b745 stored with their plans. The recording is synthetic, and each file
+ * NAME.expected has what that commit computed. The fits have fold 2, seed 5 and 38 loops, which only their plans say.
+ */
+class EarlierFitPlansIT {
+  @TempDir
+  Path stored;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/8520b745.zip"), stored);
+  }
+
+  /** Only the first columns are compared, because more may be appended. */
+  private List<List<String>> columns(String file, int count) throws IOException {
+    return Files.readAllLines(stored.resolve(file)).stream().map(row -> List.of(row.split(",", -1)).subList(0, count)).toList();
+  }
+
+  private void assertLastLoops(String name) throws IOException {
+    assertThat(StoredRelease.lastLoops(stored.resolve(name), 3)).isEqualTo(Files.readAllLines(stored.resolve(name + ".expected")));
+  }
+
+  private String fit(String name) {
+    return CommandRun.succeed("fit", stored.resolve(name), stored.resolve("session.h5"), "-t", 1, "--format", "svg");
+  }
+
+  @Test
+  void shouldRepeatTheScoresOfACompleteFitAndTrainItOn() throws IOException {
+    Files.delete(stored.resolve("fitted/comparison-variance.csv"));
+    CommandRun.succeed("compare", stored.resolve("fitted"), stored.resolve("session.h5"), "--format", "svg");
+    assertThat(columns("fitted/comparison-variance.csv", 9)).isEqualTo(columns("scores.expected", 9));
+    CommandRun.succeed("train", stored.resolve("fitted"), "-n", 3, "-t", 1, "-r", "latest");
+    assertLastLoops("fitted");
+  }
+
+  @Test
+  void shouldReachTheSameWeightsAfterTheCalibration() throws IOException {
+    fit("calibrated");
+    assertLastLoops("calibrated");
+  }
+
+  /** The method of the calibration may change. The undisturbed fit explained 62.4 %. */
+  @Test
+  void shouldCompleteAFitThatWasNotYetCalibrated() throws IOException {
+    assertThat(fit("estimated")).contains("fold 2)");
+    assertThat(Double.parseDouble(columns("estimated/comparison-variance.csv", 5).getLast().getLast())).isGreaterThan(55);
+  }
+
+  @Test
+  void shouldRepeatTheScoresOfACrossValidation() throws IOException {
+    Files.delete(stored.resolve("study/cross-validation.csv"));
+    CommandRun.succeed("cross-validate", stored.resolve("study"), stored.resolve("session.h5"), "-n", 38, "-t", 1);
+    assertThat(columns("study/cross-validation.csv", 10)).isEqualTo(columns("study.expected", 10));
+  }
+}
