@@ -1,0 +1,75 @@
+"""Fits real recordings with the defaults, and compares the networks with simple models and with the committed table.
+
+Needs NumPy and h5py. Results stay in the folder, so that the same call continues; take a new folder for each version of Entrain.
+docs/explanation/real-recordings.md describes the data and the columns.
+"""
+
+import argparse
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import results
+from catalog import QUICK, RECORDINGS
+from fits import FOLDS, CommandError, Fit
+
+ROOT = Path(__file__).resolve().parents[2]
+COMMITTED = Path(__file__).with_name("results.csv")
+FIGURE = ROOT / "docs/figures/real-recordings.png"
+
+
+def parse() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("data", type=Path, help="has the folders neuropixels, real and kinds; it is only read")
+    parser.add_argument("folder", type=Path, help="for converted recordings, networks and the table")
+    which = parser.add_mutually_exclusive_group()
+    which.add_argument("--only", nargs="+", choices=RECORDINGS, default=list(RECORDINGS), metavar="NAME", help="default: all recordings")
+    which.add_argument("--quick", dest="only", action="store_const", const=QUICK, help="a subset that takes about five minutes")
+    which.add_argument("--update", action="store_true", help="replaces the committed table and the figure; needs Matplotlib")
+    parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), default=1, help="the held-out fold (default: %(default)s)")
+    parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
+    parser.add_argument("--against", type=Path, default=COMMITTED, help="the table to compare with (default: the committed one)")
+    parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
+    parser.add_argument("--processes", type=int, default=1, help="fits at a time, each on one thread (default: %(default)s)")
+    options = parser.parse_args()
+    needed = {options.data / RECORDINGS[name].file for name in options.only} | {options.against, options.entrain}
+    if missing := sorted(str(file) for file in needed if not file.is_file()):
+        parser.error(f"these files are missing: {', '.join(missing)}")
+    if options.processes < 1:
+        parser.error(f"--processes {options.processes}: must be at least 1")
+    return options
+
+
+def main() -> int:
+    options = parse()
+    entrain, data, folder = (path.resolve() for path in (options.entrain, options.data, options.folder))
+    subprocess.run([entrain, "--version"], check=True)  # builds a checkout before its time would count
+    folder.mkdir(parents=True, exist_ok=True)
+    earlier = results.read(options.against)
+    table: results.Table = {}
+    print(results.aligned("recording", results.SHOWN), flush=True)
+    pool = ThreadPoolExecutor(options.processes)
+    fits = {name: Fit(RECORDINGS[name], options.fold, options.seed, entrain, data, folder) for name in options.only}
+    try:
+        for name, row in [(name, pool.submit(results.measure, fit)) for name, fit in fits.items()]:
+            try:
+                table[name] = row.result()
+                print(results.line(name, table[name], earlier), flush=True)
+            except CommandError as error:
+                print(error, file=sys.stderr)
+    finally:
+        pool.shutdown(cancel_futures=True)
+    path = folder / f"results-fold{options.fold}-seed{options.seed}.csv"
+    results.write(table, path)
+    print(*results.summary(table, earlier), f"table: {path}", sep="\n")
+    if len(table) < len(fits):
+        return 1
+    if options.update:
+        results.write(table, COMMITTED)
+        results.draw(table, FIGURE)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,115 @@
+"""The table of the benchmark: one row for each fit, its differences to another table, and the figure of the manual."""
+
+import csv
+import json
+import math
+import statistics
+from collections.abc import Iterable
+from pathlib import Path
+
+import numpy as np
+
+import reference
+from fits import Fit
+
+Row = dict[str, float]
+Table = dict[str, Row]
+
+DECIMALS = {
+    "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
+    "error": 1, "rate_error": 1, "single_trials": 3, "seconds": 0, "cpu_seconds": 0, "memory_mb": 0}
+SHOWN = ("psth", "reference", "denoised", "targets", "network", "rate_error", "single_trials", "cpu_seconds", "memory_mb")
+NAME_WIDTH = 21
+COLUMN_WIDTH = 15
+
+
+def measure(fit: Fit) -> Row:
+    """Fits and scores a recording, unless this is stored."""
+    stored = fit.network.with_suffix(".csv")
+    if not stored.exists():
+        write({fit.recording.name: scores(fit)}, stored)
+    return read(stored)[fit.recording.name]
+
+
+def scores(fit: Fit) -> Row:
+    done = fit.run()
+    score = done["result"]["score"]
+    trials = reference.Trials(fit.converted)
+    with (fit.network / "comparison.csv").open(newline="") as file:
+        model_hz = np.array([float(neuron["model_hz"]) for neuron in csv.DictReader(file)])
+    single_trials = json.loads((fit.network / "single-trials.json").read_text())["scores"]
+
+    def percent(name: str, part: str = "value") -> float:
+        value = score.get(name, {}).get(part)
+        return math.nan if value is None else 100 * float(value)
+
+    return {
+        "fold": fit.fold, "seed": fit.seed, "units": len(model_hz), "conditions": trials.conditions, "trials": len(trials.fold),
+        "psth": percent("explained_by_mean"), "reference": reference.best_score(trials, fit.fold),
+        "denoised": percent("explained_by_denoised"), "targets": reference.target_score(trials, fit.network, fit.fold),
+        "network": percent("explained"), "error": percent("explained", "error"),
+        "rate_error": reference.rate_error(trials, model_hz, fit.fold),
+        "single_trials": single_trials[-1]["network"] if single_trials else math.nan,
+        "seconds": done["seconds"], "cpu_seconds": done["cpu_seconds"], "memory_mb": done["memory_mb"]}
+
+
+def text(column: str, value: float, sign: str = "") -> str:
+    return "" if math.isnan(value) else f"{value:{sign}.{DECIMALS[column]}f}"
+
+
+def write(table: Table, path: Path) -> None:
+    with path.with_suffix(".tmp").open("w", newline="") as file:
+        rows = [[name, *(text(column, row[column]) for column in DECIMALS)] for name, row in table.items()]
+        csv.writer(file, lineterminator="\n").writerows([["recording", *DECIMALS], *rows])
+    path.with_suffix(".tmp").replace(path)
+
+
+def read(path: Path) -> Table:
+    with path.open(newline="") as file:
+        return {row["recording"]: {column: float(row[column] or "nan") for column in DECIMALS} for row in csv.DictReader(file)}
+
+
+def aligned(name: str, cells: Iterable[str]) -> str:
+    return name.ljust(NAME_WIDTH) + "".join(cell.rjust(COLUMN_WIDTH) for cell in cells)
+
+
+def line(name: str, row: Row, earlier: Table) -> str:
+    """Each value is followed by its difference to the earlier table, if that has the same fold."""
+    def cell(column: str) -> str:
+        comparable = name in earlier and earlier[name]["fold"] == row["fold"]
+        change = text(column, row[column] - earlier[name][column], "+") if comparable else ""
+        return text(column, row[column]) + (f" ({change})" if change else "")
+
+    return aligned(name, map(cell, SHOWN))
+
+
+def summary(table: Table, earlier: Table) -> Iterable[str]:
+    for column in ("denoised", "network"):
+        gaps = {name: row[column] - row["reference"] for name, row in table.items() if not math.isnan(row[column])}
+        if gaps:
+            worst = min(gaps, key=gaps.__getitem__)
+            yield f"{column} minus reference: median {statistics.median(gaps.values()):+.1f}, lowest {gaps[worst]:+.1f} ({worst})"
+    both = [name for name in table if name in earlier and earlier[name]["fold"] == table[name]["fold"]]
+    if both:
+        losses = [name for name in both if table[name]["network"] < earlier[name]["network"] - earlier[name]["error"]]
+        yield f"networks that have lost more than a standard error: {', '.join(losses) or 'none'}"
+        ratio = statistics.median(table[name]["cpu_seconds"] / earlier[name]["cpu_seconds"] for name in both)
+        yield f"processor time: a median of {ratio:.2f} times the earlier one, which means something only on the same machine"
+
+
+def draw(table: Table, path: Path) -> None:
+    from matplotlib.figure import Figure  # only this needs Matplotlib
+
+    names = sorted(table, key=lambda name: table[name]["denoised"])
+    labels = [f"{name} ({table[name]['units']:.0f})" for name in names]
+    values = {column: [table[name][column] for name in names] for column in DECIMALS}
+    figure = Figure(figsize=(7.5, 7.5), layout="constrained")
+    axes = figure.subplots()
+    axes.plot(values["psth"], labels, "x", color="0.55", label="PSTH baseline")
+    axes.plot(values["reference"], labels, "o", color="black", fillstyle="none", markersize=8, label="best simple model")
+    axes.plot(values["denoised"], labels, "|", color="#d55e00", markersize=13, markeredgewidth=2, label="denoised baseline")
+    axes.errorbar(values["network"], labels, xerr=values["error"], fmt=".", color="#0072b2", elinewidth=0.7, label="network ± s.e.")
+    axes.set(xlabel="noise-corrected R² in held-out trials (%)", ylabel="recording (units)", ymargin=0.02)
+    axes.grid(color="0.92")
+    axes.legend(loc="upper left")
+    figure.savefig(path, dpi=110)
