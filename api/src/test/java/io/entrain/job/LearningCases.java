@@ -27,6 +27,7 @@ final class LearningCases {
       "je = 2.1 ms, ji = 2.1 ms, jx = 0.85, jee = 0.3 ms, jie = 2 ms, jei = -1.5 ms, jii = -2 ms",
       "L = 30, Lexc = 32, Linh = 28, frac = 0.9, wpscale = 12, wpee = 1.5 ms, wpie = 1.5 ms, wpei = -1.5 ms, wpii = -1.5 ms",
       "LX = 20, wpX = 0.1, penlamFF = 0.5, lead_in = 100 ms",
+      "LX = 20, feedforward_firing = regular",
       "LX = 20, feedforward_traces = expected, feedforward_every = 10 ms, feedforward_rates.args.tasks = 1",
       "weight_bound = 20 ms, sweep_parts = 8",
       "plastic_wiring.sign = dale",

@@ -3,7 +3,7 @@ package io.entrain.config;
 /**
  * Recursive least squares: the penalties that set the initial covariance, whether weights are frozen ({@code benchmark}), the current that
  * is correlated with the target, the order of the tasks, the rule by which weights and targets are computed, the spike traces of
- * feed-forward neurons, guided loops, bounds of the weights, and whether a noise current counts as an error.
+ * feed-forward neurons, guided loops, bounds of the weights, whether a noise current counts as an error, and how feed-forward neurons fire.
  */
 public record LearningConfig(
     double penlambda,
@@ -16,7 +16,17 @@ public record LearningConfig(
     FeedForwardTraces feedForwardTraces,
     GuidanceConfig guidance,
     BoundsConfig bounds,
-    boolean noiseInError) {
+    boolean noiseInError,
+    FeedForwardFiring feedForwardFiring) {
+  /** The same with Poisson spikes of feed-forward neurons. */
+  public LearningConfig(
+      double penlambda, double penlamFF, double penmu, boolean benchmark, SynapticCurrent correlatedCurrent, TaskOrder taskOrder,
+      LearningRule rule, FeedForwardTraces feedForwardTraces, GuidanceConfig guidance, BoundsConfig bounds, boolean noiseInError) {
+    this(
+        penlambda, penlamFF, penmu, benchmark, correlatedCurrent, taskOrder, rule, feedForwardTraces, guidance, bounds, noiseInError,
+        FeedForwardFiring.POISSON);
+  }
+
   /** The same with current noise in the error of learning. */
   public LearningConfig(
       double penlambda, double penlamFF, double penmu, boolean benchmark, SynapticCurrent correlatedCurrent, TaskOrder taskOrder,

@@ -2,6 +2,7 @@ package io.entrain.experiment;
 
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.TimeConfig;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
@@ -38,6 +39,9 @@ public final class RandomTrialInputs implements TrialInputs {
 
   /** Probability of a spike of each feed-forward neuron in a step that uses row {@code probabilitiesRow} of their rates. */
   private final UniformLimits probabilities;
+
+  /** Null if feed-forward neurons fire Poisson spikes. */
+  private final @Nullable RegularSpikes regular;
 
   private int probabilitiesRow = -1;
   private final int neurons;
@@ -88,6 +92,13 @@ public final class RandomTrialInputs implements TrialInputs {
     time = config.time();
     probabilityPerHz = config.time().dtMs() / 1000;
     probabilities = new UniformLimits(firing.length, probabilityPerHz);
+    regular = config.dynamics().learning().feedForwardFiring() == FeedForwardFiring.REGULAR ? regularSpikes() : null;
+  }
+
+  private RegularSpikes regularSpikes() {
+    double[] phases = new double[firing.length];
+    uniforms.draw(trial, 0, phases);
+    return new RegularSpikes(time, tables.feedForwardRates(), phases);
   }
 
   private static NeuronPerturbation holding(ExperimentConfig config, Stimulation stimulation) {
@@ -172,6 +183,9 @@ public final class RandomTrialInputs implements TrialInputs {
 
   /** Returns the number of neurons in {@link #firing}. */
   private int draw(int step) {
+    if (regular != null) {
+      return regular.draw(step, firing);
+    }
     int row = time.feedForwardRow(step);
     if (row != probabilitiesRow) {
       probabilities.setRates(tables.feedForwardRates().rows()[row]);

@@ -21,6 +21,7 @@ import static io.entrain.config.catalog.ParameterKind.TIME_PER_NEURON;
 
 import io.entrain.config.CellKind;
 import io.entrain.config.CovarianceFormat;
+import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.FeedForwardTraces;
 import io.entrain.config.LearningRule;
 import io.entrain.config.NoiseModel;
@@ -135,6 +136,7 @@ public final class ParameterCatalog {
     add("noise_in_error", BOOLEAN);
     choice("correlation_var", List.of("automatic", "utotal", "uplastic"), Map.of());
     choice("learning", names(LearningRule.class), Map.of());
+    choice("feedforward_firing", names(FeedForwardFiring.class), Map.of());
     choice("feedforward_traces", names(FeedForwardTraces.class), Map.of());
     choice(SIGN, names(WeightSign.class), Map.of());
     choice("noise_model", names(NoiseModel.class), Map.of());

@@ -15,10 +15,18 @@ record AddedParameters(Map<String, String> earlierValues) {
   /** Each new parameter that can change results needs an entry here. */
   static final AddedParameters ALL =
       new AddedParameters(
-          Map.of(
-              "learning", "original", "guided_loops", "0", "guidance", "0.5", ParameterCatalog.SIGN, "free", "weight_bound", "0 ms",
-              "sweep_parts", "0", "feedforward_traces", "spikes", "lead_in", "0 ms", "feedforward_every", "0 ms", "noise_in_error",
-              "true"));
+          Map.ofEntries(
+              Map.entry("learning", "original"),
+              Map.entry("guided_loops", "0"),
+              Map.entry("guidance", "0.5"),
+              Map.entry(ParameterCatalog.SIGN, "free"),
+              Map.entry("weight_bound", "0 ms"),
+              Map.entry("sweep_parts", "0"),
+              Map.entry("feedforward_traces", "spikes"),
+              Map.entry("lead_in", "0 ms"),
+              Map.entry("feedforward_every", "0 ms"),
+              Map.entry("noise_in_error", "true"),
+              Map.entry("feedforward_firing", "poisson")));
 
   AddedParameters {
     earlierValues = Map.copyOf(earlierValues);

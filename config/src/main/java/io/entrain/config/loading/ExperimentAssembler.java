@@ -8,6 +8,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.ExperimentConfig.Dynamics;
 import io.entrain.config.ExperimentConfig.Generators;
 import io.entrain.config.ExperimentConfig.Samples;
+import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.FeedForwardTraces;
 import io.entrain.config.GuidanceConfig;
 import io.entrain.config.LearningConfig;
@@ -113,7 +114,8 @@ final class ExperimentAssembler {
         number("penlambda"), number("penlamFF"), number("penmu"), evaluator.text("benchmark").equals("true"), correlatedCurrent(),
         taskOrder.value().<TaskOrder>map(TaskOrder.Custom::new).orElseGet(() -> evaluator.choice("choose_task", TaskOrder.BuiltIn.class)),
         evaluator.choice("learning", LearningRule.class), evaluator.choice("feedforward_traces", FeedForwardTraces.class),
-        new GuidanceConfig(integer("guided_loops"), number("guidance")), bounds(), evaluator.text("noise_in_error").equals("true"));
+        new GuidanceConfig(integer("guided_loops"), number("guidance")), bounds(), evaluator.text("noise_in_error").equals("true"),
+        evaluator.choice("feedforward_firing", FeedForwardFiring.class));
   }
 
   private BoundsConfig bounds() {
