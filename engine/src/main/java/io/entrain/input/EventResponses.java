@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  *   <tr><td>widest</td><td>largest width of tiled responses, ms. They become wider with their latency, up to this limit</td></tr>
  *   <tr><td>tonic</td><td>optional: the number of neurons, the last ones, that respond to no event and always fire at the peak rate.
  *       Their weights give each neuron of the network a constant current</td></tr>
+ *   <tr><td>task_coding</td><td>optional: random (default) or one_hot, with which each tiled response belongs to a single task</td></tr>
  *   <tr><td>peak, base</td><td>highest rate of a response, and rate without one</td></tr>
  * </table>
  *
@@ -38,10 +39,14 @@ import java.util.stream.IntStream;
  */
 public final class EventResponses implements FeedForwardRates {
   /** Names of the arguments that are no events. */
-  public static final Set<String> ARGUMENTS = Set.of("events", "responses", "narrowest", "earliest", "widest", "peak", "base", "tonic");
+  public static final Set<String> ARGUMENTS =
+      Set.of("events", "responses", "narrowest", "earliest", "widest", "peak", "base", "tonic", "task_coding");
 
   /** Width of a tiled response, as a part of its latency. */
   private static final double RELATIVE_WIDTH = 0.35;
+
+  /** A one-hot response is 0 beyond this number of widths from its peak. */
+  private static final double EXTENT = 4;
 
   /** Responses to cues begin this long after the event, ms. */
   private static final double EARLIEST_CUE_MS = 20;
@@ -60,6 +65,7 @@ public final class EventResponses implements FeedForwardRates {
   private final int neurons;
 
   private final boolean tiled;
+  private final boolean oneHot;
   private final Optional<ResponseWidths> widths;
   private final double earliestMs;
   private final double widestMs;
@@ -84,6 +90,9 @@ public final class EventResponses implements FeedForwardRates {
     String responses = args.text("responses");
     tiled = responses.equals("tiled");
     require(tiled || responses.equals("cues"), "responses = " + responses + ": must be tiled or cues");
+    String coding = isSet(args, "task_coding") ? args.text("task_coding") : "random";
+    require(coding.equals("random") || coding.equals("one_hot"), "task_coding = " + coding + ": must be random or one_hot");
+    oneHot = tiled && coding.equals("one_hot");
     require(fromEvents || earliestMs > 0, "earliest = " + earliestMs + " ms: must be positive");
     require(widestMs > 0, "widest = " + widestMs + " ms: must be positive");
     widths = fromEvents ? Optional.of(new ResponseWidths(args.number("narrowest"), widestMs)) : Optional.empty();
@@ -103,15 +112,22 @@ public final class EventResponses implements FeedForwardRates {
         widths.map(this::shares).orElseGet(() -> rangeOfEvents().map(event -> Math.ceilDiv(event * neurons, eventsMs.size())).toArray());
   }
 
-  /** In parameter files of earlier releases, {@code tonic} can be the name of an event. */
+  /** In parameter files of earlier releases, the name of an optional argument can be that of an event. */
+  private static boolean isSet(PluginConfig args, String name) {
+    return args.args().containsKey(name) && !eventNames(args).contains(name);
+  }
+
+  private static List<String> eventNames(PluginConfig args) {
+    return Arrays.stream(args.text("events").split(",")).map(String::strip).toList();
+  }
+
   private static int tonicNeurons(PluginConfig args, int all) {
-    List<String> events = Arrays.stream(args.text("events").split(",")).map(String::strip).toList();
-    if (!args.args().containsKey("tonic") || events.contains("tonic") || all == 0) {
+    if (!isSet(args, "tonic") || all == 0) {
       return 0;
     }
     int tonic = args.integer("tonic");
     require(
-        tonic >= 0 && tonic <= Math.max(0, all - events.size()),
+        tonic >= 0 && tonic <= Math.max(0, all - eventNames(args).size()),
         "tonic = %d: must be at least 0, and leave one of the LX = %d neurons for each event".formatted(tonic, all));
     return tonic;
   }
@@ -124,12 +140,17 @@ public final class EventResponses implements FeedForwardRates {
   private int[] shares(ResponseWidths limits) {
     double[] until = new double[eventsMs.size() + 1];
     for (int event = 0; event < eventsMs.size(); event++) {
-      until[event + 1] = until[event] + limits.until(longestMs(event));
+      until[event + 1] = until[event] + sequences(event) * limits.until(longestMs(event));
     }
     return rangeOfEvents().map(event -> {
       long share = Math.round(neurons * until[event] / until[until.length - 1]);
       return (int) Math.max(event, Math.min(share, neurons - eventsMs.size() + event));
     }).toArray();
+  }
+
+  /** The number of separate sequences of responses to an event. Its neurons belong to them in turn. */
+  private int sequences(int event) {
+    return oneHot ? eventsMs.get(event).length : 1;
   }
 
   private static void require(boolean valid, String message) {
@@ -165,11 +186,16 @@ public final class EventResponses implements FeedForwardRates {
     while (firstNeurons[event + 1] <= neuron) {
       event++;
     }
-    int first = firstNeurons[event];
-    int count = firstNeurons[event + 1] - first;
-    double place = count == 1 ? 0 : (neuron - first) / (count - 1.0);
-    double gain = tellsTask(event) ? random.sequence(neuron, task).nextUniform() : 1;
     double startMs = time(event, task);
+    int index = neuron - firstNeurons[event];
+    int sequences = sequences(event);
+    if (index % sequences != task % sequences) {
+      return _ -> baseHz;
+    }
+    int count = Math.ceilDiv(firstNeurons[event + 1] - firstNeurons[event] - index % sequences, sequences);
+    int position = index / sequences;
+    double place = count == 1 ? 0 : position / (count - 1.0);
+    double gain = tellsTask(event) && !oneHot ? random.sequence(neuron, task).nextUniform() : 1;
     if (!tiled) {
       return cue(startMs, neuron, place, peakHz * gain);
     }
@@ -184,7 +210,7 @@ public final class EventResponses implements FeedForwardRates {
     double widthMs = limits.at(latencyMs);
     return timeMs -> {
       double late = (timeMs - startMs - latencyMs) / widthMs;
-      return timeMs < startMs ? baseHz : baseHz + heightHz * StrictMath.exp(-late * late / 2);
+      return timeMs < startMs || (oneHot && Math.abs(late) > EXTENT) ? baseHz : baseHz + heightHz * StrictMath.exp(-late * late / 2);
     };
   }
 

@@ -40,6 +40,24 @@ class EventResponsesTest {
   }
 
   @Test
+  void shouldGiveEachTaskItsOwnSequenceWithOneHotCoding() {
+    EventResponses responses =
+        create(9, "events = go, go = [0 ms, 0 ms, 0 ms], narrowest = 500 ms, widest = 500 ms, task_coding = one_hot");
+    for (int neuron = 0; neuron < 9; neuron++) {
+      int peakMs = neuron / 3 * 1000;
+      for (int task = 0; task < 3; task++) {
+        assertThat(responses.response(task, neuron).applyAsDouble(peakMs)).isCloseTo(neuron % 3 == task ? 101 : 1, within(1e-9));
+      }
+    }
+  }
+
+  @Test
+  void shouldRefuseAnUnknownTaskCoding() {
+    assertThatThrownBy(() -> responses(2, "events = go, go = 0 ms, task_coding = sparse"))
+        .hasMessageEndingWith("task_coding = sparse: must be random or one_hot");
+  }
+
+  @Test
   void shouldTileTheTimeFromEachEventToTheNext() {
     EventResponses responses = responses(6, "events = \"cue, go\", cue = 200 ms, go = 1000 ms");
     assertThat(peak(responses, 0, 0)).isBetween(249, 250);
