@@ -31,6 +31,10 @@ import java.util.stream.IntStream;
 
 /** Computes the targets of all tasks from a recording. */
 final class Converter {
+  /** Binned trials are kept in bins of this length, if they then have no more than this number of values. */
+  private static final double FINEST_BIN_S = 0.005;
+  private static final long MAX_FINEST_VALUES = 50_000_000;
+
   /** Column with the mean rate of a unit in the windows of all trials, Hz. */
   private static final String RATE = "rate";
   private static final String FOLD = "fold";
@@ -273,12 +277,19 @@ final class Converter {
 
   /**
    * Into how many parts each row is divided for couplings: whole bins of the source, and as long as couplings allow. 1 if that is no gain.
+   * If memory permits, the parts are as short as the shortest rows of a fit, which brief responses need.
    */
   private int parts(int trials, int units) {
     double sourceS = recording instanceof BinnedRecording binned ? binned.binWidthS() : timing.binWidthS();
     long steps = Math.round(timing.binWidthS() / sourceS);
     boolean whole = Math.abs(steps * sourceS - timing.binWidthS()) < 1e-9;
-    return IntStream.rangeClosed(1, whole ? (int) Math.min(steps, Integer.MAX_VALUE / 2 / ((long) trials * plan.rows() * units)) : 0)
+    long values = (long) trials * plan.rows() * units;
+    long finest = Math.max(1, Math.round(timing.binWidthS() / FINEST_BIN_S));
+    if (whole && steps % finest == 0 && Math.abs(finest * FINEST_BIN_S - timing.binWidthS()) < 1e-9
+        && finest * values <= MAX_FINEST_VALUES) {
+      return (int) finest;
+    }
+    return IntStream.rangeClosed(1, whole ? (int) Math.min(steps, Integer.MAX_VALUE / 2 / values) : 0)
         .filter(parts -> steps % parts == 0 && timing.binWidthS() / parts < Preparation.COUPLING_BIN_S + 1e-9).findFirst().orElse(1);
   }
 

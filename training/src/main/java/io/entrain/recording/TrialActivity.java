@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
  * @param tasks task of each trial, from 0
  * @param folds fold of each trial, from 0
  * @param trial returns the rates in a trial, Hz, {@code [row * neurons + neuron]}
- * @param parts the number of shorter bins in each row that are kept for couplings; 1: none
+ * @param parts the number of shorter bins in each row that are kept for couplings and brief responses; 1: none
  * @param fine returns the rates in these bins
  */
 public record TrialActivity(
