@@ -21,13 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The rates that a network shall learn from a converted recording: computed again from its spikes, with {@link ResponseEstimate} instead of
- * a fixed smoothing. If the noise is unknown, because a task has a single trial, they are the rates in the file.
+ * The rates that a network shall learn from a converted recording: computed again from its spikes, as {@link DenoisedRates} instead of
+ * with a fixed smoothing. If the noise is unknown, because a task has a single trial, they are the rates in the file.
  */
 public final class EstimatedRates implements RatesToLearn {
   /** Rates that change within fewer rows than this need shorter ones. */
@@ -46,21 +48,35 @@ public final class EstimatedRates implements RatesToLearn {
   private final Session session;
   /** The trials to be learned, if there are enough for an estimate. */
   private final Optional<SpikeTrains> trials;
-  private final Optional<FittedResponses> estimate;
-  private final Optional<List<float[]>> estimatesHz;
+
+  /** The estimates from these trials, by their number of rows. All variants of this object share them. */
+  private final Map<Integer, DenoisedRates> estimates;
+
+  private @Nullable List<float[]> tablesHz;
 
   private final SessionEvents events;
 
   /** Whether the tasks differ before a time, ms, as far as it was asked: this takes long in large recordings. */
   private final Map<Double, Boolean> differences = new ConcurrentHashMap<>();
 
-  private EstimatedRates(Path recording, Session session, SessionEvents events, Optional<SpikeTrains> trials) {
+  private EstimatedRates(
+      Path recording, Session session, SessionEvents events, Optional<SpikeTrains> trials, Map<Integer, DenoisedRates> estimates) {
     this.recording = recording;
     this.session = session;
     this.events = events;
     this.trials = trials;
-    estimate = trials.map(spikes -> new FittedResponses(spikes, session));
-    estimatesHz = estimate.map(responses -> responses.ratesHz(0));
+    this.estimates = estimates;
+  }
+
+  /** The estimate for the tasks without a stimulation; empty if the rates are those of the file. */
+  public Optional<DenoisedRates> denoised() {
+    return trials.map(
+        spikes -> estimates.computeIfAbsent(
+            rows(), rows -> new DenoisedRates(spikes.select(trial -> trial.task() < session.undisturbedTasks()), rows, rowMs())));
+  }
+
+  private Optional<List<float[]>> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {
+    return denoised().map(rates -> new FittedResponses(trials.orElseThrow(), session, estimate.apply(rates)).ratesHz(afterMs));
   }
 
   /** The same without the trials in which neurons were stimulated. */
@@ -72,7 +88,7 @@ public final class EstimatedRates implements RatesToLearn {
         : new EstimatedRates(
             recording,
             new Session(session.neurons(), session.trials(), session.tasks().subList(0, tasks), session.timing(), session.provenance()),
-            events.ofTasks(tasks), trials.map(spikes -> spikes.select(trial -> trial.task() < tasks)));
+            events.ofTasks(tasks), trials.map(spikes -> spikes.select(trial -> trial.task() < tasks)), estimates);
   }
 
   /**
@@ -97,7 +113,7 @@ public final class EstimatedRates implements RatesToLearn {
     return new EstimatedRates(
         recording,
         new Session(session.neurons(), session.trials(), session.tasks(), session.timing(), stimulations, session.provenance()), events,
-        trials);
+        trials, estimates);
   }
 
   /**
@@ -106,7 +122,7 @@ public final class EstimatedRates implements RatesToLearn {
    */
   public EstimatedRates resolved() {
     EstimatedRates rates = this;
-    while (rates.undisturbed().timescaleMs() < LEAST_ROWS * rates.rowMs()) {
+    while (rates.needsShorterRows()) {
       Optional<EstimatedRates> finer = rates.withRowsOf(rates.rowMs() / 2);
       if (finer.isEmpty()) {
         break;
@@ -116,11 +132,17 @@ public final class EstimatedRates implements RatesToLearn {
     return rates;
   }
 
+  private boolean needsShorterRows() {
+    return denoised()
+        .filter(rates -> new RateTables(neurons(), rows(), rowMs(), rates.filtered().rates(0)).timescaleMs() < LEAST_ROWS * rowMs())
+        .isPresent();
+  }
+
   /**
    * The same with rows of another length.
    *
-   * @return empty if this is not possible: single spikes are not known, the rows of the recording are not a whole multiple of these, or
-   *     these are shorter than {@value #SHORTEST_ROW_MS} ms or no multiple of {@value #STEP_MS} ms
+   * @return empty if this is not possible: the rows of the recording are not a whole multiple of these, or these are shorter than
+   *     {@value #SHORTEST_ROW_MS} ms, or no multiple of {@value #STEP_MS} ms and of the bins of binned activity
    */
   public Optional<EstimatedRates> withRowsOf(double lengthMs) {
     Timing timing = session.timing();
@@ -128,7 +150,8 @@ public final class EstimatedRates implements RatesToLearn {
     if (Math.abs(parts - 1) < 1e-6) {
       return Optional.of(this);
     }
-    boolean possible = trials.isPresent() && !trials.get().binned() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
+    boolean possible = trials.isPresent() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
+        && (!trials.get().binned() || isWhole(lengthMs / trials.get().binMs()))
         && isWhole(lengthMs / STEP_MS) && timing.rows() * parts <= ResponseEstimate.MOST_FREQUENCIES;
     if (!possible) {
       return Optional.empty();
@@ -138,7 +161,7 @@ public final class EstimatedRates implements RatesToLearn {
     return Optional.of(
         new EstimatedRates(
             recording, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
-            trials));
+            trials, estimates));
   }
 
   /** The provenance with a kernel that is shorter by this factor, so that figures show what the shorter rows do. */
@@ -199,7 +222,7 @@ public final class EstimatedRates implements RatesToLearn {
     return ofFolds(recording).apply(heldOutFold);
   }
 
-  /** As {@link #of}, for any fold. The file is read, and its events are found, once and only when they are needed. Thread-safe. */
+  /** As {@link #of}, for any fold. The file is read once, and only when it is needed. Thread-safe. */
   public static IntFunction<EstimatedRates> ofFolds(Path recording) {
     Map<Path, IntFunction<EstimatedRates>> read = new ConcurrentHashMap<>();
     return fold -> read.computeIfAbsent(recording, EstimatedRates::read).apply(fold);
@@ -208,13 +231,14 @@ public final class EstimatedRates implements RatesToLearn {
   private static IntFunction<EstimatedRates> read(Path recording) {
     Session session = ConvertedRecording.session(recording).orElseThrow();
     Optional<SpikeTrains> all = ConvertedRecording.hasTrials(recording) ? Optional.of(SpikeTrains.read(recording)) : Optional.empty();
-    SessionEvents events = SessionEvents.find(recording, session, all);
-    return fold -> new EstimatedRates(recording, session, events, all.flatMap(trials -> fitted(trials, session, fold)));
+    return fold -> new EstimatedRates(
+        recording, session, SessionEvents.find(recording, session, all, fold), all.flatMap(trials -> fitted(trials, session, fold)),
+        new ConcurrentHashMap<>());
   }
 
   /** The same with the events of these columns of the table of trials. */
   public EstimatedRates withEvents(List<String> columns) {
-    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), trials);
+    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), trials, estimates);
   }
 
   private static Optional<SpikeTrains> fitted(SpikeTrains all, Session session, int heldOutFold) {
@@ -240,8 +264,11 @@ public final class EstimatedRates implements RatesToLearn {
   }
 
   @Override
-  public List<float[]> tablesHz() {
-    return estimatesHz.orElseGet(() -> ConvertedRecording.rates(recording));
+  public synchronized List<float[]> tablesHz() {
+    if (tablesHz == null) {
+      tablesHz = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> ConvertedRecording.rates(recording));
+    }
+    return tablesHz;
   }
 
   @Override
@@ -301,21 +328,22 @@ public final class EstimatedRates implements RatesToLearn {
    * @return whether the file was written; false if the rates are those of the recording
    */
   public boolean write(Path target) {
-    estimate.ifPresent(
-        responses -> new ConvertedRecording(
+    ratesHz(DenoisedRates::responses, afterMs()).ifPresent(
+        ratesHz -> new ConvertedRecording(
             session.neurons(), session.trials(), session.tasks(), session.timing(), shownHz(), List.of(),
             Optional.empty(), session.stimulations(), provenance())
-            .write(target, responses.ratesHz(afterMs())));
-    return estimate.isPresent();
+            .write(target, ratesHz));
+    return trials.isPresent();
   }
 
-  /** Whether a file that {@link #write} wrote has these rates, bit for bit. */
+  /** Whether a file has, bit for bit, the rates that releases before 0.6.0 estimated from these trials: those of the Wiener filter. */
   public boolean isStoredIn(Path file) {
-    return estimate.isPresent() && Arrays.deepEquals(estimate.get().ratesHz(afterMs()).toArray(), ConvertedRecording.rates(file).toArray());
+    return ratesHz(DenoisedRates::filtered, afterMs())
+        .filter(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), ConvertedRecording.rates(file).toArray())).isPresent();
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */
   public double afterMs() {
-    return estimate.isPresent() ? rowMs() / 2 + RESPONSE_DELAY_MS : 0;
+    return trials.isPresent() ? rowMs() / 2 + RESPONSE_DELAY_MS : 0;
   }
 }

@@ -25,12 +25,14 @@ final class FittedResponses {
   /** What a stimulation changes in its tasks. */
   private record Changed(List<Stimulation> tasks, ResponseEstimate changes) {}
 
-  /** @param trials trials of all tasks; at least two of each */
-  FittedResponses(SpikeTrains trials, Session session) {
+  /**
+   * @param trials trials of all tasks; at least two of each
+   * @param undisturbed the estimate for the tasks without a stimulation
+   */
+  FittedResponses(SpikeTrains trials, Session session, ResponseEstimate undisturbed) {
     this.session = session;
+    this.undisturbed = undisturbed;
     rowMs = 1000 * session.timing().binWidthS();
-    undisturbed =
-        new ResponseEstimate(trials.select(trial -> trial.task() < session.undisturbedTasks()), session.timing().rows(), rowMs);
     List<float[]> rates = undisturbed.rates(0);
     byName().values().forEach(own -> {
       List<Integer> tasks = own.stream().map(Stimulation::task).toList();

@@ -28,11 +28,11 @@ final class FollowingResponse {
   /** Variance of each change by chance, which is that of the number of spikes. */
   private final double[][][] variances;
 
-  private FollowingResponse(SpikeTrains spikes, double[] timesMs) {
+  private FollowingResponse(SpikeTrains spikes, double[] timesMs, int heldOutFold) {
     neurons = spikes.neurons();
     Map<Double, List<Trial>> groups = new TreeMap<>();
     for (int trial = 0; trial < timesMs.length; trial++) {
-      if (timesMs[trial] >= 0 && timesMs[trial] < spikes.periodMs()) {
+      if (timesMs[trial] >= 0 && timesMs[trial] < spikes.periodMs() && spikes.trials().get(trial).fold() != heldOutFold - 1) {
         groups.computeIfAbsent(Math.rint(timesMs[trial]), _ -> new ArrayList<>()).add(spikes.trials().get(trial));
       }
     }
@@ -63,9 +63,10 @@ final class FollowingResponse {
    * Whether responses follow these times.
    *
    * @param timesMs a time for each trial, ms after the beginning of the window
+   * @param heldOutFold the fold whose trials are left out, from 1; 0: none
    */
-  static boolean exists(SpikeTrains spikes, double[] timesMs) {
-    return new FollowingResponse(spikes, timesMs).exists();
+  static boolean exists(SpikeTrains spikes, double[] timesMs, int heldOutFold) {
+    return new FollowingResponse(spikes, timesMs, heldOutFold).exists();
   }
 
   private boolean exists() {

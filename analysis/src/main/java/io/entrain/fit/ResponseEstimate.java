@@ -61,6 +61,17 @@ final class ResponseEstimate {
     responses = reduced ? filtered(tasks) : tasks.stream().map(task -> smoothed(task.mean())).toList();
   }
 
+  /** Represents given rates, {@code [task * rows + row][neuron]}, so that they can be interpolated. */
+  ResponseEstimate(double[][] ratesHz, int rows, double binMs) {
+    neurons = ratesHz[0].length;
+    this.rows = rows;
+    this.binMs = binMs;
+    frequencies = Math.min(rows, MOST_FREQUENCIES);
+    double[][] cosines = cosines(0);
+    responses =
+        Parallel.map(ratesHz.length / rows, task -> coefficients(Arrays.copyOfRange(ratesHz, task * rows, (task + 1) * rows), cosines));
+  }
+
   /**
    * Estimates by how much the rates behind spikes exceed the expected ones.
    *
@@ -91,15 +102,32 @@ final class ResponseEstimate {
     for (int i = 0; i < differences.length; i++) {
       differences[i] -= expectedHz[i];
     }
+    return coefficients(inRows(List.of(differences), neurons), cosines);
+  }
+
+  private double[][] coefficients(double[][] ratesHz, double[][] cosines) {
     double[][] coefficients = new double[frequencies][neurons];
     for (int row = 0; row < rows; row++) {
       for (int f = 0; f < frequencies; f++) {
         for (int i = 0; i < neurons; i++) {
-          coefficients[f][i] += cosines[row][f] * differences[row * neurons + i] * binMs / 1000;
+          coefficients[f][i] += cosines[row][f] * ratesHz[row][i] * binMs / 1000;
         }
       }
     }
     return coefficients;
+  }
+
+  /** The tables of all tasks as one, {@code [task * rows + row][neuron]}. */
+  static double[][] inRows(List<float[]> tables, int neurons) {
+    int rows = tables.getFirst().length / neurons;
+    double[][] result = new double[tables.size() * rows][neurons];
+    for (int row = 0; row < result.length; row++) {
+      float[] table = tables.get(row / rows);
+      for (int i = 0; i < neurons; i++) {
+        result[row][i] = table[row % rows * neurons + i];
+      }
+    }
+    return result;
   }
 
   /** Cosine of each frequency at a time after the centre of each row, {@code [row][frequency]}; orthonormal at the centres. */

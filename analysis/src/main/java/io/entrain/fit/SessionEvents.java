@@ -39,8 +39,9 @@ record SessionEvents(List<Event> events, List<String> conditions, Optional<Strin
    * Finds the events: columns of the table of trials with times in the window that the neurons respond to, or that are certain.
    *
    * @param spikes all trials that are used; empty if they are not known
+   * @param heldOutFold the fold whose spikes must not decide what is an event, from 1; 0: none
    */
-  static SessionEvents find(Path recording, Session session, Optional<SpikeTrains> spikes) {
+  static SessionEvents find(Path recording, Session session, Optional<SpikeTrains> spikes, int heldOutFold) {
     if (spikes.isEmpty()) {
       return new SessionEvents(TrialEvents.of(recording, session), List.of(), Optional.empty(), List.of());
     }
@@ -48,7 +49,7 @@ record SessionEvents(List<Event> events, List<String> conditions, Optional<Strin
     Map<String, Double> gains = new HashMap<>();
     List<String> varying = new ArrayList<>();
     List<Event> events = TrialEvents.of(recording, session, candidate -> {
-      boolean event = candidate.certain().orElseGet(() -> FollowingResponse.exists(spikes.get(), candidate.timesMs()));
+      boolean event = candidate.certain().orElseGet(() -> FollowingResponse.exists(spikes.get(), candidate.timesMs(), heldOutFold));
       if (!event) {
         conditions.add(candidate.column());
       } else {

@@ -8,6 +8,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.TrialActivity;
 import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialSpikes;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** 20 trials of 1 s in rows of 20 ms. Each of 40 neurons fires five spikes around its own time. */
 class EstimatedRatesTest {
@@ -60,6 +63,24 @@ class EstimatedRatesTest {
 
   private static ExperimentConfig network(EstimatedRates rates) {
     return ConfigLoader.parse("seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED), Path.of("")).experiment();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 20", "2, 10", "4, 5"})
+  void shouldShortenTheRowsOfBinnedBurstsAsFarAsTheBinsAllow(int parts, double rowMs) {
+    TrialActivity activity = new TrialActivity(2, 0.02, new int[TRIALS], new int[TRIALS], _ -> burst(1), parts, _ -> burst(parts));
+    Path file = temporary.resolve("binned.h5");
+    new ConvertedRecording(
+        AttributeTable.ofRows(2), AttributeTable.ofRows(TRIALS), List.of(""), new Timing(0, 0.02, 10), List.of(new float[20]), List.of(),
+        Optional.of(activity), List.of(), "{\"settings\": {\"align\": \"start_time\"}}").write(file);
+    assertThat(EstimatedRates.of(file, 0).resolved().rowMs()).isEqualTo(rowMs);
+  }
+
+  /** Two neurons in ten rows, each with this number of bins. Both fire mainly in one bin. */
+  private float[] burst(int parts) {
+    float[] ratesHz = EstimatedRates.single(random.doubles(20L * parts, 0, 10).toArray());
+    Arrays.fill(ratesHz, 10 * parts, 10 * parts + 2, 200);
+    return ratesHz;
   }
 
   @Test

@@ -21,6 +21,11 @@ class FollowingResponseTest {
 
   /** Neurons fire at 5 Hz, and every second one at 25 Hz in the 200 ms after a time that depends on the trial. */
   private static boolean follows(IntToDoubleFunction responseMs) {
+    return follows(responseMs, 0);
+  }
+
+  /** The first half of the trials is fold 1. */
+  private static boolean follows(IntToDoubleFunction responseMs, int heldOutFold) {
     Random random = new Random(5);
     List<Trial> trials = new ArrayList<>();
     double[] times = new double[TRIALS];
@@ -37,10 +42,17 @@ class FollowingResponseTest {
       }
       trials.add(
           new Trial(
-              trial % 2, 0, spikes.stream().mapToDouble(spike -> spike[0]).toArray(),
+              trial % 2, 2 * trial / TRIALS, spikes.stream().mapToDouble(spike -> spike[0]).toArray(),
               spikes.stream().mapToInt(spike -> (int) spike[1]).toArray()));
     }
-    return FollowingResponse.exists(new SpikeTrains(NEURONS, 3000, trials), times);
+    return FollowingResponse.exists(new SpikeTrains(NEURONS, 3000, trials), times, heldOutFold);
+  }
+
+  @Test
+  void shouldNotLookAtHeldOutTrials() {
+    IntToDoubleFunction onlyInFirstFold = trial -> trial < TRIALS / 2 ? value(trial) : 400;
+    assertThat(follows(onlyInFirstFold, 0)).isTrue();
+    assertThat(follows(onlyInFirstFold, 1)).isFalse();
   }
 
   @Test

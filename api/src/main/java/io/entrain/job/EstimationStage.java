@@ -8,6 +8,7 @@ import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.Calibration;
 import io.entrain.fit.CandidateNetwork;
+import io.entrain.fit.DenoisedRates;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.LongSteps;
@@ -42,6 +43,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
   Optional<CouplingEstimate> run(int conditions) {
     FitSpec spec = plan.spec();
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
+    String denoising = reporter.during("estimating the recorded rates", () -> rates.denoised().map(DenoisedRates::method).orElse("none"));
     RecordedCouplings couplings = new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter);
     int loopsPerTask = spec.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(spec.loops(), conditions);
     if (!Files.exists(parameterFile())) {
@@ -56,7 +58,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     }
     Draft draft = writeDraft(rates, couplings, loopsPerTask, reporter);
     Map<String, Object> decisions = Map.of(
-        PARAMETERS, config().digest(), "couplings", draft.coupled, "events",
+        PARAMETERS, config().digest(), "couplings", draft.coupled, "denoising", denoising, "events",
         rates.events().stream().map(TrialEvents.Event::column).toList());
     plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
     reporter.report(draft.result);
