@@ -23,10 +23,9 @@ import java.util.stream.Stream;
  * Chooses the feed-forward neurons that tell a network the time and the condition of a trial. Their responses are as wide as those of the
  * recorded neurons permit: wider ones could not build sharp responses, and narrower ones would only be more.
  *
- * <p>A network that keeps its couplings must build all of its currents from these neurons, also the constant one that sets the mean rate of
- * each neuron. Such a network gets a longer lead-in, and no random stimulus, whose effect would last into the window. Errors in the
- * constant current are proportional to the rates; if the responses are weak beside these, it also gets tonic neurons and more tiles.
- * Networks with cues always get tonic neurons.
+ * <p>Each condition has its own sequence of tiled responses, so that no condition needs weights that cancel those of another. Tonic neurons
+ * provide the constant current that sets the mean rate of each neuron. A network with tiled inputs has them from its first step on,
+ * because couplings can run away without them. It gets no random stimulus, whose effect would last into the window.
  */
 final class EventInputs {
   private static final String WINDOW_START = "window_start";
@@ -41,29 +40,33 @@ final class EventInputs {
 
   private static final double LEAST_WIDTH_MS = 5;
 
-  /** Neurons for each width: at least so many, and so many for each task, because their gains have to tell the tasks apart. */
-  private static final double LEAST_DENSITY = 2.5;
+  /** The neurons of a sequence for each width of their responses. With fewer, their sum would ripple. */
+  private static final double DENSITY = 0.8;
 
-  private static final double DENSITY_OF_TASK = 1.25;
+  /** If there would be too many neurons, their responses are widened in steps of this factor. */
+  private static final double WIDENING = 1.1;
+
+  private static final int MAX_TILES = 1000;
+
+  /** The table of their rates grows with the duration of all tasks. Beyond this one, there are fewer. */
+  private static final double LONG_MS = 30_000;
+  private static final int MAX_LONG_TILES = 600;
 
   private static final int FEWEST = 40;
-  private static final int MOST = 600;
+  private static final int MAX_CUES = 600;
 
-  /** Time constants of the plastic current before the targets begin, in which neurons have their inputs already. */
+  /** Time constants of the plastic current before the targets begin, in which a network with cues has its inputs already. */
   private static final double LEAD_IN = 2;
 
-  private static final double COUPLED_LEAD_IN = 5;
+  /** The penalty on their weights, as a multiple of the mean of r'r. Tiled inputs need a small one to build brief responses. */
+  private static final double TILED_PENALTY = 0.1;
 
-  private static final double PENALTY_FACTOR = 0.6;
+  private static final double CUE_PENALTY = 0.6;
 
-  /** Responses are weak if their variance is below this fraction of the mean square of the rates. */
-  private static final double WEAK_RESPONSES = 0.1;
-
-  private static final int TONIC_NEURONS = 20;
+  private static final int TONIC_NEURONS = 4;
   /** Neurons that respond to a cue, for each task. The more there are, the less their single spikes matter. */
   private static final int CUE_NEURONS = 80;
   private static final int MAX_CUE_NEURONS = 240;
-  private static final double WEAK_DENSITY_FACTOR = 2;
 
   private static final String NO_STIMULUS = """
 
@@ -72,7 +75,7 @@ final class EventInputs {
 
   private static final String TONIC = """
 
-      # The mean rates must be precise, because the responses are weak beside them, or because no input corrects them after a cue.
+      # Tonic neurons give each neuron the constant current that its mean rate needs.
       feedforward_rates.args.tonic = "min(%d, floor(LX/3))" # of the LX neurons, so many always fire at the peak rate
       """.formatted(TONIC_NEURONS);
 
@@ -81,27 +84,26 @@ final class EventInputs {
   private final double decayMs;
   private final List<Event> events;
   private final ResponseWidths widths;
-  private final boolean keepsCouplings;
-  private final boolean weak;
-  private final int tonic;
 
   /**
    * Chooses them for these rates.
    *
    * @param decayMs time constant of the plastic current
-   * @param coupled whether the network begins with couplings
    */
-  EventInputs(RatesToLearn rates, Inputs inputs, double decayMs, boolean coupled) {
+  EventInputs(RatesToLearn rates, Inputs inputs, double decayMs) {
     this.rates = rates;
     this.inputs = inputs;
     this.decayMs = decayMs;
     events = events(rates, inputs);
-    ResponseSharpness sharpness = new ResponseSharpness(rates);
-    keepsCouplings = coupled && inputs == Inputs.TILED;
-    weak = keepsCouplings && sharpness.isWeakerThan(WEAK_RESPONSES);
-    tonic = weak || inputs == Inputs.CUES ? TONIC_NEURONS : 0;
-    double widestMs = Math.rint(sharpness.widthMs(SHORTEST_MS, LONGEST_MS));
-    widths = new ResponseWidths(Math.max(LEAST_WIDTH_MS, Math.rint(FIRST_WIDTH * widestMs)), widestMs);
+    widths = affordable(new ResponseSharpness(rates).widthMs(SHORTEST_MS, LONGEST_MS));
+  }
+
+  /** Widths up to this one, or wider ones if that would take too many neurons. */
+  private ResponseWidths affordable(double widestMs) {
+    ResponseWidths wanted = new ResponseWidths(Math.max(LEAST_WIDTH_MS, Math.rint(FIRST_WIDTH * widestMs)), Math.rint(widestMs));
+    double durationMs = rates.rows() * rates.rowMs();
+    int limit = rates.tasks() * durationMs > LONG_MS ? MAX_LONG_TILES : MAX_TILES;
+    return tiles(wanted) <= limit || widestMs > durationMs ? wanted : affordable(WIDENING * widestMs);
   }
 
   /**
@@ -131,42 +133,42 @@ final class EventInputs {
         "times",
         IntStream.range(0, names.size()).mapToObj(i -> "    " + names.get(i) + " = " + times(events.get(i)) + reason(events.get(i)))
             .collect(Collectors.joining("\n")));
-    int responding = inputs == Inputs.TILED ? tiles() : cues();
-    values.put("count", String.valueOf(responding + tonic));
-    values.put("lead", RecordedNetwork.ms(Math.rint((keepsCouplings ? COUPLED_LEAD_IN : LEAD_IN) * decayMs)));
+    int responding = inputs == Inputs.TILED ? tiles(widths) : cues();
+    values.put("count", String.valueOf(responding + TONIC_NEURONS));
+    values.put("lead", inputs == Inputs.TILED ? "stim_off" : "min(stim_off, " + RecordedNetwork.ms(Math.rint(LEAD_IN * decayMs)) + ")");
     values.put("responses", inputs.name().toLowerCase(Locale.ROOT));
     values.put("narrowest", RecordedNetwork.ms(widths.narrowestMs()));
     values.put("widest", RecordedNetwork.ms(widths.widestMs()));
-    values.put("base", inputs == Inputs.TILED ? "1 Hz" : "5 Hz");
+    values.put("base", inputs == Inputs.TILED ? "0 Hz" : "5 Hz");
     values.put("penalty", "1");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values), Path.of("")).experiment();
+    double factor = inputs == Inputs.TILED ? TILED_PENALTY : CUE_PENALTY;
     values.put(
         "penalty",
-        RecordedNetwork.rounded(PENALTY_FACTOR * power(new EventResponses(config, config.generators().feedForwardRates()), config), 1));
+        RecordedNetwork.rounded(factor * power(new EventResponses(config, config.generators().feedForwardRates()), config), 1));
     return text(values);
   }
 
   private String text(Map<String, String> values) {
-    return ConfigTemplate.EVENTS.text(values) + (keepsCouplings ? NO_STIMULUS : "") + (tonic > 0 ? TONIC : "");
+    return ConfigTemplate.EVENTS.text(values) + (inputs == Inputs.TILED ? NO_STIMULUS : "") + TONIC;
   }
 
   private int cues() {
-    return Math.min(Math.clamp((long) CUE_NEURONS * rates.tasks(), 2 * CUE_NEURONS, MAX_CUE_NEURONS) * events.size(), MOST);
+    return Math.min(Math.clamp((long) CUE_NEURONS * rates.tasks(), 2 * CUE_NEURONS, MAX_CUE_NEURONS) * events.size(), MAX_CUES);
   }
 
   /** The number of neurons with tiled responses: in proportion to the number of widths in the longest intervals between events. */
-  private int tiles() {
+  private int tiles(ResponseWidths limits) {
     double count = 0;
     for (int event = 0; event < events.size(); event++) {
-      double longest = widths.widestMs();
+      double longest = limits.widestMs();
       for (int task = 0; task < rates.tasks(); task++) {
         double next = event + 1 < events.size() ? time(event + 1, task) : rates.rows() * rates.rowMs();
         longest = Math.max(longest, next - time(event, task));
       }
-      count += widths.until(longest);
+      count += events.get(event).timesMs().length * Math.ceil(DENSITY * limits.until(longest) + 1);
     }
-    double density = Math.max(LEAST_DENSITY, DENSITY_OF_TASK * rates.tasks()) * (weak ? WEAK_DENSITY_FACTOR : 1);
-    return (int) Math.clamp(Math.rint(count * density), FEWEST, MOST);
+    return (int) Math.max(FEWEST, count);
   }
 
   private double time(int event, int task) {
@@ -180,7 +182,7 @@ final class EventInputs {
     double kept = StrictMath.exp(-binMs / decayMs);
     double sum = 0;
     for (int task = 0; task < rates.tasks(); task++) {
-      for (int neuron = 0; neuron < config.population().feedForward() - tonic; neuron++) {
+      for (int neuron = 0; neuron < config.population().feedForward() - TONIC_NEURONS; neuron++) {
         DoubleUnaryOperator rateHz = responses.response(task, neuron);
         double trace = 0;
         for (int row = 0; row < rates.rows(); row++) {

@@ -151,7 +151,7 @@ public final class RecordedNetwork {
     String recurrent = network.recurrent(ratesHz) + network.window();
     return inputs == Inputs.NONE
         ? recurrent
-        : recurrent + new EventInputs(rates, inputs, network.decayMs, couplings.isPresent()).parameters(recurrent);
+        : recurrent + new EventInputs(rates, inputs, network.decayMs).parameters(recurrent);
   }
 
   /** The parameter files of networks without couplings whose synapses are slow enough to bridge cues; the usual one comes first. */

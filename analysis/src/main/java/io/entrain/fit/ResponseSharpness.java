@@ -30,7 +30,6 @@ final class ResponseSharpness {
   private final double rowMs;
   private final List<float[]> tablesHz;
   private final double variance;
-  private final double sumOfSquares;
 
   ResponseSharpness(RatesToLearn rates) {
     neurons = rates.neurons();
@@ -51,12 +50,6 @@ final class ResponseSharpness {
       }
     }
     variance = sum > ROUNDING * squares ? sum : 0;
-    sumOfSquares = squares;
-  }
-
-  /** Whether the variance of the responses is below this fraction of the mean square of the rates. */
-  boolean isWeakerThan(double fraction) {
-    return variance < fraction * sumOfSquares;
   }
 
   /** The largest width between two limits, ms, with which hardly anything is lost. */

@@ -16,6 +16,7 @@ import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TrialSpikes;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -96,19 +97,26 @@ class RecordedNetworkTest {
   }
 
   @Test
-  void shouldAddTonicInputsOnlyForWeakResponsesWithCouplings() {
-    ExperimentConfig weak = config(parametersOfSine(2, true));
-    assertThat(weak.generators().feedForwardRates().integer("tonic")).isEqualTo(20);
-    assertThat(parametersOfSine(9, true) + parametersOfSine(2, false)).doesNotContain("tonic");
+  void shouldLetEveryNetworkWithTiledInputsSettleWithTonicOnes() {
+    assertThat(List.of(parametersOfSine(2, true), parametersOfSine(9, true), parametersOfSine(2, false), parametersOfSine(9, false)))
+        .map(RecordedNetworkTest::config).allSatisfy(config -> {
+          assertThat(config.generators().feedForwardRates().integer("tonic")).isEqualTo(4);
+          assertThat(config.generators().stimulus().number("sig")).isZero();
+          assertThat(config.time().silentSteps()).isZero();
+        });
   }
 
   @Test
-  void shouldLetANetworkWithCouplingsSettleBeforeTheWindow() {
-    assertThat(List.of(parametersOfSine(2, true), parametersOfSine(9, true))).allSatisfy(parameters -> {
-      assertThat(config(parameters).generators().stimulus().number("sig")).isZero();
-      assertThat(parameters).contains("lead_in = \"min(stim_off, 200 ms)\"");
-    });
-    assertThat(config(parametersOfSine(9, false)).generators().stimulus().number("sig")).isPositive();
+  void shouldWidenTheInputsOfManyConditionsInsteadOfLeavingGaps() {
+    float[] table = new float[50 * 2];
+    Arrays.fill(table, 20, 22, 100);
+    ExperimentConfig config =
+        config("seed = 1\n" + RecordedNetwork.parameters(new RateTables(2, 50, 10, Collections.nCopies(60, table)), Inputs.TILED));
+    int tiles = config.population().feedForward() - 4;
+    assertThat(tiles).isBetween(800, 1000);
+    EventResponses responses = new EventResponses(config, config.generators().feedForwardRates());
+    assertThat(IntStream.range(0, 500))
+        .allMatch(ms -> IntStream.range(0, tiles).anyMatch(i -> responses.response(59, i).applyAsDouble(ms) > 250));
   }
 
   @Test
