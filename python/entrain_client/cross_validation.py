@@ -18,9 +18,10 @@ class CrossValidation:
     """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`open`.
 
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
-    ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the ``baseline`` has, and
-    whether the weights are ``determined``. The attributes ``explained``, ``baseline`` and ``difference`` each have the ``mean`` over folds
-    and its standard ``error``. Each of the ``warnings`` has a ``kind`` and a ``message``.
+    ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the PSTH ``baseline`` and the
+    ``denoised_baseline`` have, and whether the weights are ``determined``. The attributes ``explained``, ``baseline``, ``difference``,
+    ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
+    Each of the ``warnings`` has a ``kind`` and a ``message``.
     """
 
     def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
@@ -29,6 +30,9 @@ class CrossValidation:
         self.explained = _estimate(result.explained)
         self.baseline = _estimate(result.baseline)
         self.difference = _estimate(result.difference)
+        unknown = Record(mean=None, error=None)  # in results of release 0.5.0
+        self.denoised_baseline = _estimate(result.get("denoised_baseline", unknown))
+        self.denoised_difference = _estimate(result.get("denoised_difference", unknown))
         self.warnings = list(result.warnings)
 
     @classmethod
@@ -41,7 +45,10 @@ class CrossValidation:
         return cls(directory, result)
 
     def __repr__(self) -> str:
-        network, baseline = (f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline))
+        network, baseline, denoised = (
+            f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline, self.denoised_baseline))
+        if not np.isnan(self.denoised_baseline.mean):
+            baseline += f", denoised baseline {denoised}"
         return f"noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
 
     def to_pandas(self) -> Any:

@@ -84,13 +84,20 @@ class Comparison(Tables):
         """The same for the PSTH of the training trials; NaN if no trials were held out."""
         return self._main_score("psth_explained")
 
+    @property
+    def denoised_baseline(self) -> float:
+        """The same for the denoised estimate from the training trials. Judge the network by this one. NaN if it was not computed."""
+        return self._main_score("denoised_explained")
+
     def _main_score(self, column: str) -> float:
         variance = self["variance"]
         trained = np.flatnonzero(np.char.endswith(variance.group, ", trained neurons"))
         return float(variance[column][trained[-1] if len(trained) else -1]) if column in variance else np.nan
 
     def __repr__(self) -> str:
-        return f"noise-corrected R² {self.explained:.1f} %" + ("" if np.isnan(self.baseline) else f" (baseline {self.baseline:.1f} %)")
+        baselines = {"baseline": self.baseline, "denoised baseline": self.denoised_baseline}
+        known = ", ".join(f"{name} {value:.1f} %" for name, value in baselines.items() if not np.isnan(value))
+        return f"noise-corrected R² {self.explained:.1f} %" + (f" ({known})" if known else "")
 
 
 class FittedNetwork(Experiment):

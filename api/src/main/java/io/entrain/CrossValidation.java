@@ -51,9 +51,19 @@ public final class CrossValidation {
     return result.baseline();
   }
 
-  /** The same for the share of the networks less that of their baselines. */
+  /** The same for the share of the networks less that of their PSTH baselines. */
   public Estimate difference() {
     return result.difference();
+  }
+
+  /** The same for the denoised estimate from the training trials. Judge the networks by this baseline. */
+  public Estimate denoisedBaseline() {
+    return result.denoisedBaseline();
+  }
+
+  /** The same for the share of the networks less that of their denoised baselines. */
+  public Estimate denoisedDifference() {
+    return result.denoisedDifference();
   }
 
   /** The warnings of the fits. Those that differ only in their numbers appear once. */

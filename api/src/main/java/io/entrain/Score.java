@@ -11,11 +11,18 @@ import io.entrain.comparison.VarianceShare;
  * @param explained the share of this explainable variance that the network explains
  * @param error the standard error of {@code explained}, over neurons
  * @param baseline the share that is explained without a network, by the mean of the fitted trials
+ * @param denoisedBaseline the same for their denoised estimate; judge the network by this one
  */
-public record Score(String trials, String neurons, double explainable, double explained, double error, double baseline) {
+public record Score(
+    String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline) {
+  /** A score whose denoised baseline is not known. */
+  public Score(String trials, String neurons, double explainable, double explained, double error, double baseline) {
+    this(trials, neurons, explainable, explained, error, baseline, Double.NaN);
+  }
+
   static Score of(VarianceShare share) {
     return new Score(
         share.trials(), share.neurons(), share.explainable().value(), share.explained().value(), share.explained().error(),
-        share.explainedByMean().value());
+        share.explainedByMean().value(), share.explainedByDenoised().value());
   }
 }

@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers of spikes in bins, summed over trials, and how much they change from one trial to the next. A series is a neuron in a task,
@@ -212,9 +213,9 @@ final class BinnedSpikes {
     return meanSquare(series) - 2 * meanProduct(sums[series], expected) / trials(series) + meanProduct(expected, expected);
   }
 
-  /** Variance of the response that expected numbers of spikes explain, as {@link Responses#explained}. */
-  double explained(Baseline baseline, int series) {
-    return signalVariance(series) - squaredDistance(baseline.expected(series), series);
+  /** Variance of the response that expected numbers of spikes explain, as {@link Responses#explained}; NaN without them. */
+  double explained(@Nullable Baseline baseline, int series) {
+    return baseline == null ? Double.NaN : signalVariance(series) - squaredDistance(baseline.expected(series), series);
   }
 
   private double meanSquare(int series) {

@@ -5,7 +5,6 @@ import io.entrain.linalg.Quantiles;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -32,11 +31,9 @@ public record Comparison(
    *
    * @param binMs width of the bins in which responses are compared, ms
    * @param heldOutFold fold of the recorded trials that the network was not fitted to, from 1; 0: none
-   * @param mean the mean of the fitted trials; empty if it is not of interest
    * @throws ConfigException if there are too few trials, bins or neurons
    */
-  public static Comparison of(
-      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Optional<? extends Baseline> mean) {
+  public static Comparison of(SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Baselines baselines) {
     Responses responses = Responses.of(model, recorded, binMs);
     Responses scored = heldOutFold == 0 ? responses : responses.with(recorded.ofFold(heldOutFold), binMs);
     BinnedSpikes ofModel = scored.model();
@@ -49,7 +46,7 @@ public record Comparison(
         ofNeurons(
             responses, series -> Math.sqrt(Math.clamp(ofRecording.signalVariance(series) / ofRecording.variance(series), 0, 1))),
         ofNeurons(responses, series -> recorded.binned() ? Double.NaN : bitsPerSpike(ofModel, ofRecording, series)),
-        NeuronVariances.of(scored, mean),
+        NeuronVariances.of(scored, baselines),
         VarianceShare.spread(responses, recorded, binMs, heldOutFold));
   }
 

@@ -21,10 +21,18 @@ import java.util.stream.Collectors;
  * @param error its standard error, over neurons
  * @param baseline the share that the PSTH of the training trials explains
  * @param determined whether the weights have passed the connectivity check
+ * @param denoisedBaseline the share that the denoised estimate from the training trials explains
  */
 public record FoldScore(
     int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
-    double baseline, boolean determined) {
+    double baseline, boolean determined, double denoisedBaseline) {
+  /** A score whose denoised baseline is not known. */
+  public FoldScore(
+      int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
+      double baseline, boolean determined) {
+    this(fold, seed, directory, checkpointLoop, weightsDigest, trials, explained, error, baseline, determined, Double.NaN);
+  }
+
   /**
    * The mean over folds and its standard error. The seeds of a fold are averaged first, because they are no independent samples of the
    * recording. Values that are not known are left out.

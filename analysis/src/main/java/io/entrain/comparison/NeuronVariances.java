@@ -1,7 +1,6 @@
 package io.entrain.comparison;
 
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -12,13 +11,16 @@ import java.util.stream.IntStream;
  * @param explainable variance without noise
  * @param byNetwork variance that the network explains
  * @param byMean variance that the mean of the fitted trials explains; NaN if none were held out
+ * @param byBaseline variance that the denoised baseline explains, or the mean if there is none
  */
-public record NeuronVariances(double[] explainable, double[] byNetwork, double[] byMean) {
-  static NeuronVariances of(Responses responses, Optional<? extends Baseline> mean) {
+public record NeuronVariances(double[] explainable, double[] byNetwork, double[] byMean, double[] byBaseline) {
+  static NeuronVariances of(Responses responses, Baselines baselines) {
     BinnedSpikes recorded = responses.recorded();
+    Baseline judging = baselines.denoised() == null ? baselines.mean() : baselines.denoised();
     return new NeuronVariances(
         sums(responses, recorded::signalVariance), sums(responses, responses::explained),
-        sums(responses, series -> mean.map(one -> recorded.explained(one, series)).orElse(Double.NaN)));
+        sums(responses, series -> recorded.explained(baselines.mean(), series)),
+        sums(responses, series -> recorded.explained(judging, series)));
   }
 
   private static double[] sums(Responses responses, IntToDoubleFunction ofSeries) {
@@ -38,10 +40,10 @@ public record NeuronVariances(double[] explainable, double[] byNetwork, double[]
     return shares(byMean);
   }
 
-  /** How much more the mean of the fitted trials explains than the network, as a share of the explainable variance of all neurons. */
+  /** How much more the baseline explains than the network, as a share of the explainable variance of all neurons. */
   public VarianceShare.Share missing() {
-    double[] missing = new double[byMean.length];
-    Arrays.setAll(missing, neuron -> byMean[neuron] - byNetwork[neuron]);
+    double[] missing = new double[byBaseline.length];
+    Arrays.setAll(missing, neuron -> byBaseline[neuron] - byNetwork[neuron]);
     return VarianceShare.Share.of(missing, explainable);
   }
 

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -20,9 +19,11 @@ import java.util.stream.IntStream;
  * @param explainable share of the variance of the recorded mean responses that is not noise, in tasks with several of these trials
  * @param explained share of this explainable variance that the network explains
  * @param explainedByMean share that the mean of the fitted trials explains; NaN if these are no held-out trials
+ * @param explainedByDenoised the same for the denoised estimate from the fitted trials
  */
 public record VarianceShare(
-    String trials, int trialCount, String neurons, int neuronCount, Share explainable, Share explained, Share explainedByMean) {
+    String trials, int trialCount, String neurons, int neuronCount, Share explainable, Share explained, Share explainedByMean,
+    Share explainedByDenoised) {
   public static final String HELD_OUT = "held out";
 
   private static final int FEWEST_FOLDS = 3;
@@ -57,10 +58,15 @@ public record VarianceShare(
 
   /** The same share under another name of its trials. */
   public VarianceShare withTrials(String name) {
-    return new VarianceShare(name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean);
+    return new VarianceShare(name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean, explainedByDenoised);
   }
 
-  /** Whether the network clearly explains much less of held-out trials than the mean of the fitted ones does. */
+  /** The share by which a network is judged: that of the denoised baseline, or of the mean if that is not known. */
+  public Share baseline() {
+    return explainedByDenoised.isKnown() ? explainedByDenoised : explainedByMean;
+  }
+
+  /** Whether the network clearly explains much less of held-out trials than the baseline does. */
   public boolean isPoor() {
     return isPoor(0);
   }
@@ -70,8 +76,8 @@ public record VarianceShare(
    * large as its loss, so that error counts only up to the error of the baseline.
    */
   public boolean isPoor(double spread) {
-    double error = Math.max(spread, Math.min(explained.error(), explainedByMean.error()));
-    return hasSignal() && explained.value() + error < MIN_OF_BASELINE * explainedByMean.value();
+    double error = Math.max(spread, Math.min(explained.error(), baseline().error()));
+    return hasSignal() && explained.value() + error < MIN_OF_BASELINE * baseline().value();
   }
 
   /** Whether the responses stand out from the noise, by two standard errors. */
@@ -85,11 +91,10 @@ public record VarianceShare(
    * @param binMs width of the bins in which responses are compared, ms
    * @param heldOutFold fold of the recorded trials that the network was not fitted to, from 1; 0: all trials are one group
    * @param groups name of the group of each neuron, such as its role or its area; empty: all neurons are one group
-   * @param mean the mean of the fitted trials; empty if it is not of interest
    * @throws ConfigException if there are too few trials, bins or neurons, or if there is no such fold
    */
   public static List<VarianceShare> of(
-      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, List<String> groups, Optional<? extends Baseline> mean) {
+      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, List<String> groups, Baselines baselines) {
     Map<String, SpikeTrains> trials = new LinkedHashMap<>();
     if (heldOutFold == 0) {
       trials.put("all", recorded);
@@ -100,7 +105,7 @@ public record VarianceShare(
     List<VarianceShare> shares = new ArrayList<>();
     trials.forEach((trialsName, group) -> {
       Responses responses = Responses.of(model, group, binMs);
-      Optional<? extends Baseline> ofOthers = mean.filter(_ -> heldOutFold == 0 || trialsName.equals(HELD_OUT));
+      Baselines ofOthers = heldOutFold == 0 || trialsName.equals(HELD_OUT) ? baselines : Baselines.NONE;
       if (groups.isEmpty()) {
         shares.add(of(trialsName, group, "all", responses, _ -> true, ofOthers));
       }
@@ -146,7 +151,7 @@ public record VarianceShare(
   }
 
   private static VarianceShare of(
-      String trials, SpikeTrains recorded, String name, Responses responses, IntPredicate neurons, Optional<? extends Baseline> mean) {
+      String trials, SpikeTrains recorded, String name, Responses responses, IntPredicate neurons, Baselines baselines) {
     int[] series =
         IntStream.range(0, responses.recorded().series())
             .filter(responses.recorded()::repeated)
@@ -156,9 +161,10 @@ public record VarianceShare(
     double[] signal = Arrays.stream(series).mapToDouble(responses.recorded()::signalVariance).toArray();
     double[] explained = Arrays.stream(series).mapToDouble(responses::explained).toArray();
     int count = (int) IntStream.range(0, responses.neurons()).filter(neurons).count();
-    Share byMean =
-        mean.map(one -> Arrays.stream(series).mapToDouble(each -> responses.recorded().explained(one, each)).toArray())
-            .map(parts -> Share.of(parts, signal)).orElse(Share.UNKNOWN);
-    return new VarianceShare(trials, recorded.trials().size(), name, count, Share.of(signal, total), Share.of(explained, signal), byMean);
+    double[] byMean = Arrays.stream(series).mapToDouble(each -> responses.recorded().explained(baselines.mean(), each)).toArray();
+    double[] byDenoised = Arrays.stream(series).mapToDouble(each -> responses.recorded().explained(baselines.denoised(), each)).toArray();
+    return new VarianceShare(
+        trials, recorded.trials().size(), name, count, Share.of(signal, total), Share.of(explained, signal), Share.of(byMean, signal),
+        Share.of(byDenoised, signal));
   }
 }

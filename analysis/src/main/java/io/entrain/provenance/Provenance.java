@@ -85,6 +85,11 @@ public record Provenance(
     return pilotRun != null && pilotRun.complete();
   }
 
+  /** Whether a release before 0.6.0 has initialised the network. Those calibrated by other methods, and scored with fewer trials. */
+  public boolean predatesDenoising() {
+    return program == null || program.matches("entrain 0\\.[0-5]\\..*");
+  }
+
   /** The same with the version of this program, and the seed that the initialisation has used. */
   public Provenance created(long usedSeed) {
     return new Provenance(Release.signature(), usedSeed, sources, recording, heldOutFold, fit, pilotRun, sweptFrom, selection);

@@ -46,14 +46,17 @@ const Score = () => {
   const main = heldOut ?? known[0];
   const share = (value, error) => Number(error) >= MOST_ERROR ? "–" : withError(value, error);
   const baseline = main != null && comparison.psth_explained?.[main];
+  const denoised = main != null && comparison.denoised_explained?.[main];
   const other = data.not_current?.find(result => result.file.startsWith("comparison"));
   return html`<section class="cards" id="score">
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
       <b>${other ? `Network of loop ${other.checkpoint_loop}, not the current one:` : "Network:"}</b>
       ${" "}noise-corrected R² ± standard error (${groups[main]}). 100 % would mean equal firing rates at all
       times.${heldOut == null && " The network may have been trained on these trials."}<//>`}
+    ${denoised && html`<${Card} value=${share(denoised, comparison.denoised_explained_error[main])}>
+      <b>Denoised baseline:</b> the same for a denoised PSTH of the training trials, which needs no network. Judge the network by it.<//>`}
     ${baseline && html`<${Card} value=${share(baseline, comparison.psth_explained_error[main])}>
-      <b>Baseline:</b> the same for the PSTH of the training trials, which needs no model.<//>`}
+      <b>PSTH baseline:</b> the same for the PSTH of the training trials, only smoothed over time.<//>`}
   </section>`;
 };
 

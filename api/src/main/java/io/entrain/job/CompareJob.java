@@ -1,7 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.Baseline;
+import io.entrain.comparison.Baselines;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
@@ -21,6 +21,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.SafeText;
+import io.entrain.fit.DenoisedRates;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
@@ -47,6 +48,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +84,7 @@ public final class CompareJob {
    * @param loop the checkpoint that was tested; 0: the untrained network
    * @param heldOutFold the fold in which the score was measured, from 1; 0 if its trials are not known to be held out
    * @param singleTrials how well the weights predict single trials, if this was measured
+   * @param denoising the estimates that make up the denoised baseline, if there is one
    * @param period for a perturbation, which one it is and from when on its trials were compared
    * @param folder where the files are
    */
@@ -90,6 +93,7 @@ public final class CompareJob {
       int loop,
       int heldOutFold,
       Optional<SingleTrialScore> singleTrials,
+      Optional<String> denoising,
       Optional<String> period,
       Path folder,
       List<Path> files,
@@ -112,19 +116,19 @@ public final class CompareJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    return run(request, context, Optional.empty());
+    return run(request, context, Optional.empty(), fold -> new Estimates(request.recording(), fold));
   }
 
   /** {@code couplings}: those of the folds that are not held out, if they are estimated already. */
-  static Result run(Request request, JobContext context, Optional<CouplingEstimate> couplings) {
+  static Result run(Request request, JobContext context, Optional<CouplingEstimate> couplings, IntFunction<Estimates> estimates) {
     return context.run(reporter -> {
       CompareJob job = new CompareJob(request, reporter);
       reporter.advanced("comparing with the recording", 0, 1);
-      return request.perturbation() == null ? job.compareTest(couplings) : job.comparePerturbation(request.perturbation());
+      return request.perturbation() == null ? job.compareTest(couplings, estimates) : job.comparePerturbation(request.perturbation());
     });
   }
 
-  private Result compareTest(Optional<CouplingEstimate> couplings) {
+  private Result compareTest(Optional<CouplingEstimate> couplings, IntFunction<Estimates> estimates) {
     Path spikes = spikesOfTest(directory, reporter);
     SpikeTrains allModel = read(spikes);
     SpikeTrains allRecorded = RecordingValidator.read(recording);
@@ -144,8 +148,14 @@ public final class CompareJob {
     SpikeTrains model = allModel.select(trial -> trial.task() < controlTasks);
     SpikeTrains recorded = allRecorded.select(trial -> trial.task() < controlTasks);
     boolean unverified = fold > 0 && !heldOut;
+    Optional<DenoisedRates> denoised = RecordingValidator.session(recording)
+        .filter(session -> fold > 0 && session.undisturbedTasks() >= recorded.tasks())
+        .flatMap(_ -> estimates.apply(fold).rates().resolved().denoised());
+    Baselines baselines = new Baselines(
+        MeanOfOtherTrials.of(model, recorded, binMs, fold).orElse(null),
+        denoised.map(rates -> rates.baseline(model, recorded, binMs)).orElse(null));
     ComparisonResults results = compare(
-        spikes, model, recorded, fold, MeanOfOtherTrials.of(model, recorded, binMs, fold),
+        spikes, model, recorded, fold, baselines,
         unverified ? "PSTH of the other folds" : "PSTH of the training trials",
         StimulationEffect.of(allModel, allRecorded, fold, embedded.isPresent() ? List.of() : stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
@@ -162,7 +172,9 @@ public final class CompareJob {
       files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(directory, config.digest(), inputs.weights()));
     });
     files.add(inputs.writeForComparison(directory));
-    return new Result(results, inputs.checkpointLoop(), heldOutFold, singleTrials, Optional.empty(), directory, files, reporter.warnings());
+    return new Result(
+        results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoised.map(DenoisedRates::method), Optional.empty(), directory,
+        files, reporter.warnings());
   }
 
   /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
@@ -214,7 +226,7 @@ public final class CompareJob {
     Optional<LearnedRates> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty() && embedded.isEmpty())
         .map(tasks -> LearnedRates.of(tasks, expected.rowMs(), fromMs, model, recorded, binMs));
     ComparisonResults results = compare(
-        spikes, model, recorded, 0, baseline,
+        spikes, model, recorded, 0, Baselines.of(baseline),
         choice.change() instanceof InputChange ? "learned responses, changed alike" : "learned responses",
         List.of(), UnaryOperator.identity());
     String start = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES))
@@ -224,7 +236,7 @@ public final class CompareJob {
     ResultInputs inputs = inputs(spikes, 0);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.add(inputs.writeForComparison(folder));
-    return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), period, folder, files, reporter.warnings());
+    return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), Optional.empty(), period, folder, files, reporter.warnings());
   }
 
   private void check(StoredResult spikes) {
@@ -251,17 +263,17 @@ public final class CompareJob {
       SpikeTrains model,
       SpikeTrains recorded,
       int fold,
-      Optional<? extends Baseline> baseline,
+      Baselines baselines,
       String baselineName,
       List<StimulationEffect> stimulations,
       UnaryOperator<VarianceShare> naming) {
-    Comparison comparison = Comparison.of(model, recorded, binMs, fold, baseline);
+    Comparison comparison = Comparison.of(model, recorded, binMs, fold, baselines);
     variability(comparison).ifPresent(reporter::warn);
     AttributeTable neurons = NeuronAttributes.ofRecorded(directory, model.neurons());
-    List<VarianceShare> shares = VarianceShare.of(model, recorded, binMs, fold, NeuronAttributes.roles(neurons), baseline);
+    List<VarianceShare> shares = VarianceShare.of(model, recorded, binMs, fold, NeuronAttributes.roles(neurons), baselines);
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
     List<VarianceShare> areaShares =
-        areas.stream().distinct().count() < 2 ? List.of() : VarianceShare.of(model, recorded, binMs, fold, areas, baseline);
+        areas.stream().distinct().count() < 2 ? List.of() : VarianceShare.of(model, recorded, binMs, fold, areas, baselines);
     try (Hdf5File file = Hdf5File.open(spikes)) {
       return new ComparisonResults(
           comparison, shares.stream().map(naming).toList(),

@@ -93,11 +93,13 @@ public final class CrossValidationJob {
    * @param explained the mean over folds of the share that the networks explain, and its standard error
    * @param baseline the same for the PSTH of the training trials
    * @param difference the same for the first minus the second
+   * @param denoisedBaseline the same for the denoised estimate from the training trials
+   * @param denoisedDifference the same for the networks minus this baseline
    * @param warnings those of the fits, each kind of message once
    */
   public record Result(
-      boolean complete, List<FoldScore> fits, Estimate explained, Estimate baseline, Estimate difference, List<Path> files,
-      List<Warning> warnings) {}
+      boolean complete, List<FoldScore> fits, Estimate explained, Estimate baseline, Estimate difference, Estimate denoisedBaseline,
+      Estimate denoisedDifference, List<Path> files, List<Warning> warnings) {}
 
   /** The cross-validation begins. */
   public record Started(FitJob.Started recording, int folds, int seeds) implements JobEvent {}
@@ -315,7 +317,8 @@ public final class CrossValidationJob {
     return new FoldScore(
         fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),
         known ? share.explained().value() : Double.NaN, known ? share.explained().error() : Double.NaN,
-        known ? share.explainedByMean().value() : Double.NaN, evaluation.determined());
+        known ? share.explainedByMean().value() : Double.NaN, evaluation.determined(),
+        known ? share.explainedByDenoised().value() : Double.NaN);
   }
 
   private Result result(CrossValidationPlan plan) {
@@ -335,6 +338,8 @@ public final class CrossValidationJob {
         complete, scores, FoldScore.overFolds(scores, FoldScore::fold, FoldScore::explained),
         FoldScore.overFolds(scores, FoldScore::fold, FoldScore::baseline),
         FoldScore.overFolds(scores, FoldScore::fold, score -> score.explained() - score.baseline()),
+        FoldScore.overFolds(scores, FoldScore::fold, FoldScore::denoisedBaseline),
+        FoldScore.overFolds(scores, FoldScore::fold, score -> score.explained() - score.denoisedBaseline()),
         complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings());
   }
 

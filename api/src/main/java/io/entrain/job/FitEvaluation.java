@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
-record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTrials trials, Reporter reporter) {
+record FitEvaluation(
+    ExperimentDirectory directory, Path recording, IntFunction<Estimates> estimates, RecordedTrials trials, Reporter reporter) {
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
@@ -58,7 +60,7 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
     OptionalInt heldOutFold = prepared.heldOutFold();
     Provenance provenance = selectCheckpoint(heldOutFold, maxLoops);
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    int simulated = ScoringTrials.of(ConversionAdvice.session(recording), prepared.scoredFold());
+    int simulated = ScoringTrials.of(ConversionAdvice.session(recording), prepared.scoredFold(), provenance);
     TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), reporter.context());
     reporter.report(test);
     Optional<CompareJob.Result> comparison = compare(prepared.scoredFold(), prepared.couplings());
@@ -67,7 +69,7 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
         .map(SafeText::printableWords);
     Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
         compared -> FitVerdict.of(
-            compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0, Optional.of(trials),
+            compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
             RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
@@ -97,12 +99,12 @@ record FitEvaluation(ExperimentDirectory directory, Path recording, RecordedTria
     CompareJob.Result comparison =
         CompareJob.run(
             new CompareJob.Request(directory.path(), recording, CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
-            couplings);
+            couplings, estimates);
     reporter.report(comparison);
     if (comparison.results().score().isPoor()) {
       reporter.warn(
           Warning.Kind.FAILED_FIT,
-          "This fit has failed: the network explains much less than the PSTH. Do not rely on effects of perturbations in it.");
+          "This fit has failed: the network explains much less than the baseline. Do not rely on effects of perturbations in it.");
     }
     return Optional.of(comparison);
   }

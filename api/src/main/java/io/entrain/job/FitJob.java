@@ -12,6 +12,7 @@ import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,7 +90,8 @@ public final class FitJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    return run(request, context, fold -> new Estimates(request.recording(), fold));
+    Map<Integer, Estimates> estimates = new HashMap<>();
+    return run(request, context, fold -> estimates.computeIfAbsent(fold, _ -> new Estimates(request.recording(), fold)));
   }
 
   /** {@code estimates}: those for a held-out fold, which other fits may share. */
@@ -113,7 +115,8 @@ public final class FitJob {
     if (!train(directory, plan)) {
       return new Result(Optional.empty(), reporter.warnings());
     }
-    Evaluation evaluation = new FitEvaluation(directory, request.recording(), trials, reporter).run(prepared, plan.spec().loops());
+    Evaluation evaluation =
+        new FitEvaluation(directory, request.recording(), estimates, trials, reporter).run(prepared, plan.spec().loops());
     plan.record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", evaluation.loop()), List.of());
     return new Result(Optional.of(evaluation), reporter.warnings());
   }
@@ -129,10 +132,19 @@ public final class FitJob {
     return training.complete();
   }
 
+  /** No multiple of the tasks, so that the validated loops have each condition in its turn. */
+  private static int validationInterval(int tasks) {
+    return tasks == 1 ? VALIDATION_INTERVAL : VALIDATION_INTERVAL * tasks - 1;
+  }
+
+  /** The last loop unless the user sets a limit. It is a validated one. */
+  static int defaultLastLoop(int tasks) {
+    return MAX_LOOPS_PER_TASK / VALIDATION_INTERVAL * validationInterval(tasks);
+  }
+
   private static TrainOptions trainOptions(int tasks, @Nullable Integer maxLoops, boolean toLastLoop) {
-    // No multiple of the tasks, so that the validated loops have each condition in its turn. The last loop is one of them.
-    int interval = tasks == 1 ? VALIDATION_INTERVAL : VALIDATION_INTERVAL * tasks - 1;
-    int lastLoop = Objects.requireNonNullElse(maxLoops, MAX_LOOPS_PER_TASK / VALIDATION_INTERVAL * interval);
+    int interval = validationInterval(tasks);
+    int lastLoop = Objects.requireNonNullElse(maxLoops, defaultLastLoop(tasks));
     return new TrainOptions(
         lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
         new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),

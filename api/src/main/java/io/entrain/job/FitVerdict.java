@@ -7,7 +7,6 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.files.SafeText;
 import io.entrain.fit.RecordedNetwork.Inputs;
-import io.entrain.metrics.RecordedTrials;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -28,22 +27,22 @@ public record FitVerdict(Limit limit, String text) {
     NOTHING_HELD_OUT,
     /** Too few trials: the result depends on which of them are held out. */
     TRIALS,
-    /** The mean of the fitted trials explains no more than the network. */
+    /** The baseline explains hardly more than the network. */
     RECORDING,
     /** The trials are not aligned to the event that the neurons follow. */
     ALIGNMENT,
-    /** The network keeps the couplings of single trials, which can cost some of the mean responses. */
+    /** The network is below the baseline, and keeps couplings. That they are the cause is not shown. */
     COUPLINGS,
     /** Much of what is missing is in a few neurons. */
     NEURONS,
-    /** The network does not know enough of what happens in a trial. */
+    /** The network is below the baseline with the inputs that it has. That they are the cause is not shown. */
     INPUTS
   }
 
   /** Uncertainty of the explained share above which nothing else is said. */
   private static final double MAX_ERROR = 0.1;
 
-  /** What the network may miss against the mean of the fitted trials and still be as good. */
+  /** What the network may miss against the baseline and still be as good. */
   private static final double MAX_SHORTFALL = 0.05;
 
   /** A network that explains this fraction would gain little from more trials. */
@@ -61,14 +60,12 @@ public record FitVerdict(Limit limit, String text) {
    *
    * @param score the score in the held-out trials, or in all if none were held out
    * @param heldOut whether trials were held out
-   * @param trials what is known of the recorded trials
    * @param inputs the feed-forward neurons, which tell the network the time
    * @param coupled whether the network has begun with couplings
    * @param alignment says that the neurons follow another event than the trials; empty if they do not
    */
   static FitVerdict of(
-      VarianceShare score, Comparison comparison, boolean heldOut, Optional<RecordedTrials> trials, Inputs inputs, boolean coupled,
-      Optional<String> alignment) {
+      VarianceShare score, Comparison comparison, boolean heldOut, Inputs inputs, boolean coupled, Optional<String> alignment) {
     if (alignment.isPresent()) {
       return new FitVerdict(
           Limit.ALIGNMENT, "What limits the result is how the trials are aligned: " + OptionNames.neutral(alignment.get()));
@@ -87,55 +84,62 @@ public record FitVerdict(Limit limit, String text) {
     double error = uncertainty(score, comparison);
     // The error of a fit that has failed is large, too, but more trials would not help it.
     boolean failed = score.isPoor(Double.isNaN(comparison.spread()) ? 0 : comparison.spread());
-    if (!score.explainedByMean().isKnown() || !failed && (!score.explained().isKnown() || error > MAX_ERROR)) {
+    if (!score.baseline().isKnown() || !failed && (!score.explained().isKnown() || error > MAX_ERROR)) {
       String why = score.explained().isKnown() && error > MAX_ERROR && error < 1
           ? String.format(
               Locale.ROOT, "with others held out, it could as well explain %.0f or %.0f %%", 100 * (score.explained().value() - error),
               100 * (score.explained().value() + error))
           : "those that were held out are too few to say more";
-      return new FitVerdict(
-          Limit.TRIALS,
-          "What limits the result is the number of trials: " + why
-              + ". Record more trials, or hold out others, too (`fold` 2 in a new directory).");
+      String limit = score.explained().isKnown() && score.baseline().isKnown() && comparison.variances().missing().value() > MAX_SHORTFALL
+          ? below(score) + " But the score depends on the trials: "
+          : "What limits the result is the number of trials: ";
+      return new FitVerdict(Limit.TRIALS, limit + why + ". Record more trials, or score all folds with cross-validate.");
     }
-    return againstBaseline(score, comparison, trials, inputs, coupled);
+    return score.isPoor() || comparison.variances().missing().value() > MAX_SHORTFALL
+        ? belowBaseline(score, comparison.variances(), inputs, coupled)
+        : atBaseline(score);
   }
 
-  /** The limit of a fit whose held-out score is known well enough. */
-  private static FitVerdict againstBaseline(
-      VarianceShare score, Comparison comparison, Optional<RecordedTrials> trials, Inputs inputs, boolean coupled) {
-    String mean = String.format(Locale.ROOT, "the PSTH baseline explains %.0f %%", 100 * score.explainedByMean().value());
-    Share missing = comparison.variances().missing();
-    boolean fallsShort = score.isPoor() || missing.value() > Math.max(MAX_SHORTFALL, 2 * missing.error());
-    if (inputs == Inputs.CUES && fallsShort) {
-      return new FitVerdict(
-          Limit.INPUTS,
-          "What limits the result is what the network has to remember: " + mean + ". With `inputs` cues, it keeps the time and the "
-              + "condition itself. If that is not your question, fit it with `inputs` tiled in a new directory.");
+  private static String baseline(VarianceShare score) {
+    String name = score.explainedByDenoised().isKnown() ? "denoised" : "PSTH";
+    return String.format(Locale.ROOT, "the %s baseline explains %.0f %%", name, 100 * score.baseline().value());
+  }
+
+  private static String below(VarianceShare score) {
+    return "The network is below the baseline: " + baseline(score) + ".";
+  }
+
+  private static FitVerdict atBaseline(VarianceShare score) {
+    String equal = baseline(score) + ", and the network is about as good.";
+    return new FitVerdict(
+        Limit.RECORDING,
+        score.explained().value() >= COMPLETE
+            ? "Little is left to explain: " + equal
+            : "What limits the result is mainly the recording: " + equal + " More trials would help most.");
+  }
+
+  /** The baseline knows no more of a trial than tiled inputs tell a network. So neither the recording nor a missing event is the cause. */
+  private static FitVerdict belowBaseline(VarianceShare score, NeuronVariances variances, Inputs inputs, boolean coupled) {
+    Share missing = variances.missing();
+    String below = below(score) + (score.isPoor() || missing.value() > 2 * missing.error() ? "" : " The difference may be chance.");
+    if (inputs != Inputs.TILED) {
+      String told = inputs == Inputs.CUES
+          ? " With `inputs` cues, the time and the condition are what the network has to remember. If that is not your question,"
+          : " The network is told neither the time nor the condition:";
+      return new FitVerdict(Limit.INPUTS, below + told + " fit it with `inputs` tiled in a new directory.");
     }
-    if (inputs == Inputs.TILED && coupled && fallsShort) {
+    if (coupled) {
       return new FitVerdict(
           Limit.COUPLINGS,
-          "What limits the result may be the couplings, which the network keeps while it learns: " + mean
-              + ". A fit with `no_couplings` in a new directory shows this, but cannot predict perturbations. If it is no better, an "
-              + "event of the trials may be missing.");
+          below
+              + " A fit with `no_couplings` in a new directory shows whether the couplings are the cause, but cannot predict perturbations.");
     }
-    List<Integer> worst = missing.value() > MAX_SHORTFALL ? worst(comparison.variances()) : List.of();
+    List<Integer> worst = worst(variances);
     if (!worst.isEmpty() && worst.size() <= MAX_NEURON_FRACTION * score.neuronCount() && score.neuronCount() >= MIN_NEURONS) {
       return new FitVerdict(
-          Limit.NEURONS,
-          "What limits the result are single neurons: " + mean + ", and half of the difference is in " + names(worst)
-              + ". Look at their recorded responses, or leave them out (convert `keep_units`).");
+          Limit.NEURONS, below + " Half of the difference is in " + names(worst) + ". Compare their recorded and simulated responses.");
     }
-    if (!fallsShort && score.explained().value() >= COMPLETE) {
-      return new FitVerdict(Limit.RECORDING, "Little is left to explain: " + mean + ", and the network is about as good.");
-    }
-    if (!fallsShort) {
-      return new FitVerdict(
-          Limit.RECORDING,
-          "What limits the result is mainly the recording: " + mean + ", and the network is about as good. More trials would help most.");
-    }
-    return new FitVerdict(Limit.INPUTS, "What limits the result is what the network is told: " + mean + ". " + advice(trials, inputs));
+    return new FitVerdict(Limit.INPUTS, below + " The cause is not known.");
   }
 
   /** The error over neurons, or the difference between folds if it is larger. */
@@ -144,24 +148,15 @@ public record FitVerdict(Limit limit, String text) {
     return Double.isNaN(comparison.spread()) ? error : Double.isNaN(error) ? comparison.spread() : Math.max(error, comparison.spread());
   }
 
-  /** The fewest neurons, from 0, with half of what the network misses against the mean of the fitted trials. */
+  /** The fewest neurons, from 0, with half of what the network misses against the baseline. */
   private static List<Integer> worst(NeuronVariances variances) {
-    double[] missing = new double[variances.byMean().length];
-    Arrays.setAll(missing, neuron -> variances.byMean()[neuron] - variances.byNetwork()[neuron]);
+    double[] missing = new double[variances.byBaseline().length];
+    Arrays.setAll(missing, neuron -> variances.byBaseline()[neuron] - variances.byNetwork()[neuron]);
     return Outliers.largestParts(missing, RESIDUAL_FRACTION);
   }
 
   private static String names(List<Integer> neurons) {
     String numbers = SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(neuron + 1));
     return (neurons.size() == 1 ? "neuron " : neurons.size() + " neurons: ") + numbers;
-  }
-
-  private static String advice(Optional<RecordedTrials> trials, Inputs inputs) {
-    if (inputs == Inputs.NONE) {
-      return "It knows neither the time nor the condition: fit it with `inputs` tiled in a new directory.";
-    }
-    String events = trials.map(known -> String.join(", ", known.events().keySet())).orElse("");
-    return (events.isEmpty() ? "It knows no event of the trials. " : "It knows these events: " + events + ". ")
-        + "Add others to the table of trials, each as a column of times, and convert again.";
   }
 }

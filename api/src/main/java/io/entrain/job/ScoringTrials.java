@@ -1,5 +1,6 @@
 package io.entrain.job;
 
+import io.entrain.provenance.Provenance;
 import io.entrain.recording.ConvertedRecording.Session;
 import java.util.Arrays;
 
@@ -17,23 +18,28 @@ final class ScoringTrials {
   private static final int PER_RECORDED_TRIAL = 16;
 
   /** Limits the time and the memory for more than the minimum: neurons times the duration of all simulated trials, in seconds. */
-  private static final double MAX_NEURON_SECONDS = 50_000;
+  private static final double MAX_NEURON_SECONDS = 250_000;
+
+  /** Fits of earlier releases keep their limit, so that repeating them repeats their scores. */
+  private static final double EARLIER_NEURON_SECONDS = 50_000;
 
   private ScoringTrials() {}
 
   /** {@code fold}: the fold that is scored, from 1; 0: all trials. */
-  static int of(Session session, int fold) {
+  static int of(Session session, int fold, Provenance provenance) {
     String column = fold > 0 ? "fold" : "task";
     long scored = session.trials().has(column)
         ? Arrays.stream(session.trials().numbers(column)).filter(value -> fold > 0 ? value == fold : !Double.isNaN(value)).count()
         : 0;
-    return of(scored, session.tasks().size(), session.neurons().rows(), session.timing().rows() * session.timing().binWidthS());
+    return of(
+        scored, session.tasks().size(), session.neurons().rows(), session.timing().rows() * session.timing().binWidthS(),
+        provenance.predatesDenoising() ? EARLIER_NEURON_SECONDS : MAX_NEURON_SECONDS);
   }
 
   /** {@code scored}: number of scored trials of all conditions. {@code seconds}: duration of a trial. */
-  static int of(long scored, int conditions, int neurons, double seconds) {
+  static int of(long scored, int conditions, int neurons, double seconds, double maxNeuronSeconds) {
     double wanted = (double) PER_RECORDED_TRIAL * scored / conditions;
-    double affordable = MAX_NEURON_SECONDS / (seconds * neurons * conditions);
+    double affordable = maxNeuronSeconds / (seconds * neurons * conditions);
     return Math.clamp(Math.round(Math.min(wanted, affordable)), MIN_TRIALS, MAX_TRIALS);
   }
 }

@@ -39,7 +39,7 @@ public record Warning(Kind kind, String message) {
     BUILT_IN_RECOVERY,
     /** The mean rates of some neurons in the network are far off their recorded ones. */
     WRONG_RATES,
-    /** The network explains much less of the held-out responses than their PSTH baseline. */
+    /** The network explains much less of the held-out responses than their denoised baseline. */
     FAILED_FIT,
     /** A stored result describes other weights than the current ones. */
     NOT_CURRENT

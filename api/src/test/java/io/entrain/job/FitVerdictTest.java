@@ -10,18 +10,13 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitVerdict.Limit;
-import io.entrain.metrics.RecordedTrials;
-import io.entrain.metrics.SmoothingKernel;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FitVerdictTest {
   private static final int NEURONS = 100;
-  private static final Optional<RecordedTrials> TRIALS =
-      Optional.of(new RecordedTrials(List.of(""), "cue", 0, SmoothingKernel.NONE, Map.of("cue", new double[] {0}), new double[0]));
 
   /** The same value for each neuron. */
   private static double[] all(double value) {
@@ -37,17 +32,18 @@ class FitVerdictTest {
   /** What the network and the mean of the fitted trials explain of each neuron. */
   private static Comparison comparison(double[] byNetwork, double byMean, double spread) {
     return new Comparison(
-        statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(byMean)), spread);
+        statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0), all(byMean)), spread);
   }
 
+  /** The PSTH baseline is poor in all cases, and must not count. */
   private static VarianceShare judged(Share explainable, Share explained, double byMean) {
-    return new VarianceShare("held out", 20, "all", NEURONS, explainable, explained, new Share(byMean, 0.02));
+    return new VarianceShare("held out", 20, "all", NEURONS, explainable, explained, new Share(0.1, 0.02), new Share(byMean, 0.02));
   }
 
   /** Of a network that explains the same of each neuron. */
   private static FitVerdict verdict(double explained, double byMean, double spread) {
     return FitVerdict.of(
-        judged(new Share(0.5, 0.02), new Share(explained, 0.02), byMean), comparison(all(explained), byMean, spread), true, TRIALS,
+        judged(new Share(0.5, 0.02), new Share(explained, 0.02), byMean), comparison(all(explained), byMean, spread), true,
         Inputs.TILED, false,
         Optional.empty());
   }
@@ -55,7 +51,7 @@ class FitVerdictTest {
   @Test
   void shouldBlameNoiseIfItHidesTheResponses() {
     VarianceShare noise = judged(new Share(0.02, 0.02), new Share(12, 97), 0.5);
-    FitVerdict verdict = FitVerdict.of(noise, comparison(all(0), 0, 0), true, TRIALS, Inputs.TILED, false, Optional.empty());
+    FitVerdict verdict = FitVerdict.of(noise, comparison(all(0), 0, 0), true, Inputs.TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NOISE);
     assertThat(verdict.text()).contains("noise", "`align`");
   }
@@ -63,7 +59,7 @@ class FitVerdictTest {
   @Test
   void shouldAskForFoldsIfNothingWasHeldOut() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.9, 0.02), Double.NaN);
-    assertThat(FitVerdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, TRIALS, Inputs.TILED, false, Optional.empty()).limit())
+    assertThat(FitVerdict.of(judged, comparison(all(0.9), Double.NaN, 0), false, Inputs.TILED, false, Optional.empty()).limit())
         .isEqualTo(Limit.NOTHING_HELD_OUT);
   }
 
@@ -71,13 +67,13 @@ class FitVerdictTest {
   void shouldBlameTheNumberOfTrialsIfFoldsDiffer() {
     FitVerdict verdict = verdict(0.55, 0.97, 0.25);
     assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
-    assertThat(verdict.text()).contains("30 or 80 %");
+    assertThat(verdict.text()).contains("below the baseline", "30 or 80 %");
   }
 
   @Test
   void shouldNotPrintAValueThatSaysNothing() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(11.987, 97.384), 0.5);
-    FitVerdict verdict = FitVerdict.of(judged, comparison(all(0.5), 0.5, 0), true, TRIALS, Inputs.TILED, false, Optional.empty());
+    FitVerdict verdict = FitVerdict.of(judged, comparison(all(0.5), 0.5, 0), true, Inputs.TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
     assertThat(verdict.text()).doesNotContain("%,");
   }
@@ -91,25 +87,34 @@ class FitVerdictTest {
   }
 
   @Test
-  void shouldBlameTheInputsIfAllNeuronsMissSomething() {
+  void shouldBlameNeitherEventsNorTheRecordingIfAllNeuronsMissSomething() {
     FitVerdict verdict = verdict(0.66, 0.97, 0.03);
     assertThat(verdict.limit()).isEqualTo(Limit.INPUTS);
-    assertThat(verdict.text()).contains("97 %", "these events: cue");
+    assertThat(verdict.text())
+        .isEqualTo("The network is below the baseline: the denoised baseline explains 97 %. The cause is not known.");
+  }
+
+  @Test
+  void shouldNotBlameTheRecordingForALargeDifferenceThatIsUncertain() {
+    double[] byNetwork = IntStream.range(0, NEURONS).mapToDouble(neuron -> neuron % 2 == 0 ? 1.7 : -0.3).toArray();
+    VarianceShare score = judged(new Share(0.5, 0.02), new Share(0.7, 0.08), 0.82);
+    assertThat(FitVerdict.of(score, comparison(byNetwork, 0.82, 0), true, Inputs.TILED, true, Optional.empty()).text())
+        .startsWith("The network is below the baseline").contains("may be chance").doesNotContain("recording", "event");
   }
 
   @Test
   void shouldSuggestInputsToANetworkWithout() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.1, 0.02), 0.9);
-    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.NONE, false, Optional.empty()).text())
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, Inputs.NONE, false, Optional.empty()).text())
         .contains("`inputs` tiled");
-    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, TRIALS, Inputs.CUES, false, Optional.empty()).text())
+    assertThat(FitVerdict.of(judged, comparison(all(0.1), 0.9, 0), true, Inputs.CUES, false, Optional.empty()).text())
         .contains("what the network has to remember", "`inputs` tiled");
   }
 
   @Test
   void shouldSayThatTrialsAreAlignedToAnotherEvent() {
     FitVerdict verdict = FitVerdict.of(
-        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, TRIALS, Inputs.TILED, false,
+        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, Inputs.TILED, false,
         Optional.of("the neurons follow go, not cue."));
     assertThat(verdict.limit()).isEqualTo(Limit.ALIGNMENT);
     assertThat(verdict.text()).endsWith("the neurons follow go, not cue.");
@@ -123,8 +128,8 @@ class FitVerdictTest {
     FitVerdict verdict = FitVerdict.of(
         judged(new Share(0.5, 0.02), new Share(0.75, 0.05), 0.95),
         new Comparison(
-            statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0.96)), 0.03),
-        true, TRIALS, Inputs.TILED, false, Optional.empty());
+            statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0), all(0.96)), 0.03),
+        true, Inputs.TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NEURONS);
     assertThat(verdict.text()).contains("neuron 7");
   }
@@ -132,7 +137,7 @@ class FitVerdictTest {
   @Test
   void shouldSayThatTrialsOfTheNetworkVaryTooLittle() {
     Comparison tooRegular = new Comparison(
-        statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1)), 0);
+        statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(0), all(1)), 0);
     assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54");
     assertThat(CompareJob.variability(comparison(all(1), 1, 0))).isEmpty();
   }
@@ -151,7 +156,7 @@ class FitVerdictTest {
     byNetwork[6] = -400;
     VarianceShare failed = judged(new Share(0.5, 0.02), new Share(-3.1, 4), 0.9);
     assertThat(failed.isPoor()).isTrue();
-    assertThat(FitVerdict.of(failed, comparison(byNetwork, 0.9, 0.1), true, TRIALS, Inputs.TILED, true, Optional.empty()).limit())
+    assertThat(FitVerdict.of(failed, comparison(byNetwork, 0.9, 0.1), true, Inputs.TILED, true, Optional.empty()).limit())
         .isEqualTo(Limit.COUPLINGS);
   }
 
@@ -165,10 +170,10 @@ class FitVerdictTest {
   void shouldBlameTheCouplingsAndNotTheEventsOrTrialsIfAFitHasFailed() {
     VarianceShare half = judged(new Share(0.5, 0.02), new Share(0.52, 0.03), 0.91);
     assertThat(half.isPoor()).isTrue();
-    assertThat(FitVerdict.of(half, comparison(all(0.52), 0.91, 0), true, TRIALS, Inputs.TILED, true, Optional.empty()).limit())
+    assertThat(FitVerdict.of(half, comparison(all(0.52), 0.91, 0), true, Inputs.TILED, true, Optional.empty()).limit())
         .isEqualTo(Limit.COUPLINGS);
     VarianceShare failed = judged(new Share(0.5, 0.02), new Share(-3, 0.6), 0.91);
-    assertThat(FitVerdict.of(failed, comparison(all(-3), 0.91, 0.3), true, TRIALS, Inputs.CUES, true, Optional.empty()).text())
+    assertThat(FitVerdict.of(failed, comparison(all(-3), 0.91, 0.3), true, Inputs.CUES, true, Optional.empty()).text())
         .contains("`inputs` tiled").doesNotContain("more trials");
   }
 }

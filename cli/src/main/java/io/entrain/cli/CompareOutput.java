@@ -39,6 +39,8 @@ final class CompareOutput {
     Screen screen = console.screen;
     result.period().ifPresent(screen::line);
     printTables(screen, result.results(), result.heldOutFold() > 0 ? "HELD-OUT TRIALS" : "RECORDED TRIALS");
+    result.denoising().ifPresent(
+        method -> screen.detail("Denoised baseline: " + percent(result.results().score().explainedByDenoised()) + ", from " + method));
     printStimulations(result.results().stimulations(), screen);
     result.singleTrials().ifPresent(
         score -> screen.detail(

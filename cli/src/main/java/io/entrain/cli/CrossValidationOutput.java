@@ -77,6 +77,11 @@ final class CrossValidationOutput extends JobConsole {
     if (!Double.isNaN(result.difference().mean())) {
       screen.text("Network minus baseline: " + percent(result.difference()) + ". Errors are standard errors over folds.");
     }
+    if (!Double.isNaN(result.denoisedDifference().mean())) {
+      screen.text(
+          "Denoised baseline: %s. Network minus denoised baseline: %s; judge the networks by this."
+              .formatted(percent(result.denoisedBaseline()), percent(result.denoisedDifference())));
+    }
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));

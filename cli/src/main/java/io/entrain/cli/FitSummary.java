@@ -54,7 +54,7 @@ final class FitSummary {
       printScore(score, comparison.heldOutFold(), screen);
       evaluation.verdict().ifPresent(verdict -> {
         screen.text(Screen.withFlags(verdict.text()));
-        if (Math.max(score.explained().value(), score.explainedByMean().value()) > 1.005) {
+        if (Math.max(score.explained().value(), Math.max(score.baseline().value(), score.explainedByMean().value())) > 1.005) {
           screen.text("A score can exceed 100 %, because the noise that is subtracted is only an estimate.");
         }
       });
@@ -103,6 +103,9 @@ final class FitSummary {
       table.add("  Network", CompareOutput.percent(explained.isKnown() ? explained : new Share(explained.value(), Double.NaN)));
       if (score.explainedByMean().isKnown()) {
         table.add("  PSTH baseline", CompareOutput.percent(score.explainedByMean()));
+      }
+      if (score.explainedByDenoised().isKnown()) {
+        table.add("  Denoised baseline", CompareOutput.percent(score.explainedByDenoised()));
       }
       screen.line("");
       table.lines().forEach(screen::line);

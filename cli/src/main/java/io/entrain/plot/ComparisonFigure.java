@@ -70,8 +70,9 @@ public final class ComparisonFigure {
                 Legend.Entry.line("noise ceiling", Theme.LINE, Theme.ORANGE)));
     PanelGrid distributions = new PanelGrid(panels, 2, 3, legend, "neurons or pairs with a lower value (%)", null);
     double top = STRIPS + BAR_HEIGHT * shares.size();
+    String baseline = results.score().explainedByDenoised().isKnown() ? "denoised baseline" : results.baseline();
     Figure.Page page = (canvas, area) -> {
-      variance(shares, results.baseline()).draw(canvas, new Rectangle2D.Double(area.getX(), area.getY(), area.getWidth(), top));
+      variance(shares, baseline).draw(canvas, new Rectangle2D.Double(area.getX(), area.getY(), area.getWidth(), top));
       distributions.draw(canvas, new Rectangle2D.Double(area.getX(), area.getY() + top, area.getWidth(), area.getHeight() - top));
     };
     return new Figure("Network and recording", "comparison of spikes", WIDTH, top + HEIGHT, List.of(page));
@@ -95,9 +96,9 @@ public final class ComparisonFigure {
         addError(plot, explained, 100 * share.explained().error(), row);
         highest = Math.max(highest, explained);
       }
-      if (share.explainedByMean().isKnown()) {
-        plot.tick("mean " + row, Math.max(0, 100 * share.explainedByMean().value()), row, Theme.ORANGE);
-        highest = Math.max(highest, 100 * share.explainedByMean().value());
+      if (share.baseline().isKnown()) {
+        plot.tick("mean " + row, Math.max(0, 100 * share.baseline().value()), row, Theme.ORANGE);
+        highest = Math.max(highest, 100 * share.baseline().value());
       }
       String name = share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons());
       names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " %" : name);
@@ -107,7 +108,7 @@ public final class ComparisonFigure {
             List.of(
                 Legend.Entry.band("signal: variance of the mean responses without noise", Theme.PALE_GREY),
                 Legend.Entry.band("explained by the network (above 100 %: it fits noise)", Theme.BLUE)));
-    if (shares.stream().anyMatch(share -> share.explainedByMean().isKnown())) {
+    if (shares.stream().anyMatch(share -> share.baseline().isKnown())) {
       entries.add(Legend.Entry.line("by the " + baseline, Theme.LINE, Theme.ORANGE));
     }
     PanelGrid.Panel panel = new PanelGrid.Panel(null, null, plot.finishNamed(NiceScale.exactly(0, highest + 5, 7), names));

@@ -50,7 +50,7 @@ class FitCommandIT {
     assertThat(summary.find()).as(run.out()).isTrue();
     assertThat(Integer.parseInt(summary.group(1))).isBetween(65, 110);
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
-    assertThat(run.out()).contains("PSTH", "What limits the result", "Connectivity check: passed");
+    assertThat(run.out()).contains("PSTH", "Denoised baseline", "Little is left to explain", "Connectivity check: passed");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");
@@ -188,7 +188,7 @@ class FitCommandIT {
   @Test
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
-        .contains("held out (4)", "The network explains", "the PSTH baseline explains").doesNotContain("NaN");
+        .contains("held out (4)", "The network explains", "the denoised baseline explains").doesNotContain("NaN");
   }
 
   @Test

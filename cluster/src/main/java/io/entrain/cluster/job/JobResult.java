@@ -73,9 +73,17 @@ public sealed interface JobResult {
    * @param error its standard error, over neurons
    * @param baseline the share that the PSTH of the training trials explains
    * @param determined whether the weights have passed the connectivity check
+   * @param denoisedBaseline the share that the denoised estimate from the training trials explains
    */
   record Score(
-      int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined) {}
+      int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined,
+      @Nullable Double denoisedBaseline) {
+    /** A score whose denoised baseline is not known. */
+    public Score(
+        int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined) {
+      this(fold, checkpointLoop, explained, error, baseline, determined, null);
+    }
+  }
 
   /** Of {@code fit}. */
   record Fitted(Score score, List<Warning> warnings) implements JobResult {
@@ -87,7 +95,8 @@ public sealed interface JobResult {
             evaluation.comparison().map(CompareJob.Result::heldOutFold).orElse(0), evaluation.loop(),
             share.map(each -> known(each.explained().value())).orElse(null),
             share.map(each -> known(each.explained().error())).orElse(null),
-            share.map(each -> known(each.explainedByMean().value())).orElse(null), evaluation.determined());
+            share.map(each -> known(each.explainedByMean().value())).orElse(null), evaluation.determined(),
+            share.map(each -> known(each.explainedByDenoised().value())).orElse(null));
         return new Fitted(score, result.warnings());
       });
     }
@@ -107,7 +116,8 @@ public sealed interface JobResult {
       List<Score> fits = result.fits().stream()
           .map(
               fit -> new Score(
-                  fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.baseline()), fit.determined()))
+                  fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.baseline()), fit.determined(),
+                  known(fit.denoisedBaseline())))
           .toList();
       return Optional.<JobResult>of(
           new CrossValidated(
