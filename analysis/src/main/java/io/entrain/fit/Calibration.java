@@ -2,6 +2,7 @@ package io.entrain.fit;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.TimeConfig;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TargetPlan;
@@ -12,31 +13,49 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.training.PilotRun;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Corrects targets for what a network makes of them. A trained network misses the recorded rates in a systematic way: penalties blunt sharp
- * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained for a short time, and
+ * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained in a pilot run, and
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
- * needs. Networks with static synapses keep their targets, unless a recording is embedded in them; then there are two rounds.
+ * needs; the error of its mean rate is removed in full. This is repeated while the error is large and falls. Networks with static synapses
+ * keep their targets, unless a recording is embedded in them; then there are two rounds.
  *
- * <p>The pilot run also validates the couplings, with the trials that are learned. It is repeated only for a {@link CouplingFallback}.
- * This class decides which networks are tried; its caller trains them.
+ * <p>The pilot runs also validate the couplings, with the trials that are learned: see {@link CouplingFallback}. This class decides which
+ * networks are tried; its caller trains them.
  */
 public final class Calibration {
   private static final int MAX_LOOPS = 20;
   /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
   private static final int MAX_BALANCED_LOOPS = 50;
 
-  /** Number of trials of all tasks together. */
-  private static final int TRIALS = 100;
+  /** Limits of the number of trials of all tasks together. */
+  private static final int MIN_TRIALS = 100;
+  private static final int MAX_TRIALS = 1200;
+
+  /** There are so many that the noise of the measured mean rates is this fraction of the variance of the responses. */
+  private static final double MEAN_RATE_NOISE = 0.003;
+
+  /** Limits the time and the memory for more than the minimum: neurons times the duration of all trials, in seconds. */
+  private static final double MAX_NEURON_SECONDS = 1e6;
+
+  /** One more correction leaves little of a loss in the score up to this one, so no further pilot run follows. */
+  private static final double SMALL_LOSS = 0.08;
+
+  /** Nor does one follow if the last correction has left more than this fraction of the loss: the rest is noise, or cannot be learned. */
+  private static final double STALLED = 0.6;
+
+  private static final int MAX_CORRECTIONS = 4;
 
   private static final int MIN_TRIALS_PER_TASK = 20;
   private static final double STEP_SIZE = 0.5;
@@ -55,15 +74,20 @@ public final class Calibration {
   /**
    * One pilot run.
    *
-   * @param number from 1. The first one has the network and the targets of the draft
+   * @param number from 1. The first one has the couplings and the targets of the draft
    * @param removed which couplings its network lacks: {@code none}, {@code among} or {@code onto} some neurons, or {@code all}
-   * @param corrected whether its targets are corrected for the errors of the run before
+   * @param corrections how often its targets have been corrected for the errors of the runs before
    */
-  public record Round(int number, String removed, boolean corrected, Supplier<Experiment> network) {
+  public record Round(int number, String removed, int corrections, Supplier<Experiment> network) {
     /** What was tried, and the fraction of the variance of the responses that it has missed. */
     public Map<String, Object> describe(PilotErrors errors) {
-      String missed = String.format(Locale.ROOT, "%.1f %%", 100 * errors.unexplained());
-      return Map.of("pilot_run", number, "removed_couplings", removed, "corrected_targets", corrected, "missed", missed);
+      String missed = String.format(Locale.ROOT, "%.1f %%", 100 * errors.scoreLoss());
+      return Map.of("pilot_run", number, "removed_couplings", removed, "corrected_targets", corrections > 0, "missed", missed);
+    }
+
+    /** The random stream of its trials. Those for which the targets were corrected would hide the noise of this correction. */
+    public String stream() {
+      return "rehearsal" + (corrections == 0 ? "" : "-" + corrections);
     }
   }
 
@@ -96,9 +120,18 @@ public final class Calibration {
     return config.dynamics().synapses().k() == 0;
   }
 
-  /** The last loop of a pilot run, if the training will have this number of loops for each task. */
-  public int lastLoop(int loopsPerTask) {
-    return Math.clamp(loopsPerTask, 1, isBalanced() ? MAX_BALANCED_LOOPS : MAX_LOOPS) * draft.trainedTasks().size();
+  /** The last loop of a pilot run, if the training will have this number of loops. */
+  public int lastLoop(int plannedLoops) {
+    int limit = (isBalanced() ? MAX_BALANCED_LOOPS : MAX_LOOPS) * draft.trainedTasks().size();
+    return repeatsWholeTraining(draft) ? plannedLoops : Math.min(plannedLoops, limit);
+  }
+
+  /**
+   * Whether pilot runs are as long as the training, which must then not stop early. This holds for networks that keep their couplings:
+   * their weights reach the couplings only in the last loop (see {@link CouplingStart}), so a shorter run would have other errors.
+   */
+  public static boolean repeatsWholeTraining(Experiment draft) {
+    return draft.model().changePenalty() != null && RecordedNetwork.isToldTheTask(draft.config());
   }
 
   private boolean isBalanced() {
@@ -107,7 +140,16 @@ public final class Calibration {
 
   /** The number of trials of each task that follow it. */
   public int trials() {
-    return Math.max(MIN_TRIALS_PER_TASK, TRIALS / draft.tasks().size());
+    TimeConfig time = draft.config().time();
+    BinnedTargets targets = new BinnedTargets(targetHz, transfers.length, time.learnEveryMs(), afterMs);
+    double wanted = targets.totalHz() / (MEAN_RATE_NOISE * targets.varianceOverTime()) / (time.trainDurationMs() / 1000);
+    double affordable = isBalanced() ? 0 : MAX_NEURON_SECONDS / transfers.length / (time.trainTimeMs() / 1000);
+    return Math.max(MIN_TRIALS_PER_TASK, Math.clamp(Math.round(Math.min(wanted, affordable)), MIN_TRIALS, MAX_TRIALS) / targetHz.size());
+  }
+
+  /** The pilot run with which every calibration begins. */
+  public Round firstRound() {
+    return new Round(1, "none", 0, () -> network(Removal.NONE, List.of()));
   }
 
   /** Compares these trials with the rates to be learned. */
@@ -128,33 +170,50 @@ public final class Calibration {
    */
   public Result run(Function<Round, PilotErrors> pilot, @Nullable CouplingFallback fallback) {
     AtomicInteger rounds = new AtomicInteger();
-    CouplingFallback.Pilot counted = (removal, correction) -> pilot.apply(
+    CouplingFallback.Pilot counted = (removal, corrections) -> pilot.apply(
         new Round(
-            rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), correction != null,
-            () -> network(removal, correction)));
+            rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), corrections.size(),
+            () -> network(removal, corrections)));
     if (isBalanced()) {
-      Experiment once = network(Removal.NONE, counted.run(Removal.NONE, null));
+      Experiment once = network(Removal.NONE, List.of(counted.run(Removal.NONE, List.of())));
       // Only the mean rates are corrected again: the errors in single rows that are left cannot be learned, and would raise the rates.
-      double[] biases = pilot.apply(new Round(2, "none", true, () -> once)).biases();
-      return new Result(corrected(once, targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, 1 / STEP_SIZE), 2);
+      double[] biases = pilot.apply(new Round(2, "none", 1, () -> once)).biases();
+      return new Result(corrected(once, targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, _ -> 0), 2);
     }
-    if (fallback == null || draft.model().changePenalty() == null) {
-      return new Result(network(Removal.NONE, counted.run(Removal.NONE, null)), rounds.get());
-    }
-    CouplingFallback.Choice choice = fallback.choose(counted);
-    return new Result(network(choice.removal(), choice.errors()), rounds.get());
+    CouplingFallback.Choice choice = fallback == null || draft.model().changePenalty() == null
+        ? CouplingFallback.Choice.of(Removal.NONE, counted)
+        : fallback.choose(counted);
+    return new Result(network(choice.removal(), choice.corrections()), rounds.get());
   }
 
-  private Experiment network(Removal removal, @Nullable PilotErrors correction) {
+  /** Repeats the pilot run of a network, which is given the errors so far, as long as this is worthwhile. Returns all errors. */
+  static List<PilotErrors> corrections(Function<List<PilotErrors>, PilotErrors> pilot) {
+    List<PilotErrors> errors = new ArrayList<>();
+    double before;
+    double loss = Double.POSITIVE_INFINITY;
+    do {
+      before = loss;
+      errors.add(pilot.apply(List.copyOf(errors)));
+      loss = errors.getLast().scoreLoss();
+    } while (loss > SMALL_LOSS && loss < STALLED * before && errors.size() < MAX_CORRECTIONS);
+    return errors;
+  }
+
+  private Experiment network(Removal removal, List<PilotErrors> corrections) {
     Experiment network = draft.withPlasticSynapses(removal.applyTo(draft.model().plasticSynapses()));
-    return correction == null ? network : corrected(network, correction.excessHz(), correction.biases(), 1 / STEP_SIZE - 1);
+    if (!isBalanced()) {
+      network = TonicWeights.addTo(network, targetHz);
+    }
+    for (PilotErrors errors : corrections) {
+      network = corrected(network, errors.excessHz(), errors.biases(), errors::measuredBias);
+    }
+    return network;
   }
 
-  /** {@code weight}: how often the bias of each neuron is added to its excess. */
-  private Experiment corrected(Experiment network, List<float[]> excess, double[] biases, double weight) {
+  private Experiment corrected(Experiment network, List<float[]> excess, double[] biases, IntToDoubleFunction included) {
     return new Experiment(draft.config(), network.model(), IntStream.range(0, targetHz.size()).mapToObj(task -> {
       TaskTables tables = network.tasks().get(task);
-      float[] excessHz = withWholeBias(excess.get(task), targetHz.get(task), biases, weight);
+      float[] excessHz = withWholeBias(excess.get(task), targetHz.get(task), biases, included);
       NeuronTable targets = refined(tables.targets(), targetHz.get(task), excessHz, transfers);
       return new TaskTables(tables.stimulus(), targets, tables.feedForwardRates(), tables.stimulation());
     }).toList());
@@ -163,11 +222,14 @@ public final class Calibration {
   /**
    * Enlarges an excess, so that one step removes all of the bias of each neuron. The step is small because the excess in a single row is
    * noisy, but the bias is known from all rows.
+   *
+   * @param included the bias of each neuron that the excess contains already
    */
-  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases, double weight) {
+  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases, IntToDoubleFunction included) {
     float[] enlarged = excessHz.clone();
     for (int i = 0; i < enlarged.length; i++) {
-      enlarged[i] += (float) (weight * biases[i % biases.length] * targetHz[i]);
+      int neuron = i % biases.length;
+      enlarged[i] += (float) ((biases[neuron] / STEP_SIZE - included.applyAsDouble(neuron)) * targetHz[i]);
     }
     return enlarged;
   }
@@ -197,7 +259,8 @@ public final class Calibration {
 
   private static double change(RicciardiTransfer transfer, double targetHz, double modelHz) {
     double needed = transfer.meanInput(Math.max(MIN_RATE_HZ, targetHz));
-    double reached = transfer.meanInput(Math.max(MIN_RATE_HZ, modelHz));
+    // An enlarged excess can exceed the highest rate that a neuron can have.
+    double reached = transfer.meanInput(Math.clamp(modelHz, MIN_RATE_HZ, transfer.rate(needed + MAX_CHANGE / STEP_SIZE)));
     return Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
   }
 }

@@ -9,7 +9,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives up couplings with which a network cannot follow the responses of the training trials. It first removes those among the neurons
@@ -69,24 +68,26 @@ public record CouplingFallback(Consumer<String> warnings) {
   /** Runs a pilot of the network without some couplings. */
   @FunctionalInterface
   interface Pilot {
-    /** {@code correction}: the errors for which the targets are corrected; null if they are not. */
-    PilotErrors run(Removal removal, @Nullable PilotErrors correction);
+    /** {@code corrections}: the errors of the earlier runs of this network, for which its targets are corrected one after the other. */
+    PilotErrors run(Removal removal, List<PilotErrors> corrections);
   }
 
   /**
    * A network that was tried.
    *
-   * @param errors the errors for which its targets are to be corrected
-   * @param unexplained the fraction of the variance that it misses with these targets; or without them, if that is little already
+   * @param corrections the errors of its pilot runs, for all of which its targets are to be corrected
    */
-  record Choice(Removal removal, PilotErrors errors, double unexplained) {
+  record Choice(Removal removal, List<PilotErrors> corrections) {
     static Choice of(Removal removal, Pilot pilot) {
-      PilotErrors errors = pilot.run(removal, null);
-      PilotErrors remaining = errors.unexplained() > MAX_UNEXPLAINED ? pilot.run(removal, errors) : errors;
-      return new Choice(removal, errors, remaining.unexplained());
+      return new Choice(removal, Calibration.corrections(earlier -> pilot.run(removal, earlier)));
+    }
+
+    double unexplained() {
+      return corrections.getLast().unexplained();
     }
 
     private Removal next(Extent extent) {
+      PilotErrors errors = corrections.getFirst();
       BitSet concerned = errors.farOff();
       Outliers.largestParts(errors.missed(), ERROR_FRACTION).forEach(concerned::set);
       concerned.or(removal.neurons);
@@ -98,15 +99,15 @@ public record CouplingFallback(Consumer<String> warnings) {
   Choice choose(Pilot pilot) {
     List<Choice> choices = new ArrayList<>(List.of(Choice.of(Removal.NONE, pilot)));
     for (Extent extent : List.of(Extent.AMONG, Extent.ONTO, Extent.ALL)) {
-      if (choices.getLast().unexplained > MAX_UNEXPLAINED) {
+      if (choices.getLast().unexplained() > MAX_UNEXPLAINED) {
         choices.add(Choice.of(choices.getLast().next(extent), pilot));
       }
     }
     double least = choices.stream().mapToDouble(Choice::unexplained).min().orElseThrow();
     double permitted = Math.max(MAX_UNEXPLAINED, least + MIN_IMPROVEMENT);
-    Choice chosen = choices.stream().filter(choice -> choice.unexplained <= permitted).findFirst().orElse(choices.getFirst());
+    Choice chosen = choices.stream().filter(choice -> choice.unexplained() <= permitted).findFirst().orElse(choices.getFirst());
     if (chosen.removal.extent != Extent.NONE) {
-      warnings.accept(message(chosen, choices.getFirst().unexplained));
+      warnings.accept(message(chosen, choices.getFirst().unexplained()));
     }
     return chosen;
   }
@@ -117,12 +118,12 @@ public record CouplingFallback(Consumer<String> warnings) {
     String which = all
         ? "all couplings"
         : "the couplings %s %d of the %d neurons (%s)".formatted(
-            chosen.removal.extent == Extent.AMONG ? "among" : "onto", neurons.size(), chosen.errors.missed().length,
+            chosen.removal.extent == Extent.AMONG ? "among" : "onto", neurons.size(), chosen.corrections.getFirst().missed().length,
             SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
     return String.format(
         Locale.ROOT,
         "%s are given up, because a pilot run missed %.0f %% of the variance of the training responses with them, and %.0f %% without; %s",
-        which, 100 * unexplainedWithAll, 100 * Math.max(0, chosen.unexplained),
+        which, 100 * unexplainedWithAll, 100 * Math.max(0, chosen.unexplained()),
         all ? "only mean responses are learned" : "effects of perturbations on these neurons will tend to be too small");
   }
 }

@@ -6,7 +6,6 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.linalg.Vectors;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,17 +17,23 @@ import java.util.stream.IntStream;
  * How the trials of a pilot run differ from the rates to be learned. Tasks with a stimulation count only in {@code excessHz}.
  *
  * @param excessHz by how much the rates of the network exceed those to be learned, for each task, {@code [row * neurons + neuron]}
- * @param missed the squared error of each neuron, as a fraction of the variance of the responses of all neurons
+ * @param missed the squared error of each neuron, as a fraction of the variance of the responses of all neurons. The differences
+ *        between tasks count as responses here, and weak responses count as larger ones
+ * @param scoreLoss the squared error of all neurons, as a fraction of the variance over time: about what it costs in the score
  * @param modelHz the mean rate of each neuron in the network
  * @param wantedHz its mean rate to be learned; 0 if it has no target
  * @param seconds the duration of the trials from which the mean rates come
  */
-public record PilotErrors(List<float[]> excessHz, double[] missed, double[] modelHz, double[] wantedHz, double seconds) {
-  /** Responses below this fraction of the mean rate are too small to judge a network by. */
+public record PilotErrors(
+    List<float[]> excessHz, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds) {
+  /** Responses below this fraction of the mean rate are too small to judge couplings by. */
   private static final double MIN_MODULATION = 0.2;
 
-  /** The bias of the population counts as much as this many spikes of a neuron. Biases differ by about a tenth between neurons. */
-  private static final double PRIOR_SPIKES = 100;
+  /** The bias depends on the rate, so it is pooled in groups of at least this many neurons with similar rates. */
+  private static final int GROUP_SIZE = 40;
+
+  /** A bias is shrunk by at most this number of standard errors, because a few neurons have far larger ones than their group. */
+  private static final double MAX_SHRINKAGE = 2;
 
   /**
    * Measures the errors.
@@ -50,22 +55,28 @@ public record PilotErrors(List<float[]> excessHz, double[] missed, double[] mode
       wantedHz[neuron] = Arrays.stream(wanted).sum() / wanted.length;
       modelHz[neuron] = IntStream.range(0, wanted.length).mapToDouble(i -> wanted[i] > 0 ? wanted[i] + excess[i] : 0).sum() / wanted.length;
     }
+    BinnedTargets targets = new BinnedTargets(responsesHz, neurons, rowMs, afterMs);
+    double[] squares = targets.squaredErrors(trials);
+    double variance = targets.totalVariance(MIN_MODULATION);
     return new PilotErrors(
-        excessHz, missed(trials, responsesHz, rowMs), modelHz, wantedHz, trials.trials().size() * spikes.periodMs() / 1000);
+        excessHz, Arrays.stream(squares).map(error -> error / variance).toArray(),
+        Arrays.stream(squares).sum() / targets.varianceOverTime(),
+        modelHz, wantedHz, trials.trials().size() * spikes.periodMs() / 1000);
   }
 
   /** Stores the errors of a network with these parameters. */
   public void write(Path file, String parametersDigest) {
     new Hdf5Writer(FileHeader.current(parametersDigest)).array("excess_hz", excessHz.toArray(float[][]::new)).doubles("missed", missed)
-        .doubles("model_hz", modelHz).doubles("wanted_hz", wantedHz).attribute("/", "seconds", seconds).write(file);
+        .doubles("model_hz", modelHz).doubles("wanted_hz", wantedHz).attribute("/", "seconds", seconds)
+        .attribute("/", "score_loss", scoreLoss).write(file);
   }
 
   /** Inverse of {@link #write}. */
   public static PilotErrors read(Path path, String parametersDigest) {
     try (Hdf5File file = ExperimentFiles.open(path, parametersDigest)) {
       return new PilotErrors(
-          List.of(file.array(float[][].class, "excess_hz", file.shape("excess_hz"))), file.doubles("missed"), file.doubles("model_hz"),
-          file.doubles("wanted_hz"), file.number("/", "seconds"));
+          List.of(file.array(float[][].class, "excess_hz", file.shape("excess_hz"))), file.doubles("missed"),
+          file.number("/", "score_loss"), file.doubles("model_hz"), file.doubles("wanted_hz"), file.number("/", "seconds"));
     }
   }
 
@@ -81,35 +92,36 @@ public record PilotErrors(List<float[]> excessHz, double[] missed, double[] mode
     return neurons;
   }
 
+  /** The fraction by which a neuron has fired too much in the pilot run. */
+  double measuredBias(int neuron) {
+    return wantedHz[neuron] > 0 ? modelHz[neuron] / wantedHz[neuron] - 1 : 0;
+  }
+
   /**
-   * The fraction by which each neuron fires too much. The fewer spikes a neuron has, the more its own bias is shrunk towards that of the
-   * population.
+   * The fraction by which each neuron fires too much. Its measured bias is shrunk towards that of its group, as far as Poisson noise
+   * explains the differences within the group (empirical Bayes).
    */
   double[] biases() {
-    double wanted = Arrays.stream(wantedHz).sum();
-    double ofPopulation = wanted > 0 ? Arrays.stream(modelHz).sum() / wanted - 1 : 0;
-    return IntStream.range(0, modelHz.length)
-        .mapToDouble(i -> ((modelHz[i] - wantedHz[i]) * seconds + PRIOR_SPIKES * ofPopulation) / (wantedHz[i] * seconds + PRIOR_SPIKES))
-        .toArray();
+    int[] byRate = IntStream.range(0, wantedHz.length).filter(i -> wantedHz[i] > 0).boxed()
+        .sorted(Comparator.comparingDouble(i -> wantedHz[i])).mapToInt(Integer::intValue).toArray();
+    long groups = Math.max(1, byRate.length / GROUP_SIZE);
+    double[] biases = new double[wantedHz.length];
+    for (long group = 0; group < groups; group++) {
+      shrink(Arrays.copyOfRange(byRate, (int) (group * byRate.length / groups), (int) ((group + 1) * byRate.length / groups)), biases);
+    }
+    return biases;
   }
 
-  /** The noise of the trials cancels in the product of the errors of two halves of them. */
-  private static double[] missed(SpikeTrains spikes, List<float[]> targetHz, double rowMs) {
-    int neurons = spikes.neurons();
-    List<SpikeTrains.Trial> byTask = spikes.trials().stream().sorted(Comparator.comparingInt(SpikeTrains.Trial::task)).toList();
-    List<List<float[]>> errorsHz = IntStream.range(0, 2).mapToObj(half -> {
-      List<SpikeTrains.Trial> trials = IntStream.range(0, byTask.size()).filter(i -> i % 2 == half).mapToObj(byTask::get).toList();
-      return ResponseEstimate.ofChanges(new SpikeTrains(neurons, spikes.periodMs(), trials), targetHz, rowMs).changes(0);
-    }).toList();
-    double variance = IntStream.range(0, neurons).mapToDouble(neuron -> variance(ofNeuron(targetHz, neuron, neurons))).sum();
-    return IntStream.range(0, neurons)
-        .mapToDouble(i -> Vectors.dot(ofNeuron(errorsHz.getFirst(), i, neurons), ofNeuron(errorsHz.getLast(), i, neurons)) / variance)
-        .toArray();
-  }
-
-  private static double variance(double[] ratesHz) {
-    double mean = Arrays.stream(ratesHz).average().orElse(0);
-    return Arrays.stream(ratesHz).map(rate -> (rate - mean) * (rate - mean) + MIN_MODULATION * MIN_MODULATION * mean * mean).sum();
+  private void shrink(int[] group, double[] biases) {
+    double wanted = Arrays.stream(group).mapToDouble(i -> wantedHz[i]).sum();
+    double mean = Arrays.stream(group).mapToDouble(i -> modelHz[i]).sum() / wanted - 1;
+    double squares = Arrays.stream(group).mapToDouble(i -> wantedHz[i] * (measuredBias(i) - mean) * (measuredBias(i) - mean)).sum();
+    double variance = Math.max(0, squares - (group.length - 1) / seconds) / wanted;
+    for (int neuron : group) {
+      double noise = 1 / (wantedHz[neuron] * seconds);
+      double limit = MAX_SHRINKAGE * Math.sqrt(noise * Math.max(1, 1 + measuredBias(neuron)));
+      biases[neuron] = measuredBias(neuron) + Math.clamp((mean - measuredBias(neuron)) * noise / (noise + variance), -limit, limit);
+    }
   }
 
   private static double[] ofNeuron(List<float[]> tables, int neuron, int neurons) {

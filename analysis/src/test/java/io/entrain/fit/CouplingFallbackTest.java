@@ -24,8 +24,8 @@ class CouplingFallbackTest {
   /** Of four neurons, the second has most of the error, and the fourth fires ten times too much. */
   private static PilotErrors errors(double unexplained) {
     return new PilotErrors(
-        List.of(), new double[] {0.1 * unexplained, 0.9 * unexplained, 0, 0}, new double[] {5, 50, 5, 2}, new double[] {5, 60, 5, 0.2},
-        100);
+        List.of(), new double[] {0.1 * unexplained, 0.9 * unexplained, 0, 0}, unexplained, new double[] {5, 50, 5, 2},
+        new double[] {5, 60, 5, 0.2}, 100);
   }
 
   /** {@code unexplained}: what successive pilot runs miss; no further run may be started. */
@@ -53,8 +53,8 @@ class CouplingFallbackTest {
   }
 
   @Test
-  void shouldCorrectTheTargetsOnceForTheErrorsOfTheChosenNetwork() {
-    assertThat(chosen("0.9 0.8 0.5 0.05").errors().unexplained()).isEqualTo(errors(0.5).unexplained());
+  void shouldCorrectTheTargetsForTheErrorsOfTheChosenNetwork() {
+    assertThat(chosen("0.9 0.8 0.5 0.05").corrections()).map(PilotErrors::scoreLoss).containsExactly(0.5, 0.05);
   }
 
   @Test

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run is
  * the ordinary training of a data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of
- * one run at most. The first of these directories is the draft, from which the others and the result are copied. The caller must hold the
+ * one run at most. That folder also has the draft, from which these directories and the result are copied. The caller must hold the
  * lock of the data directory.
  *
  * @param settings parameters besides those in {@code entrain.conf}
@@ -44,8 +44,13 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
   private static final String ERRORS = "pilot-errors.h5";
   private static final String HEADER = "# The parameters of a pilot run.\n";
 
+  /** Release 0.5.0 has given the draft this name. Its pilot runs have other names than the present ones, and are not used. */
+  private Path draft() {
+    return directory.resolve(FOLDER).resolve("pilot-1");
+  }
+
   private Path pilot(int round) {
-    return directory.resolve(FOLDER).resolve("pilot-" + round);
+    return directory.resolve(FOLDER).resolve("round-" + round);
   }
 
   private ExperimentDirectory target() {
@@ -54,8 +59,8 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
 
   /** Whether a draft with the present parameters is stored. */
   boolean hasDraft() {
-    return ExperimentDirectory.isInitialised(pilot(1))
-        && ConfigLoader.inspect(pilot(1)).experiment().digest().equals(target().loaded().experiment().digest());
+    return ExperimentDirectory.isInitialised(draft())
+        && ConfigLoader.inspect(draft()).experiment().digest().equals(target().loaded().experiment().digest());
   }
 
   /** Deletes the draft and the pilot runs. */
@@ -67,10 +72,10 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
   InitJob.Result writeDraft(InitOptions options, Provenance provenance) {
     discard();
     try {
-      return InitJob.initialise(pilot(1), options.with(copyParameters(pilot(1))), provenance, reporter);
+      return InitJob.initialise(draft(), options.with(copyParameters(draft())), provenance, reporter);
     } catch (ConfigException e) {
       // The user must mend the original of a copied file.
-      throw new ConfigException(String.valueOf(e.getMessage()).replace(pilot(1).toString(), directory.toString()), e);
+      throw new ConfigException(String.valueOf(e.getMessage()).replace(draft().toString(), directory.toString()), e);
     }
   }
 
@@ -89,51 +94,59 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
    * @param decisions receives what each pilot run has tried and found
    */
   void run(@Nullable CouplingFallback fallback, Consumer<Map<String, Object>> decisions) {
-    Provenance provenance = ProvenanceFile.read(pilot(1));
+    Provenance provenance = ProvenanceFile.read(draft());
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
-    Experiment draft = Experiment.read(ExperimentDirectory.open(pilot(1)));
+    Experiment draft = Experiment.read(ExperimentDirectory.open(draft()));
     Calibration.Result result = new Calibration.Result(draft, 0);
     if (Calibration.isPossible(draft.config()) || Objects.requireNonNull(provenance.sources()).embed()) {
-      double[] sigmas = TargetPlan.measuredSigmas(draft.config(), ExperimentDirectory.open(pilot(1)).files().readInitial());
+      double[] sigmas = TargetPlan.measuredSigmas(draft.config(), ExperimentDirectory.open(draft()).files().readInitial());
       Calibration calibration = new Calibration(draft, planned.afterMs(), sigmas);
       result = calibration.run(round -> {
-        PilotErrors errors = errors(round, calibration, planned.loopsPerTask(), draft.config());
+        PilotErrors errors = errors(round, calibration, plannedLoops(planned, draft), draft.config());
         decisions.accept(round.describe(errors));
         return errors;
       }, fallback);
     }
     reporter.advanced("writing the network", 0, 1);
     SharedInitialisation.requireNoCheckpoints(directory, draft.config());
-    Provenance.Refinement done = new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), false, result.rounds());
-    ExperimentCopy.write(pilot(1), result.network(), target(), ProvenanceFile.writer(provenance.calibrated(done), directory));
+    Provenance.Refinement done =
+        new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), Calibration.repeatsWholeTraining(draft), result.rounds());
+    ExperimentCopy.write(draft(), result.network(), target(), ProvenanceFile.writer(provenance.calibrated(done), directory));
     new CheckpointStore(directory, draft.config().digest()).deleteOrphanedFiles();
   }
 
   /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
   double unexplained() {
-    Provenance.Refinement planned = Objects.requireNonNull(ProvenanceFile.read(pilot(1)).pilotRun());
-    Experiment draft = Experiment.read(ExperimentDirectory.open(pilot(1)));
-    Calibration.Round first = new Calibration.Round(1, "none", false, () -> draft);
-    return errors(first, new Calibration(draft, planned.afterMs()), planned.loopsPerTask(), draft.config()).unexplained();
+    Provenance.Refinement planned = Objects.requireNonNull(ProvenanceFile.read(draft()).pilotRun());
+    Experiment draft = Experiment.read(ExperimentDirectory.open(draft()));
+    Calibration calibration = new Calibration(draft, planned.afterMs());
+    return errors(calibration.firstRound(), calibration, plannedLoops(planned, draft), draft.config()).unexplained();
   }
 
-  private PilotErrors errors(Calibration.Round round, Calibration calibration, int loopsPerTask, ExperimentConfig config) {
+  private static int plannedLoops(Provenance.Refinement planned, Experiment draft) {
+    int tasks = draft.trainedTasks().size();
+    return planned.loopsPerTask() == FitJob.MAX_LOOPS_PER_TASK && Calibration.repeatsWholeTraining(draft)
+        ? FitJob.defaultLastLoop(tasks)
+        : Math.max(1, planned.loopsPerTask()) * tasks;
+  }
+
+  private PilotErrors errors(Calibration.Round round, Calibration calibration, int plannedLoops, ExperimentConfig config) {
     Path file = pilot(round.number()).resolve(ERRORS);
     if (!Files.exists(file)) {
-      runPilot(round, calibration, loopsPerTask).write(file, config.digest());
+      runPilot(round, calibration, plannedLoops).write(file, config.digest());
     }
     return PilotErrors.read(file, config.digest());
   }
 
-  private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int loopsPerTask) {
+  private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int plannedLoops) {
     Path pilot = pilot(round.number());
 
     if (!ExperimentDirectory.isInitialised(pilot)) {
       ExperimentCopy
-          .write(pilot(1), round.network().get(), ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
+          .write(draft(), round.network().get(), ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
     }
     JobContext context = reporter.context();
-    int lastLoop = calibration.lastLoop(loopsPerTask);
+    int lastLoop = calibration.lastLoop(plannedLoops);
     TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     TrainJob.Result training = TrainJob.run(new TrainJob.Request(pilot, options, true), context.with(new PilotListener(reporter)));
     if (!training.complete()) {
@@ -143,7 +156,8 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
         HardwareChoice.run(
             training.backend(),
             backend -> PilotRun.simulate(
-                context.experiment(ExperimentDirectory.open(pilot), backend), calibration.trials(), context.parallelism(), reporter),
+                context.experiment(ExperimentDirectory.open(pilot), backend), round.stream(), calibration.trials(),
+                context.parallelism(), reporter),
             reporter));
   }
 

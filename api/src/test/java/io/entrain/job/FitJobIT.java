@@ -32,8 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FitJobIT {
   private static final FitSpec SPEC = new FitSpec(2, null, List.of(), List.of(), null, false, 12, 7L, List.of());
 
-  /** With so large a penalty on its inputs, a network follows the responses badly, so the calibration tries to give up couplings. */
-  private static final FitSpec HAMPERED = new FitSpec(2, null, List.of(), List.of(), null, false, 4, 7L, List.of("penlamFF = 1000"));
+  /** With so large a penalty on its inputs, and no tonic ones, a network follows the responses badly and gives up couplings. */
+  private static final FitSpec HAMPERED =
+      new FitSpec(2, null, List.of(), List.of(), null, false, 4, 7L, List.of("penlamFF = 1000", "feedforward_rates.args.tonic = 0"));
 
   @TempDir
   static Path shared;

@@ -40,20 +40,19 @@ class RealisticFitIT {
   void shouldReachTheBaselineAndKeepCouplingsThatPredictSingleTrials() throws IOException {
     Path network = folder.resolve("network");
     JsonNode fit = JSON.readTree(CommandRun.succeed("fit", network, recording(), "--seed", 1, "--format", "svg", "--output", "json"));
-    assertThat(fit.at("/score/explained/value").asDouble()).isGreaterThan(fit.at("/score/explained_by_mean/value").asDouble(1) - 0.05);
+    assertThat(fit.at("/score/explained/value").asDouble()).isGreaterThan(fit.at("/score/explained_by_denoised/value").asDouble(1) - 0.05);
     assertThat(fit.path("warnings").findValuesAsText("kind")).doesNotContain("undetermined_weights", "wrong_rates", "failed_fit");
     assertThat(fit.path("warnings").findValuesAsText("message")).noneMatch(message -> message.contains("given up"));
     JsonNode singleTrials = JSON.readTree(network.resolve("fit.json").toFile()).path("single_trials");
     assertThat(singleTrials.path("network").asDouble()).isGreaterThan(0.8 * singleTrials.path("couplings").asDouble(1));
   }
 
-  /** The weights of the inputs hardly learn with this penalty, so the rates are wrong although the couplings are right. */
+  /** The weights of the inputs hardly learn with this penalty, and none is tonic, so the rates are wrong despite right couplings. */
   @Test
   void shouldNameWrongRatesAndNotPassTheConnectivityCheckIfTheFitHasFailed() {
     String out = CommandRun.succeed(
         "fit", folder.resolve("failed"), recording(), "--seed", 1, "-n", 2, "--set", "penlamFF = 1e6", "--set", "penlambda = 1e6",
-        "--format",
-        "svg");
+        "--set", "feedforward_rates.args.tonic = 0", "--format", "svg");
     assertThat(out).contains("the mean rate differs from the recorded one", "Hz instead of", "  Network  ", "This fit has failed")
         .doesNotContain("check: passed");
   }

@@ -24,12 +24,13 @@ public final class PilotRun {
   /**
    * Simulates trials with the newest checkpoint of a data directory.
    *
+   * @param stream selects the random numbers
    * @param trials number of trials for each task
    * @param threads does not change the result
    */
-  public static List<Spikes> simulate(LocalExperiment experiment, int trials, int threads, ProgressListener progress) {
+  public static List<Spikes> simulate(LocalExperiment experiment, String stream, int trials, int threads, ProgressListener progress) {
     TestedNetwork network = TestedNetwork.open(experiment, new RestorePoint.Latest(), threads, progress::warn);
-    TrialBatch batch = TrialBatch.of("rehearsal", trials, network.experiment().tasks().size());
+    TrialBatch batch = TrialBatch.of(stream, trials, network.experiment().tasks().size());
     AtomicInteger done = new AtomicInteger();
     return network.run(batch, (trial, _, simulation) -> {
       int task = batch.trials().get(trial).task();
