@@ -131,8 +131,8 @@ public record FitVerdict(Limit limit, String text) {
     if (coupled) {
       return new FitVerdict(
           Limit.COUPLINGS,
-          below
-              + " A fit with `no_couplings` in a new directory shows whether the couplings are the cause, but cannot predict perturbations.");
+          below + " A fit with `no_couplings` in a new directory shows whether the couplings are the cause, but cannot predict "
+              + "perturbations.");
     }
     List<Integer> worst = worst(variances);
     if (!worst.isEmpty() && worst.size() <= MAX_NEURON_FRACTION * score.neuronCount() && score.neuronCount() >= MIN_NEURONS) {
