@@ -336,10 +336,11 @@ public final class EstimatedRates implements RatesToLearn {
     return trials.isPresent();
   }
 
-  /** Whether a file has, bit for bit, the rates that releases before 0.6.0 estimated from these trials: those of the Wiener filter. */
+  /** Whether a file that {@link #write} wrote has these rates, bit for bit. Before 0.6.0, they were those of the Wiener filter alone. */
   public boolean isStoredIn(Path file) {
-    return ratesHz(DenoisedRates::filtered, afterMs())
-        .filter(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), ConvertedRecording.rates(file).toArray())).isPresent();
+    Object[] stored = ConvertedRecording.rates(file).toArray();
+    return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses)
+        .flatMap(estimate -> ratesHz(estimate, afterMs()).stream()).anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), stored));
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */
