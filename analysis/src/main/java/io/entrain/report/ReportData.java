@@ -9,6 +9,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.SavedCheckpoint;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.Parameter;
 import io.entrain.config.PopulationConfig;
@@ -132,7 +133,7 @@ public final class ReportData {
 
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
   private static ObjectNode perturbation(Path verdicts) {
-    ObjectNode json = table(AttributeCsv.read(verdicts));
+    ObjectNode json = table(withoutOutdatedSupport(AttributeCsv.read(verdicts)));
     PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
       ObjectNode course = json.putObject("course");
       course.set("times_ms", Series.numbers(mean.timesMs()));
@@ -140,6 +141,22 @@ public final class ReportData {
       course.set("mean_change_hz", Series.numbers(mean.changeHz()));
     });
     return json;
+  }
+
+  /** Tables without a digest are of release 0.4.0, which supported effects on less evidence than the same words stand for today. */
+  private static AttributeTable withoutOutdatedSupport(AttributeTable verdicts) {
+    if (verdicts.has(WeightsId.DIGEST)) {
+      return verdicts;
+    }
+    String[] kinds = new String[verdicts.rows()];
+    String[] explanations = new String[verdicts.rows()];
+    for (int row = 0; row < kinds.length; row++) {
+      boolean doubted = verdicts.textOr("verdict", row, "").equals("doubted");
+      kinds[row] = doubted ? "doubted" : "unchecked";
+      explanations[row] = (doubted ? verdicts.textOr("explanation", row, "") + "; " : "")
+          + "an earlier release judged this effect by other rules, so repeat the perturbation";
+    }
+    return verdicts.with("verdict", kinds).with("explanation", explanations);
   }
 
   /** Returns whether the page may show a result. Unless the result is current, this adds its message to the page. */

@@ -5,7 +5,7 @@ const Perturbations = () => {
   const rows = data.perturbations.flatMap(table => table.group.map((group, row) => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
     const kind = table.reason[row] === "no_influence" ? "unchecked" : table.verdict[row];
-    const verdict = table.reason[row] === "directed_influence" ? "consistent with the recording"
+    const verdict = kind === "supported" && table.reason[row] === "directed_influence" ? "consistent with the recording"
       : verdicts[kind];
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`,

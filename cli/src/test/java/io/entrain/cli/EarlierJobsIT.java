@@ -95,6 +95,19 @@ class EarlierJobsIT {
     assertThat(network.resolve("report.html")).content(StandardCharsets.UTF_8).contains("shared input would look the same");
   }
 
+  /** In that release, the reason sign_only needed no trials with a perturbation. */
+  @Test
+  void shouldNotReportAnEffectAsSupportedByEarlierRules(@TempDir Path folder) throws IOException {
+    Path network = fitWithProvenance(folder);
+    Files.writeString(network.resolve("perturbations/driven-verdicts.csv"), """
+        perturbation,from_ms,to_ms,checkpoint_loop,group,neurons,rate_hz,change_hz,low_hz,high_hz,verdict,reason,explanation
+        drive 1:3: 0.3,-200,400,6,A,7,13.4,-0.8,-1.5,-0.1,supported,sign_only,"the sign only, not the size"
+        """);
+    CommandRun.succeed("report", network);
+    assertThat(network.resolve("report.html")).content(StandardCharsets.UTF_8)
+        .contains("\"verdict\":[\"unchecked\"]", "so repeat the perturbation").doesNotContain("\"verdict\":[\"supported\"]");
+  }
+
   /** The scores need the observed time and the held-out fold. Only the first nine columns are compared, because more may be appended. */
   @Test
   void shouldGiveTheSameScores(@TempDir Path folder) throws IOException {
