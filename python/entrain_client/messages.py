@@ -3,7 +3,7 @@
 import re
 import tempfile
 
-# The beginning of the name of a folder in which arguments are saved for the command.
+# The beginning of the name of a folder in which arguments are saved for the command. It leaves such folders out of converted files.
 _FOLDER = "entrain-arguments-"
 _SAVED = re.compile(re.escape(tempfile.gettempdir()) + r"\S*?" + _FOLDER + r"\w+[/\\](\w+)\.\w+")
 

@@ -139,14 +139,21 @@ public record RecordingSource(
         : finding.toString();
   }
 
+  /** The Python client saves data from memory in a folder with a random name, which would make equal conversions differ. */
+  private static String recordedName(Path file) {
+    Path folder = file.getParent();
+    boolean temporary = folder != null && String.valueOf(folder.getFileName()).startsWith("entrain-arguments-");
+    return String.valueOf(temporary ? file.getFileName() : file);
+  }
+
   /** Where the result comes from, as JSON: the program, all files with their digests, and all settings. */
   String provenance(String program, ConversionSettings settings) {
     ObjectMapper mapper = new ObjectMapper();
-    ObjectNode json = mapper.createObjectNode().put("program", program).put("source", path.toString()).put("format", format);
+    ObjectNode json = mapper.createObjectNode().put("program", program).put("source", recordedName(path)).put("format", format);
     ArrayNode list = json.putArray("files");
     for (Path file : files) {
       try {
-        list.addObject().put("file", file.toString()).put("sha256", Sha256.fingerprint(file));
+        list.addObject().put("file", recordedName(file)).put("sha256", Sha256.fingerprint(file));
       } catch (IOException e) {
         throw IoFailures.reading(file, e);
       }
