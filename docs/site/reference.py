@@ -147,7 +147,8 @@ def definition(node: Union[ast.ClassDef, ast.FunctionDef], owner: str = "") -> I
     if isinstance(node, ast.ClassDef):
         for member in node.body:
             if isinstance(member, ast.FunctionDef) and not member.name.startswith("_"):
-                yield from definition(member, node.name + ".")
+                if not any(ast.unparse(decorator).endswith(".setter") for decorator in member.decorator_list):
+                    yield from definition(member, node.name + ".")
 
 
 def python() -> Iterator[str]:

@@ -16,6 +16,7 @@ from .command import EntrainError, EntrainWarning
 from .cross_validation import CrossValidation, cross_validate
 from .data_directory import Experiment
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
+from .identifiers import by_id
 from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
@@ -28,6 +29,6 @@ __version__ = "0.6.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults",
-    "Prediction", "Record", "Recording", "Run", "Spikes", "Synapses", "TestResults", "Training", "compare", "connect", "convert",
-    "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
+    "Prediction", "Record", "Recording", "Run", "Spikes", "Synapses", "TestResults", "Training", "by_id", "compare", "connect",
+    "convert", "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

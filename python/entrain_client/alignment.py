@@ -11,6 +11,7 @@ import h5py
 import numpy as np
 
 from . import command, units
+from .identifiers import by_id
 from .record import Record
 from .tables import read_table
 
@@ -43,7 +44,7 @@ class Alignment(NamedTuple):
 
     def unit_ids(self, neurons: int) -> np.ndarray:
         """The id of each neuron in the recording, or its number from 0 if there are no ids."""
-        return self.ids if self.ids is not None and len(self.ids) == neurons else np.arange(neurons)
+        return by_id(self.ids if self.ids is not None and len(self.ids) == neurons else np.arange(neurons))
 
     def indices(self, name: str, given: Any, neurons: int) -> np.ndarray:
         """The indices of the neurons that the argument ``name`` selects."""
@@ -64,7 +65,9 @@ class Alignment(NamedTuple):
         result = Record(table)
         if "neuron" in table:
             rows = table.neuron.astype(int) - 1
-            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=rows if self.ids is None else self.ids[rows])
+            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=by_id(rows if self.ids is None else self.ids[rows]))
+            if "id" in table:
+                result["id"] = by_id(table.id)
         if "task" in table and self.tasks is not None and np.isin(table.task, 1 + np.arange(len(self.tasks))).all():
             result.setdefault("condition", np.array(self.tasks)[table.task.astype(int) - 1])
         return result

@@ -2,7 +2,7 @@
 
 import numbers
 from pathlib import Path
-from typing import Optional, Sequence, Union
+from typing import Dict, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -30,6 +30,17 @@ def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
     # Runs of consecutive neurons keep the command line short.
     runs = np.split(chosen + 1, np.flatnonzero(np.diff(chosen) != 1) + 1)
     return ",".join(f"{run[0]}:{run[-1]}" if len(run) > 8 else ",".join(map(str, run)) for run in runs)
+
+
+def changed_inputs(
+    shift: Union[str, Tuple[str, float], None], strength: Union[str, Tuple[str, float], None], mix: Union[str, Mapping[str, float], None]
+) -> Dict[str, Optional[str]]:
+    """The options that show a network other events or conditions. Texts are passed on as they are."""
+    return {
+        "shift": shift if shift is None or isinstance(shift, str) else f"{shift[0]}: {shift[1]}",
+        "strength": strength if strength is None or isinstance(strength, str) else f"{strength[0]}: {100 * strength[1]}%",
+        "mix": mix if mix is None or isinstance(mix, str) else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items()),
+    }
 
 
 def time(given: object) -> object:

@@ -68,6 +68,9 @@ class CrossValidation:
         cut: Optional[str] = None,
         *,
         during_s: Optional[Tuple[float, float]] = None,
+        shift: Union[str, Tuple[str, float], None] = None,
+        strength: Union[str, Tuple[str, float], None] = None,
+        mix: Union[str, Mapping[str, float], None] = None,
         **options: object,
     ) -> Tables:
         """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`. Returns two tables.
@@ -81,7 +84,8 @@ class CrossValidation:
         begin, end = (None, None) if during_s is None else map(arguments.time, during_s)
         given: Dict[str, object] = {
             "ntrials": trials, "silence": arguments.neurons("silence", silence, first), "cut": cut, "from": begin, "to": end,
-            "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], first)}: {drive[1]}", **options,
+            "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], first)}: {drive[1]}",
+            **arguments.changed_inputs(shift, strength, mix), **options,
         }  # fmt: skip
         (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
         named = alignment.of(first).with_ids

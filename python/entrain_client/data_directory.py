@@ -168,7 +168,7 @@ class Experiment:
 
         ``trials``: the number of pairs for each condition. ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that
         they receive in addition. ``cut``: synapses that have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows
-        of a table with their ids, a mapping such as ``{"id": [55, 8]}``, their indices, or a Boolean mask; synapses are a filter such as
+        of a table with their ids, ids such as ``by_id([55, 8])``, their indices, or a Boolean mask; synapses are a filter such as
         ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds after the event that
         the recorded trials are aligned to; by default, it lasts for the whole trial. ``during``: the same in ms after the end of the
         stimulus, or as texts such as ``"go+100ms"``.
@@ -192,9 +192,7 @@ class Experiment:
         silenced = self._neurons("silence", silence)
         given = {"ntrials": trials, "silence": silenced, "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}
         given.update(controls=controls, restore=restore, spikes=spikes)
-        given["shift"] = None if shift is None else f"{shift[0]}: {shift[1]}"
-        given["strength"] = None if strength is None else f"{strength[0]}: {100 * strength[1]}%"
-        given["mix"] = None if mix is None else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items())
+        given.update(arguments.changed_inputs(shift, strength, mix))
         shown = command.run("test", self._ready(), *command.options({**given, **options}))
         return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned)
 

@@ -18,8 +18,9 @@ class Record(Dict[str, Any]):
         """A DataFrame: of the columns, if this is a table with an array for each; otherwise with one row. Needs pandas."""
         import pandas
 
-        if all(isinstance(value, np.ndarray) for value in self.values()):
-            return pandas.DataFrame({name: np.asarray(column) for name, column in self.items()})
+        # A user may have added lists and constants to the columns.
+        if isinstance(next(iter(self.values()), np.empty(0)), np.ndarray):
+            return pandas.DataFrame({name: np.asarray(each) if isinstance(each, np.ndarray) else each for name, each in self.items()})
         return pandas.json_normalize(dict(self))
 
     def __dir__(self) -> List[str]:

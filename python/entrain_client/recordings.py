@@ -11,6 +11,7 @@ from . import alignment, arguments, command, stored
 from .arguments import Time
 from .command import EntrainError
 from .data_directory import Experiment
+from .identifiers import by_id
 from .messages import folder_for_arguments
 from .prediction import Prediction
 from .record import Record
@@ -41,7 +42,9 @@ class Recording:
             self.rates_hz: np.ndarray = source["rates"][:]
             self.tasks: List[str] = [str(task) for task in source["tasks"].asstr()[:]]
             self.neurons = _columns(source, "neurons")
-            self.unit_ids: np.ndarray = self.neurons.setdefault("unit_id", self.neurons.get("id", np.arange(self.rates_hz.shape[2])))
+            self.neurons.setdefault("unit_id", self.neurons.get("id", np.arange(self.rates_hz.shape[2])))
+            self.neurons.update({name: by_id(self.neurons[name]) for name in ("id", "unit_id") if name in self.neurons})
+            self.unit_ids: np.ndarray = self.neurons.unit_id
             self.trials = alignment.Alignment(tasks=self.tasks).labelled(_columns(source, "trial_attributes"))
             self.times_s: np.ndarray = source.attrs["start_s"] + source.attrs["bin_s"] * np.arange(self.rates_hz.shape[1])
 
@@ -115,15 +118,24 @@ class FittedNetwork(Experiment):
         self.notes = list(notes)
         fields = result or Record()
         self._fit = fields
+        self._comparison: Optional[Comparison] = None
+        self._comparison_version: object = None
         self.held_out_fold: Optional[int] = fields.get("held_out_fold")
         self.warnings: List[Record] = fields.get("warnings", [])
 
     @property
     def comparison(self) -> Optional[Comparison]:
         """How well it explains the recording. None if it was not compared, or if the compared weights were replaced since."""
-        if not (self._ready() / _COMPARISON).exists() or self._state(_COMPARISON) == "stale":
-            return None
-        return _comparison(self.directory, self.directory, self.warnings)
+        version = stored.version(self._ready())
+        current = (self.directory / _COMPARISON).exists() and self._state(_COMPARISON) != "stale"
+        if version != self._comparison_version:
+            self._comparison = _comparison(self.directory, self.directory, self.warnings) if current else None
+            self._comparison_version = version
+        return self._comparison
+
+    @comparison.setter
+    def comparison(self, comparison: Optional[Comparison]) -> None:
+        self._comparison, self._comparison_version = comparison, stored.version(self._ready())
 
     @property
     def verdict(self) -> Optional[Record]:
@@ -186,7 +198,7 @@ class FittedNetwork(Experiment):
         compared = stored.state(self.directory, _COMPARISON)
         same_weights = compared.state != "stale" and compared.get("checkpoint_loop") in (None, results.checkpoint_loop)
         if not (same_weights and (self.directory / _COMPARED_RATES).exists()):
-            return results.plot(chosen, task, ax)
+            return results.plot(self.recording.unit_ids[chosen], task, ax)
         rates = self.predict()
         label = "held-out trials" if rates.held_out else "recorded"
         return results._plot(chosen, task, rates.model_hz[task][:, chosen], rates.recorded_hz[task][:, chosen], label, ax)

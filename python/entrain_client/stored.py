@@ -11,7 +11,7 @@ from .record import Record
 
 def state(directory: Path, file: str) -> Record:
     """What ``entrain results`` says of a file: its ``state`` and a ``message``. A file that it does not list counts as current."""
-    return _listed(directory, _changes(directory)).get(file, Record(state="current", message=""))
+    return _listed(directory, version(directory)).get(file, Record(state="current", message=""))
 
 
 def check(directory: Path, file: str) -> None:
@@ -23,7 +23,7 @@ def check(directory: Path, file: str) -> None:
         command.warn(f"{directory}: {found.message}")
 
 
-def _changes(directory: Path) -> Tuple[Tuple[int, int], ...]:
+def version(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever a file was written. Entrain replaces files, or appends to the learning curve."""
     names = ("ckpt*.json", "provenance.json", "entrain.conf", "learning-curve.csv", "test.h5", "spikes.h5", "comparison*", "fit.json")
     files = sorted(file for name in (*names, "cross-validation.csv", "fold*/ckpt*.json") for file in directory.glob(name))

@@ -4,6 +4,7 @@ from typing import Any, Optional, Tuple
 
 import numpy as np
 
+from .identifiers import by_id
 from .record import Record
 
 
@@ -30,7 +31,7 @@ class Synapses:
         self.shape = (len(indptr) - 1, partners)
         self.unit_ids: np.ndarray = np.arange(len(self)) if unit_ids is None else unit_ids
         inputs = [f"input {number}" for number in range(partners - len(self))]
-        self.partner_ids: np.ndarray = np.array([*self.unit_ids.tolist(), *inputs], dtype=object) if inputs else self.unit_ids
+        self.partner_ids: np.ndarray = by_id(np.array([*self.unit_ids.tolist(), *inputs], dtype=object)) if inputs else self.unit_ids
         self._axes = ("post_id", "pre_id") if rows_are_postsynaptic else ("pre_id", "post_id")
 
     def __len__(self) -> int:

@@ -4,9 +4,10 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Union
 
 import numpy as np
 
-from .command import EntrainError
+from .command import EntrainError, warn
+from .identifiers import UnitIds
 
-# A filter expression; rows of a table with ids; the indices of neurons; or a Boolean mask with an entry for each neuron.
+# A filter expression; ids from by_id; rows of a table with ids; the indices of neurons; or a Boolean mask with an entry for each neuron.
 Neurons = Union[str, Mapping[str, Any], Iterable[int], np.ndarray, None]
 
 _ID_COLUMNS = ("unit_id", "id", "cluster_id", "unit")
@@ -26,23 +27,33 @@ class CountedFromOne(np.ndarray):
 
 def indices(name: str, given: Any, ids: np.ndarray, names: Optional[np.ndarray] = None) -> np.ndarray:
     """The indices of the neurons that the argument ``name`` selects. ``ids``: those of all neurons; ``names``: their keys, if any."""
-    if not isinstance(given, np.ndarray):
-        chosen_ids = _ids_in(given)
-        if chosen_ids is not None:
-            known = ids if names is None or np.isin(chosen_ids, ids).any() else names
-            return np.array(list(dict.fromkeys(_positions(chosen_ids, known, f"{name}: the network has no units with the ids"))), dtype=int)
-        if isinstance(given, Mapping) or hasattr(given, "columns"):
-            raise EntrainError(f"{name}: a table must have the column unit_id or id")
+    chosen_ids = _ids_in(given)
+    if chosen_ids is not None:
+        known = ids if names is None or np.isin(chosen_ids, ids).any() else names
+        # Release 0.4.0 took the numbers in any Series for indices, and "unit" does not say which of the two is meant.
+        ambiguous = getattr(given, "name", None) == "unit" and _are_among(chosen_ids, range(len(ids)))
+        if not ambiguous or _are_among(chosen_ids, known):
+            found = list(dict.fromkeys(_positions(chosen_ids, known, f"{name}: the network has no units with the ids")))
+            if ambiguous and not _are_among(found, chosen_ids):
+                warn(f"{name}: the column unit is taken as ids; as indices, it would select other neurons. Give by_id(...) or a list")
+            return np.array(found, dtype=int)
+        warn(f"{name}: the column unit is taken as indices from 0, because not all of its numbers are ids of this network")
+    elif isinstance(given, Mapping) or hasattr(given, "columns"):
+        raise EntrainError(f"{name}: a table must have the column unit_id or id; if its index has the ids, give by_id(table.index)")
+    if not np.iterable(given):
+        raise EntrainError(f"{name}={given}: give by_id({given}) for the unit with this id, or [{given}] for the neuron with this index")
     chosen = np.asarray(list(given))
     if chosen.dtype == bool:
         return _of_mask(name, given, len(ids))
     if chosen.ndim != 1 or chosen.dtype.kind not in "iuf" or (chosen != np.round(chosen)).any():
         raise EntrainError(f"{name}: must be a filter expression, rows of a table with ids, a Boolean mask, or indices of neurons")
-    return _from_zero(name, given, chosen)
+    return _from_zero(name, given, chosen, ids)
 
 
 def _ids_in(given: Any) -> Optional[List[Any]]:
-    """The ids in a table, in one of its rows, or in a Series or an Index that is named like a column of ids."""
+    """The ids in a marked array, in a table, in one of its rows, or in a Series or an Index that is named like a column of ids."""
+    if isinstance(given, np.ndarray):
+        return list(given.flat) if isinstance(given, UnitIds) and given.dtype != bool else None
     if getattr(given, "name", None) in _ID_COLUMNS and given.dtype != bool:
         return list(given)
     column = _id_column(given)
@@ -63,22 +74,37 @@ def _of_mask(name: str, given: Any, count: int) -> np.ndarray:
     if mask.shape != (count,):
         raise EntrainError(f"{name}: a Boolean mask of shape {mask.shape}: must have an entry for each of the {count} neurons")
     labels = _labels(given)
-    if labels is not None and not labels.is_monotonic_increasing:
-        raise EntrainError(f"{name}: a Boolean mask of a table whose rows may have been sorted; give the chosen rows: table[mask]")
+    if labels is not None and labels.dtype.kind in "iu" and not labels.is_monotonic_increasing:
+        warn(f"{name}: a Boolean mask selects by position, but the rows of its table may have been sorted; if so, give table[mask]")
     return np.flatnonzero(mask)
 
 
-def _from_zero(name: str, given: Any, chosen: np.ndarray) -> np.ndarray:
-    """In the tables of the command, the column ``neuron`` counts from 1 and has floating-point numbers, so these are never indices."""
+def _from_zero(name: str, given: Any, chosen: np.ndarray, ids: np.ndarray) -> np.ndarray:
+    """In the tables of the command, the column ``neuron`` counts from 1 and has floating-point numbers. Other numbers are indices."""
     labels = _labels(given) if getattr(given, "name", None) == "neuron" else None
     above_rows = labels is not None and np.array_equal(chosen - 1, labels)
     if isinstance(given, CountedFromOne) or above_rows and chosen.dtype.kind == "f":
         return chosen.astype(int) - 1
     if above_rows or chosen.dtype.kind == "f" and chosen.size > 0 and not np.array_equal(chosen, labels):  # type: ignore[arg-type]
-        raise EntrainError(
-            f"{name}: these numbers may be those of a column neuron that counts from 1; give the rows of the table, its column unit_id, "
-            "or a list of integers that count from 0")
-    return chosen.astype(int)
+        doubt = "may be those of a column neuron that counts from 1; give the rows of the table, by_id(...), or a list of integers"
+        if labels is not None:
+            raise EntrainError(f"{name}: these numbers {doubt} that count from 0")
+        warn(f"{name}: these numbers are taken as indices from 0, but they {doubt}")
+    found = chosen.astype(int)
+    if _are_among(found, range(len(ids))) and _are_among(found, ids) and not _are_among(found, ids[found]):
+        warn(
+            f"{name}: the numbers {_listed(found)} are taken as indices from 0, and select the units {_listed(ids[found])}. "
+            "If they are ids, give by_id(...)")
+    return found
+
+
+def _are_among(wanted: Iterable[Any], ids: Iterable[Any]) -> bool:
+    return set(map(_key, wanted)) <= set(map(_key, ids))
+
+
+def _listed(ids: Iterable[Any]) -> str:
+    keys = [_key(unit) for unit in ids]
+    return ", ".join(keys[:_MAX_NAMED]) + (", ..." if len(keys) > _MAX_NAMED else "")
 
 
 def joined(table: Any, keys: Sequence[Any]) -> Dict[str, Any]:
@@ -109,7 +135,7 @@ def _positions(wanted: Iterable[Any], ids: Iterable[Any], message: str) -> List[
     keys = [_key(unit) for unit in wanted]
     missing = [key for key in keys if key not in position]
     if missing:
-        raise EntrainError(f"{message} {', '.join(missing[:_MAX_NAMED])}{', ...' if len(missing) > _MAX_NAMED else ''}")
+        raise EntrainError(f"{message} {_listed(missing)}")
     return [position[key] for key in keys]
 
 

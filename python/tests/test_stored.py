@@ -39,6 +39,10 @@ class StoredResultsTest(unittest.TestCase):
         self.assertEqual(list(study.scores.fold), [1, 2])
         self.assertAlmostEqual(study.explained.mean, study.scores.explained.mean())
         self.assertEqual(entrain.CrossValidation.open(study.directory).explained, study.explained)
+        baselines = [network.comparison.denoised_baseline / 100 for network in study.networks if network.comparison]
+        np.testing.assert_allclose(study.scores.denoised_baseline, baselines)
+        self.assertGreater(study.denoised_baseline.mean, 0.5)
+        self.assertEqual(list(study.perturb(2, mix={"1": 1}).folds.fold), [1, 2])
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))
         self.assertEqual(list(effects.folds.fold), [1, 2])
         self.assertAlmostEqual(effects.mean.change_hz[0], effects.folds.change_hz.mean())
@@ -46,6 +50,18 @@ class StoredResultsTest(unittest.TestCase):
             list(study.networks[1].train(1, threads=1))
         with self.assertRaisesRegex(entrain.EntrainError, "fold2-seed1, which is not the current one"):
             entrain.CrossValidation.open(study.directory)
+
+    def test_converts_equal_data_in_memory_to_an_equal_file(self) -> None:
+        entrain.convert(session(), self.folder / "again.h5", trials=TABLE, window=(0.1, 0.5), folds=5)
+        self.assertEqual((self.folder / "again.h5").read_bytes(), (self.folder / "session.h5").read_bytes())
+
+    def test_keeps_what_a_program_does_to_the_comparison(self) -> None:
+        network = self.open_network()
+        assert network.comparison is not None
+        network.comparison.neurons["layer"] = 5
+        self.assertIn("layer", network.comparison.neurons)
+        network.comparison = None
+        self.assertIsNone(network.comparison)
 
     def test_withdraws_results_of_replaced_weights(self) -> None:
         network = self.open_network()

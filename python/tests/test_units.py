@@ -72,7 +72,7 @@ class UnitsTest(unittest.TestCase):
         with self.assertRaisesRegex(entrain.EntrainError, "has no row for the units 7"):
             entrain.convert({5: spikes(0), 7: spikes(1)}, self.folder / "no.h5", TABLE, units={"id": [5, 6], "area": ["A", "B"]})
 
-    def test_selects_the_right_neurons_from_its_own_tables_or_raises(self) -> None:
+    def test_selects_the_right_neurons_from_its_own_tables_or_objects(self) -> None:
         assert self.network.comparison is not None
         neurons = self.network.comparison.neurons
         top = neurons.to_pandas().nlargest(3, "recorded_hz")
@@ -82,7 +82,10 @@ class UnitsTest(unittest.TestCase):
         for given in (top, top.id, top.neuron, top.neuron - 1, column, column - 1, rows, rows.neuron[:3], {"id": self.ids[-3:]}):
             self.assertEqual(self.selected(given), sorted(self.ids[-3:]))
         mask = neurons.to_pandas().sort_values("recorded_hz").recorded_hz > 20
-        for given in (top.neuron.tolist(), top.neuron.to_numpy(), top.neuron.astype(int), top.neuron.reset_index(drop=True), mask):
+        for given in (top.neuron.nsmallest(2).tolist(), top.neuron.nsmallest(2).to_numpy(), mask):
+            with self.assertWarnsRegex(entrain.EntrainWarning, "rows"):
+                self.selected(given)
+        for given in (top.neuron.astype(int), top.neuron.reset_index(drop=True)):
             with self.assertRaisesRegex(entrain.EntrainError, "rows"):
                 self.selected(given)
 

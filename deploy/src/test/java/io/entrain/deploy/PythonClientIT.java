@@ -48,7 +48,7 @@ class PythonClientIT {
 
   @BeforeAll
   static void unpack() throws IOException, InterruptedException {
-    python = Interpreter.with("h5py", "ipykernel", "matplotlib", "nbclient");
+    python = Interpreter.with("h5py", "ipykernel", "matplotlib", "nbclient", "pandas");
     Archives.unpack(Archives.withoutJava(), folder);
   }
 
@@ -74,6 +74,11 @@ class PythonClientIT {
   @Test
   void shouldOpenOnlyResultsAndRecordingsOfTheNetwork() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_stored.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
+  void shouldTellIdsFromIndices() throws IOException, InterruptedException {
+    assertThat(run(Map.of(), python, TESTS.resolve("test_selection.py").toString())).endsWith("OK\n");
   }
 
   @Test

@@ -1,0 +1,41 @@
+"""Arrays that are known to hold the ids of units, and not the indices of neurons."""
+
+from typing import Any, Iterable, Union
+
+import numpy as np
+
+# NumPy would give their results the type of their argument, although these are no ids.
+_ALLOCATING = (np.empty_like, np.full_like, np.ones_like, np.zeros_like)
+
+
+class UnitIds(np.ndarray):
+    """The ids of units. A part of them, in any order, still has this type; what is computed from them is a plain array."""
+
+    def __array_wrap__(self, array: Any, context: Any = None, return_scalar: bool = False) -> Any:
+        plain = np.asarray(array)
+        return plain[()] if plain.ndim == 0 else plain
+
+    def __array_function__(self, function: Any, types: Any, arguments: Any, keywords: Any) -> Any:
+        result = super().__array_function__(function, types, arguments, keywords)
+        return np.asarray(result) if function in _ALLOCATING else result
+
+    def argsort(self, *arguments: Any, **keywords: Any) -> Any:
+        return np.asarray(self).argsort(*arguments, **keywords)
+
+    def argpartition(self, *arguments: Any, **keywords: Any) -> Any:
+        return np.asarray(self).argpartition(*arguments, **keywords)
+
+    def __repr__(self) -> str:
+        return repr(np.asarray(self))
+
+
+def by_id(ids: Union[int, str, Iterable[Any]]) -> np.ndarray:
+    """Names units by the ids that they have in the recording. Without this, numbers are the indices of neurons, from 0.
+
+    ``ids``: one id, or several. The arrays ``unit_ids`` and the columns ``unit_id`` of this package are marked in this way already, until
+    they are converted to lists or to pandas.
+
+    >>> network.perturb(silence=entrain.by_id([55, 8]))
+    """
+    listed = list(ids) if isinstance(ids, Iterable) and not isinstance(ids, (str, np.ndarray)) else ids
+    return np.atleast_1d(np.asarray(listed)).view(UnitIds)
