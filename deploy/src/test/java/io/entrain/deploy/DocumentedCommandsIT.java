@@ -78,7 +78,7 @@ class DocumentedCommandsIT {
 
   /** The same for lines of a fit that need a terminal, a complete training, or the name under which the program was called. */
   private static final Pattern OF_A_REAL_FIT =
-      Pattern.compile("Log .*|Little is left to explain.*|about as good\\.|(Report )?\\./entrain .*");
+      Pattern.compile("Log .*|Little is left to explain.*|is about as good\\.|(Report )?\\./entrain .*");
 
   private static final Pattern FIELD = Pattern.compile("\"\\w+\":");
   private static final Pattern RUN_ID = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{8}");
