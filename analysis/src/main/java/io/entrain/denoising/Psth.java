@@ -27,7 +27,7 @@ record Psth(int rows, double rowMs, double[][] spikes, double[][] trials) {
     return psth;
   }
 
-  /** Counts the spikes. In {@code trials}, it marks only where observations begin and end; the caller accumulates these marks. */
+  /** Counts the spikes. The numbers of trials only get marks where observations begin and end, which the caller accumulates. */
   private void add(Trial trial) {
     int offset = trial.task() * rows;
     for (int neuron = 0; neuron < neurons(); neuron++) {

@@ -33,7 +33,7 @@ final class BinnedTargets {
     ratesHz = new double[targetHz.size()][neurons][bins];
     for (int sample = 0; sample < bins * SAMPLES_PER_BIN; sample++) {
       double row = Math.clamp(((sample + 0.5) * binMs / SAMPLES_PER_BIN - afterMs) / rowMs - 0.5, 0, rows - 1);
-      int before = (int) row * neurons;
+      int before = (int) Math.floor(row) * neurons;
       int after = (int) Math.ceil(row) * neurons;
       double part = row % 1;
       for (int task = 0; task < ratesHz.length; task++) {
