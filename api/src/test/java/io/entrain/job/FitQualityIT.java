@@ -72,7 +72,7 @@ class FitQualityIT {
   void shouldKeepTheTuningOfBriefResponsesToTwentyStimuli() throws IOException {
     Path recording = record("tuned", 12, 20, 30, (unit, stimulus, _, ms) -> 3 + 150 * bump(stimulus, 1.6 * unit, 2) * bump(ms, 75, 6));
     VarianceShare score = fit("network", recording, 200);
-    assertThat(score.explained().value()).isGreaterThan(0.85);
+    assertThat(score.explained().value()).isGreaterThan(0.88);
     assertThat(score.explainedByDenoised().value()).isCloseTo(score.explained().value(), within(0.07));
   }
 
