@@ -42,7 +42,8 @@ class StoredResultsTest(unittest.TestCase):
         baselines = [network.comparison.denoised_baseline / 100 for network in study.networks if network.comparison]
         np.testing.assert_allclose(study.scores.denoised_baseline, baselines)
         self.assertGreater(study.denoised_baseline.mean, 0.5)
-        self.assertEqual(list(study.perturb(2, mix={"1": 1}).folds.fold), [1, 2])
+        with self.assertRaisesRegex(entrain.EntrainError, "fire alike in all tasks"):  # understood, but there is only one condition
+            study.perturb(2, mix={"1": 1})
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))
         self.assertEqual(list(effects.folds.fold), [1, 2])
         self.assertAlmostEqual(effects.mean.change_hz[0], effects.folds.change_hz.mean())
