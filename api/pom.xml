@@ -10,6 +10,11 @@
   <name>Entrain api</name>
   <description>The jobs that all interfaces run, and the Java API.</description>
 
+  <properties>
+    <!-- Integration tests here fit networks, which takes several times as long without the optimising compiler. -->
+    <integration-test.compiler-level>4</integration-test.compiler-level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.entrain</groupId>

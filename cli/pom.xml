@@ -9,6 +9,11 @@
   <artifactId>entrain-cli</artifactId>
   <name>Entrain cli</name>
 
+  <properties>
+    <!-- Integration tests here fit networks, which takes several times as long without the optimising compiler. -->
+    <integration-test.compiler-level>4</integration-test.compiler-level>
+  </properties>
+
   <dependencies>
     <!-- Compiled from its sources, see below. -->
     <dependency>
