@@ -43,6 +43,8 @@
       <outputDirectory>benchmarks</outputDirectory>
       <includes>
         <include>README.md</include>
+        <include>recordings/*.py</include>
+        <include>recordings/results.csv</include>
         <include>validation/results.csv</include>
         <include>gpu.sh</include>
         <include>gpu-bundle.sh</include>
