@@ -92,7 +92,7 @@ public enum FailureKind {
       case DivergenceException _ -> DIVERGED;
       case OutOfMemoryError _ -> OUT_OF_MEMORY;
       case DataFileException _ -> BAD_INPUT;
-      case ConfigException _ -> BAD_INPUT;
+      case ConfigException refusal -> refusal.getCause() instanceof RunLockedException ? OCCUPIED : BAD_INPUT;
       case DeviceFailedException _ -> DEVICE;
       case NetworkPartLostException _ -> LOSS;
       case RunLockedException _ -> OCCUPIED;

@@ -1,9 +1,11 @@
 package io.entrain.cluster.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.RunLock;
 import io.entrain.learning.DivergenceException;
 import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkPartLostException;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FailureKindTest {
   @Test
@@ -43,6 +46,13 @@ class FailureKindTest {
     assertThat(FailureKind.of(writing(new FileSystemException("f", null, "Read-only file system"))))
         .isEqualTo(FailureKind.STORAGE_REFUSED);
     assertThat(FailureKind.of(writing(new AccessDeniedException("f")))).isEqualTo(FailureKind.STORAGE_REFUSED);
+  }
+
+  @Test
+  void shouldLetAJobWaitForTheLockOfItsDirectory(@TempDir Path directory) {
+    try (RunLock _ = RunLock.forCommand(directory, _ -> {})) {
+      assertThatThrownBy(() -> RunLock.forCommand(directory, _ -> {})).extracting(FailureKind::of).isEqualTo(FailureKind.OCCUPIED);
+    }
   }
 
   @Test
