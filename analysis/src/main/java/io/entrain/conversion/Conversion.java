@@ -29,6 +29,13 @@ public record Conversion(
     return new Conversion(result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList());
   }
 
+  Conversion withProvenance(String provenance) {
+    ConvertedRecording other = new ConvertedRecording(
+        result.neurons(), result.trials(), result.tasks(), result.timing(), result.rates(), result.folds(), result.activity(),
+        result.stimulations(), provenance);
+    return new Conversion(other, units, unitChoice, trialChoice, trialsOfTask, notes);
+  }
+
   /** The identifier of a row of {@link #units}, for messages. */
   public String unitName(int unit) {
     return SafeText.printable(units.textOr("id", unit, Integer.toString(unit + 1)));

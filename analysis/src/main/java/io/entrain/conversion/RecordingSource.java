@@ -43,6 +43,9 @@ import java.util.stream.Stream;
  */
 public record RecordingSource(
     Path path, String format, Recording recording, List<Path> files, List<String> notes, List<ReadingLog.Part> parts) {
+  /** The field of the provenance with a checksum of the mean rates, under the name of the smoothing, on which they depend. */
+  public static final String RATES_CHECKSUM = "rates_sha256";
+
   /** The window in the settings if none was given. */
   static final String SHORTEST_TRIAL = "to the end of the shortest trial";
 
@@ -147,7 +150,7 @@ public record RecordingSource(
   }
 
   /** Where the result comes from, as JSON: the program, all files with their digests, and all settings. */
-  String provenance(String program, ConversionSettings settings) {
+  private ObjectNode provenance(String program, ConversionSettings settings) {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode json = mapper.createObjectNode().put("program", program).put("source", recordedName(path)).put("format", format);
     ArrayNode list = json.putArray("files");
@@ -179,7 +182,7 @@ public record RecordingSource(
     settings.stimulations().forEach(
         each -> stimulations.addObject().put("name", each.name()).put("trials", each.trials()).put("units", each.units())
             .put("from", each.from()).put("to", each.to()));
-    return json.toPrettyString();
+    return json;
   }
 
   /**
@@ -202,7 +205,10 @@ public record RecordingSource(
     try {
       List<String> found = new ArrayList<>();
       Recording prepared = Preparation.of(recording, settings, found::add);
-      return Converter.convert(prepared, settings, provenance(program, settings), progress).withNotes(found);
+      ObjectNode provenance = provenance(program, settings);
+      Conversion conversion = Converter.convert(prepared, settings, provenance.toPrettyString(), progress);
+      provenance.putObject(RATES_CHECKSUM).put(settings.smoothing().toString(), Sha256.fingerprint(conversion.result().rates()));
+      return conversion.withProvenance(provenance.toPrettyString()).withNotes(found);
     } catch (ConfigException e) {
       // A column that is missing may be one that could not be read.
       boolean missing = String.valueOf(e.getMessage()).contains("column");

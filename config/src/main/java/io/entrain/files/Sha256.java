@@ -3,6 +3,7 @@ package io.entrain.files;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 
 /** SHA-256 of texts and files. */
 public final class Sha256 {
@@ -32,6 +34,18 @@ public final class Sha256 {
     MessageDigest digest = sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
       in.transferTo(OutputStream.nullOutputStream());
+    }
+    return fingerprint(digest.digest());
+  }
+
+  /** The same for tables of numbers. */
+  public static String fingerprint(List<float[]> tables) {
+    MessageDigest digest = sha256();
+    ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES);
+    for (float[] table : tables) {
+      for (float value : table) {
+        digest.update(bytes.putInt(0, Float.floatToIntBits(value)).array());
+      }
     }
     return fingerprint(digest.digest());
   }
