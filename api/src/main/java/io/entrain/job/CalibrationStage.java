@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings parameters besides those in {@code entrain.conf}
  */
 record CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
-  private static final String FOLDER = ".calibration";
+  static final String FOLDER = ".calibration";
   private static final String ERRORS = "pilot-errors.h5";
   private static final String HEADER = "# The parameters of a pilot run.\n";
 

@@ -1,10 +1,7 @@
 package io.entrain.job;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.comparison.FoldScore;
-import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
@@ -14,21 +11,17 @@ import io.entrain.conversion.ConversionAdvice;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
-import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
-import io.entrain.files.RunLock;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;
 import io.entrain.perturbation.Estimate;
 import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ResultInputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.table.FoldTables;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -43,7 +36,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +49,6 @@ public final class CrossValidationJob {
   /** File with the {@link Result}, for programs that open the directory later. */
   private static final String SUMMARY = "cross-validation.json";
 
-  /** In the directory of a fit that another node has made: its {@link Outcome}, until the job has read it. */
-  private static final String OUTCOME = ".outcome";
   private static final int MAX_FITS = 10_000;
 
   /** The heap that a fit is assumed to need: a fixed part, and a multiple of the size of the recording. */
@@ -109,24 +99,16 @@ public final class CrossValidationJob {
 
   private record Task(Fit fit, Estimates estimates) {}
 
-  /** What is kept of a complete fit. Its whole result would take memory for each neuron. */
-  private record Outcome(FoldScore score, List<Warning> warnings) {}
-
   private final Request request;
   private final Path directory;
   private final Reporter reporter;
   private final AtomicInteger steps = new AtomicInteger();
-  private final Map<Fit, Outcome> outcomes = new ConcurrentHashMap<>();
+  private final Map<Fit, FoldOutcome> outcomes = new ConcurrentHashMap<>();
 
   private CrossValidationJob(Request request, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
     directory = request.directory();
-  }
-
-  /** Whether a directory is that of a cross-validation. */
-  public static boolean isIn(Path directory) {
-    return Files.exists(directory.resolve(CrossValidationPlan.FILE));
   }
 
   public static Result run(Request request, JobContext context) {
@@ -139,60 +121,56 @@ public final class CrossValidationJob {
     context.run(reporter -> {
       CrossValidationJob job = new CrossValidationJob(request, reporter);
       Path directory = request.directory();
-      VisibilityTimeout.SHARED.waitUntil(() -> isIn(directory));
+      VisibilityTimeout.SHARED.waitUntil(() -> DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study);
       CrossValidationPlan plan = CrossValidationPlan.read(directory).orElseThrow();
-      job.fitAll(share.of(plan.fits(directory)), plan);
-      job.outcomes.forEach((fit, outcome) -> AtomicFile.writeText(fit.directory().resolve(OUTCOME), Json.exactText(outcome)));
+      List<Fit> fits = share.of(plan.fits(directory));
+      job.readOutcomes(fits, plan);
+      job.fitAll(fits, plan);
       return job;
     });
   }
 
   private Result run() {
     Session session = ConversionAdvice.session(request.recording());
-    requireUsable(session);
-    Directories.create(directory);
-    try (RunLock _ = RunLock.forCommand(directory, reporter::warn)) {
-      Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
-      CrossValidationPlan plan = plan(earlier, LearnedRecording.folds(session));
-      plan.write(directory);
-      Stream.of(SUMMARY, FoldTables.SCORES).map(directory::resolve).forEach(Directories::remove);
-      reporter.report(
-          new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
-      try {
-        fitOnAllNodes(plan);
-      } catch (ConfigException e) {
-        if (!isTrained(plan)) { // otherwise a wrong option would be kept when the user leaves it out
-          earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
-        }
-        throw e;
-      }
-      Result result = result(plan);
-      if (result.complete()) {
-        AtomicFile.writeText(directory.resolve(SUMMARY), Json.of(result).put("format_version", 1).toPrettyString() + "\n");
-      }
-      return result;
-    }
-  }
-
-  private void requireUsable(Session session) {
     if (LearnedRecording.folds(session) < 2 || !ConvertedRecording.hasTrials(request.recording())) {
       throw new ConfigException(request.recording() + ": has no trials in folds; convert it with `folds` 5");
     }
     request.spec().settings().requireKnownKeys(directory);
-    if (Files.exists(directory.resolve(ParameterSnapshot.FILE_NAME)) || Files.exists(directory.resolve(FitPlan.FILE))) {
+    FitDirectory.requireNoOtherFiles(directory, request.recording(), file -> DirectoryIdentity.of(file) instanceof DirectoryIdentity.Fit);
+    return FitDirectory.locked(directory, reporter, work -> run(work, session));
+  }
+
+  /** The tables stay until new ones replace them. Each of their rows names its weights, so readers notice if it is outdated. */
+  private Result run(DirectoryIdentity work, Session session) {
+    if (work instanceof DirectoryIdentity.Fit || Files.exists(directory.resolve(ParameterSnapshot.FILE_NAME))) {
       throw new ConfigException(directory + ": is the data directory of a single network; give a new directory");
     }
-    if (!isIn(directory) && !hasParameters()) {
-      NewParameterFile.requireEmpty(
-          directory, file -> FitPreparation.precedesFit(file, request.recording()) || Files.exists(file.resolve(FitPlan.FILE)));
+    Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
+    CrossValidationPlan plan = plan(earlier, session);
+    plan.write(directory);
+    reporter.report(
+        new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
+    try {
+      fitOnAllNodes(plan);
+    } catch (ConfigException e) {
+      if (plan.trainedFits(directory).isEmpty()) { // otherwise a wrong option would be kept when the user leaves it out
+        earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
+      }
+      throw e;
     }
+    Result result = result(plan);
+    if (result.complete()) {
+      AtomicFile.writeText(directory.resolve(SUMMARY), Json.of(result).put("format_version", 1).toPrettyString() + "\n");
+    }
+    return result;
   }
 
   private boolean hasParameters() {
     return Files.exists(directory.resolve(ConfigLoader.FILE_NAME));
   }
 
-  private CrossValidationPlan plan(Optional<CrossValidationPlan> earlier, int folds) {
+  private CrossValidationPlan plan(Optional<CrossValidationPlan> earlier, Session session) {
+    int folds = LearnedRecording.folds(session);
     FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(FitSpec.DEFAULT));
     FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(DEFAULT_SEED));
     int seeds = Objects.requireNonNullElse(request.seeds(), earlier.map(CrossValidationPlan::seeds).orElse(1));
@@ -200,65 +178,40 @@ public final class CrossValidationJob {
       throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
     }
     CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, Provenance.Recording.of(request.recording()).sha256());
-    earlier.filter(this::isTrained).ifPresent(stored -> requireSame(stored, plan));
-    return plan;
-  }
-
-  private boolean isTrained(CrossValidationPlan plan) {
-    return plan.fits(directory).stream().anyMatch(fit -> FitPreparation.isTrained(fit.directory()));
-  }
-
-  /** Only the limit of loops and the number of seeds may change. Otherwise the fits would not be comparable. */
-  private void requireSame(CrossValidationPlan stored, CrossValidationPlan plan) {
-    if (!stored.recording().equals(plan.recording())) {
-      throw new ConfigException(
-          "%s: is not the recording of the cross-validation in %s: its checksum is %s instead of %s; use a new directory"
-              .formatted(request.recording(), directory, plan.recording(), stored.recording()));
+    CrossValidationPlan stored = earlier.orElse(plan);
+    if (stored.trainedFits(directory).isEmpty()) {
+      return plan;
     }
-    ObjectNode before = options(stored);
-    options(plan).properties().stream().filter(option -> !option.getValue().equals(before.get(option.getKey()))).findFirst()
-        .ifPresent(option -> {
-          throw new ConfigException(
-              "%s = %s: the cross-validation in %s was begun with %s; leave the option out, or use a new directory"
-                  .formatted(option.getKey(), option.getValue(), directory, before.get(option.getKey())));
-        });
-  }
-
-  /** The seed counts as an option, not as one of the settings. */
-  private static ObjectNode options(CrossValidationPlan plan) {
-    FitSpec spec = plan.spec();
-    ObjectNode options = Json.of(spec.withLoops(null));
-    ArrayNode settings = options.putArray("set");
-    spec.set().stream().filter(line -> !line.equals("seed = " + spec.seed())).forEach(settings::add);
-    return options;
+    new Continuation(new DirectoryIdentity.Study(directory), request.recording(), session, request.spec(), reporter)
+        .requireSameStudy(stored, plan);
+    // A setting that changes nothing in the trained fits may still matter for the others.
+    List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set() : spec.set();
+    return new CrossValidationPlan(stored.spec().withLoops(spec.loops()).withSettings(settings), folds, seeds, stored.recording());
   }
 
   private void fitOnAllNodes(CrossValidationPlan plan) {
     List<Fit> fits = plan.fits(directory);
-    fits.forEach(fit -> Directories.remove(fit.directory().resolve(OUTCOME)));
+    readOutcomes(fits, plan);
+    fits.stream().filter(outcomes::containsKey).map(outcomes::get).forEach(outcome -> reporter.report(new FitEnded(outcome.score())));
+    if (outcomes.size() == fits.size()) {
+      return;
+    }
     OtherNodes others = reporter.context().otherNodes();
     Share share = others.divide(fits.size());
     fitAll(share.of(fits), plan);
     if (share.count() > 1 && !reporter.stopRequested()) {
       others.gather();
-      fits.forEach(this::takeOutcome);
-      fitAll(fits.stream().filter(fit -> !outcomes.containsKey(fit)).toList(), plan);
+      readOutcomes(fits, plan);
+      fitAll(fits, plan);
     }
   }
 
-  private void takeOutcome(Fit fit) {
-    Path file = fit.directory().resolve(OUTCOME);
-    try {
-      if (Files.exists(file)) {
-        outcomes.put(fit, Json.readExact(Files.readString(file), Outcome.class));
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
+  private void readOutcomes(List<Fit> fits, CrossValidationPlan plan) {
+    fits.forEach(fit -> FoldOutcome.stored(fit, plan.spec().loops()).ifPresent(outcome -> outcomes.put(fit, outcome)));
   }
 
-  private void fitAll(List<Fit> fits, CrossValidationPlan plan) {
+  private void fitAll(List<Fit> all, CrossValidationPlan plan) {
+    List<Fit> fits = all.stream().filter(fit -> !outcomes.containsKey(fit)).toList();
     // A task that is taken from the queue releases the estimates of its fold when it ends.
     Queue<Task> tasks = tasks(fits);
     int lanes = Math.clamp(fits.size(), 1, sideBySide());
@@ -298,34 +251,24 @@ public final class CrossValidationJob {
     if (hasParameters()) {
       BaseParameters base = BaseParameters.forInitialisation(directory, GivenSettings.NONE);
       GivenSettings given = spec.over(FitSpec.DEFAULT).settings();
-      base.copyTo(fit.directory(), given, "# A copy of the parameters of the cross-validation.\n", NeuronAttributes.FILE);
+      if (!DirectoryIdentity.of(fit.directory()).isTrained()) {
+        base.copyTo(fit.directory(), given, "# A copy of the parameters of the cross-validation.\n", NeuronAttributes.FILE);
+      }
       spec = spec.withSettings(base.inCopy(given).lines());
     }
     FitJob.Result result = FitJob.run(new FitJob.Request(fit.directory(), request.recording(), spec), context, _ -> task.estimates);
     if (result.evaluation().isPresent()) {
-      FoldScore score = score(fit, result);
-      outcomes.put(fit, new Outcome(score, result.warnings()));
-      reporter.report(new FitEnded(score));
+      FoldOutcome outcome = FoldOutcome.store(fit, result);
+      outcomes.put(fit, outcome);
+      reporter.report(new FitEnded(outcome.score()));
     }
-  }
-
-  private static FoldScore score(Fit fit, FitJob.Result result) {
-    FitJob.Evaluation evaluation = result.evaluation().orElseThrow();
-    VarianceShare share = evaluation.comparison().orElseThrow().results().score();
-    boolean known = share.hasSignal() && (share.explained().isKnown() || share.isPoor());
-    String digest = ResultInputs.ofComparison(fit.directory()).orElseThrow().weightsDigest();
-    return new FoldScore(
-        fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),
-        known ? share.explained().value() : Double.NaN, known ? share.explained().error() : Double.NaN,
-        known ? share.explainedByMean().value() : Double.NaN, evaluation.determined(),
-        known ? share.explainedByDenoised().value() : Double.NaN);
   }
 
   private Result result(CrossValidationPlan plan) {
     List<Fit> fits = plan.fits(directory).stream().filter(outcomes::containsKey).toList();
-    List<Outcome> ended = fits.stream().map(outcomes::get).toList();
-    List<FoldScore> scores = ended.stream().map(Outcome::score).toList();
-    CrossValidationPlan.merge(fits, ended.stream().map(Outcome::warnings).toList()).forEach(reporter::warn);
+    List<FoldOutcome> ended = fits.stream().map(outcomes::get).toList();
+    List<FoldScore> scores = ended.stream().map(FoldOutcome::score).toList();
+    CrossValidationPlan.merge(fits, ended.stream().map(FoldOutcome::warnings).toList()).forEach(reporter::warn);
     long unknown = scores.stream().filter(score -> Double.isNaN(score.explained())).count();
     if (unknown > 0) {
       reporter.warn(

@@ -54,6 +54,11 @@ record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording)
     }).toList();
   }
 
+  /** Those of the fits that have a checkpoint. */
+  List<Fit> trainedFits(Path directory) {
+    return fits(directory).stream().filter(fit -> DirectoryIdentity.of(fit.directory).isTrained()).toList();
+  }
+
   /**
    * Merges the warnings of the fits. Those that differ only in their numbers appear once, after the folds that they concern.
    *

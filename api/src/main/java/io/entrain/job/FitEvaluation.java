@@ -21,8 +21,10 @@ import io.entrain.provenance.ResultInputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
 import io.entrain.training.TestOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
@@ -32,19 +34,41 @@ import org.jspecify.annotations.Nullable;
 /** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
 record FitEvaluation(
     ExperimentDirectory directory, Path recording, IntFunction<Estimates> estimates, RecordedTrials trials, Reporter reporter) {
+  /** The files of the simulated trials, and the decision that has their checksums. A later test may replace them. */
+  private static final List<String> TRIAL_FILES = List.of(TestResultsFile.NAME, SpikeFormat.SONATA.fileName());
+
+  private static final String TRIAL_CHECKSUMS = "trials_sha256";
+
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
       List<Warning> warnings, ResultInputs inputs) {}
 
-  /** {@code maxLoops}: the limit of loops that the training had; null: the default. */
-  FitJob.Evaluation run(FitPreparation.Prepared prepared, @Nullable Integer maxLoops) {
-    FitJob.Evaluation scored = evaluate(prepared, maxLoops);
+  /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
+  FitJob.Evaluation run(FitPreparation.Prepared prepared) {
+    FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
         reporter.warnings(), inputs(scored));
     AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.of(summary).toPrettyString() + "\n");
+    prepared.plan()
+        .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
     return scored;
+  }
+
+  private List<String> trialChecksums() {
+    return TRIAL_FILES.stream().map(directory.path()::resolve).filter(Files::exists).map(file -> Provenance.Recording.of(file).sha256())
+        .toList();
+  }
+
+  private TestJob.Result test(FitPreparation.Prepared prepared, Provenance provenance) {
+    if (prepared.plan().decisions(FitPlan.Stage.EVALUATION).stream().anyMatch(made -> trialChecksums().equals(made.get(TRIAL_CHECKSUMS)))) {
+      List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
+      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
+    }
+    TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
+    int simulated = ScoringTrials.of(ConversionAdvice.session(recording), prepared.scoredFold(), provenance);
+    return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), reporter.context());
   }
 
   /** A fit that was not compared has only its test. */
@@ -56,12 +80,9 @@ record FitEvaluation(
     });
   }
 
-  private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared, @Nullable Integer maxLoops) {
-    OptionalInt heldOutFold = prepared.heldOutFold();
-    Provenance provenance = selectCheckpoint(heldOutFold, maxLoops);
-    TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    int simulated = ScoringTrials.of(ConversionAdvice.session(recording), prepared.scoredFold(), provenance);
-    TestJob.Result test = TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), reporter.context());
+  private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared) {
+    Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
+    TestJob.Result test = test(prepared, provenance);
     reporter.report(test);
     Optional<CompareJob.Result> comparison = compare(prepared.scoredFold(), prepared.couplings());
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)

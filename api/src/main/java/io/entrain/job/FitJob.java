@@ -3,11 +3,13 @@ package io.entrain.job;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.RunLock;
 import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
+import io.entrain.simulation.Backend;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Trains a network on a recording and scores it in held-out trials. Its stages are estimation, calibration, training and evaluation; a fit
- * that was interrupted continues with the stage that its {@link FitPlan} lacks. Their results are reported to the listener.
+ * that was interrupted continues with the stage that its {@link FitPlan} lacks. Their results are reported to the listener. A
+ * complete fit is neither trained nor simulated again: its stored trials give the same scores.
  */
 public final class FitJob {
   /** Numbers of loops for each task. */
@@ -112,24 +115,37 @@ public final class FitJob {
     FitPreparation.Prepared prepared = new FitPreparation(request, session, estimates, reporter).prepare();
     FitPlan plan = prepared.plan();
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
-    if (!train(directory, plan)) {
-      return new Result(Optional.empty(), reporter.warnings());
+    boolean trainedBefore = plan.isComplete(FitPlan.Stage.TRAINING);
+    if (!trainedBefore) {
+      plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
     }
-    Evaluation evaluation =
-        new FitEvaluation(directory, request.recording(), estimates, trials, reporter).run(prepared, plan.spec().loops());
-    plan.record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", evaluation.loop()), List.of());
-    return new Result(Optional.of(evaluation), reporter.warnings());
+    TrainJob.Result training = train(directory, plan);
+    try (RunLock _ = RunLock.forCommand(directory.path(), reporter::warn)) {
+      if (trainedBefore && training.loops().isEmpty()) {
+        plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
+      } else {
+        if (trainedBefore) {
+          plan.restart(FitPlan.Stage.TRAINING, plan.spec()); // its warnings were about other weights
+        }
+        plan.record(FitPlan.Stage.TRAINING, training.complete(), Map.of(), training.warnings());
+      }
+      reporter.report(training);
+      Optional<Evaluation> evaluation = training.complete()
+          ? Optional.of(new FitEvaluation(directory, request.recording(), estimates, trials, reporter).run(prepared))
+          : Optional.empty();
+      return new Result(evaluation, reporter.warnings());
+    }
   }
 
-  /** Returns whether the training is complete. */
-  private boolean train(ExperimentDirectory directory, FitPlan plan) {
+  private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan) {
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
     TrainOptions options = trainOptions(tasks, plan.spec().loops(), ProvenanceFile.read(directory.path()).needsLastLoop());
-    plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
-    TrainJob.Result training = TrainJob.run(new TrainJob.Request(directory.path(), options, true), reporter.context());
-    plan.record(FitPlan.Stage.TRAINING, training.complete(), Map.of(), training.warnings());
-    reporter.report(training);
-    return training.complete();
+    TrainJob.Request training = new TrainJob.Request(directory.path(), options, true);
+    if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
+      return TrainJob.run(training, reporter.context());
+    }
+    reporter.report(new TrainJob.Started(training));
+    return new TrainJob.Result(List.of(), true, Backend.processors(), List.of());
   }
 
   /** No multiple of the tasks, so that the validated loops have each condition in its turn. */

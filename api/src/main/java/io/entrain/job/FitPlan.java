@@ -1,6 +1,8 @@
 package io.entrain.job;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
@@ -10,12 +12,18 @@ import io.entrain.files.Json;
 import io.entrain.files.Sha256;
 import io.entrain.fit.FitSpec;
 import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +34,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class FitPlan {
   static final String FILE = "fit-plan.json";
+
+  /** The warnings that only the estimation and the calibration give. */
+  private static final Set<Warning.Kind> OF_PREPARATION =
+      Set.of(Warning.Kind.COUPLINGS, Warning.Kind.EVENTS, Warning.Kind.SILENT_NETWORK, Warning.Kind.SYNCHRONY);
+
+  /** The part of the summary of a fit that is read here. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Summary(List<Warning> warnings) {}
 
   /** The stages of a fit, in their order. */
   enum Stage {
@@ -71,6 +87,25 @@ final class FitPlan {
     return plan;
   }
 
+  /** Stores a plan for a trained network that has none, because an earlier release or another command has made it. */
+  static FitPlan adopt(Path directory, FitSpec spec, String recording) {
+    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of()));
+    plan.record(Stage.CALIBRATION, true, Map.of(), earlierWarnings(directory));
+    return plan;
+  }
+
+  /** Release 0.4.0 has kept warnings in the summary only, which may be missing or damaged. */
+  private static List<Warning> earlierWarnings(Path directory) {
+    try {
+      JsonNode json = new ObjectMapper().readTree(directory.resolve(ProvenanceFile.FIT_SUMMARY).toFile());
+      return ProvenanceFile.read(directory).fit() == null
+          ? List.of()
+          : Json.read(json, Summary.class).warnings.stream().filter(warning -> OF_PREPARATION.contains(warning.kind())).toList();
+    } catch (IOException | IllegalArgumentException _) {
+      return List.of();
+    }
+  }
+
   /**
    * Reads the plan in a directory, if it has one.
    *
@@ -100,6 +135,12 @@ final class FitPlan {
 
   boolean isComplete(Stage stage) {
     return progress(stage).complete;
+  }
+
+  /** Whether the fit is complete, with this limit of loops, and its network was not trained since. */
+  boolean hasResultFor(@Nullable Integer loops) {
+    return isComplete(Stage.EVALUATION) && Objects.equals(loops, spec.loops()) && DirectoryIdentity.of(directory).isTrained()
+        && StoredResults.in(directory).fit().filter(result -> result.state() == StoredResult.State.CURRENT).isPresent();
   }
 
   /** The decisions of a stage, or of each of its rounds. */

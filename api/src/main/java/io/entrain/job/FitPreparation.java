@@ -1,13 +1,10 @@
 package io.entrain.job;
 
-import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.files.Directories;
-import io.entrain.files.RunLock;
-import io.entrain.files.RunLockedException;
 import io.entrain.fit.CouplingFallback;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -23,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -33,9 +29,6 @@ import java.util.function.IntFunction;
  * @param estimates those for a held-out fold
  */
 record FitPreparation(FitJob.Request request, Session session, IntFunction<Estimates> estimates, Reporter reporter) {
-  /** Files that a fit writes before the parameter file, and the events of a cluster. */
-  private static final Set<String> EARLY_FILES = Set.of(FitPlan.FILE, "seed.conf", "run.lock", "events.jsonl");
-
   /**
    * What later stages need.
    *
@@ -54,71 +47,72 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
           "`fold` %d: %s has %s"
               .formatted(fold, request.recording(), folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
     }
-    if (CrossValidationJob.isIn(directory)) {
-      throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
-    }
-    if (isTrained(directory)) {
-      return new TrainedFit(request, session, reporter).resume();
-    }
     if (!hasParameters()) {
       request.spec().settings().requireKnownKeys(directory);
-      if (!Files.exists(directory.resolve(FitPlan.FILE))) {
-        NewParameterFile.requireEmpty(directory, file -> precedesFit(file, request.recording()));
-      }
     }
-    boolean isNew = !Files.exists(directory);
-    Directories.create(directory);
-    try (RunLock _ = RunLock.forCommand(directory, reporter::warn)) {
-      return initialise();
-    } catch (ConfigException e) {
-      if (isNew && EARLY_FILES.containsAll(Directories.names(directory)) && !(e.getCause() instanceof RunLockedException)) {
-        Directories.remove(directory);
+    FitDirectory.requireNoOtherFiles(directory, request.recording(), _ -> false);
+    return FitDirectory.locked(directory, reporter, work -> {
+      if (work instanceof DirectoryIdentity.Study) {
+        throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
       }
-      throw e;
-    }
+      Continuation continuation = new Continuation(work, request.recording(), session, request.spec(), reporter);
+      return work.isTrained() ? resume(continuation.requireSameFit()) : initialise(continuation);
+    });
   }
 
-  /** Whether a data directory has a checkpoint, with whichever parameters. */
-  static boolean isTrained(Path directory) {
-    return Files.exists(directory.resolve(ConfigLoader.FILE_NAME)) && new CheckpointStore(directory, "").highestLoop().isPresent();
+  /** {@code known}: the options of the trained network. */
+  private Prepared resume(FitSpec known) {
+    Path directory = request.directory();
+    FitPlan plan = FitPlan.read(directory)
+        .filter(stored -> stored.isComplete(Stage.CALIBRATION) && ProvenanceFile.read(directory).fit() != null)
+        .orElseGet(() -> FitPlan.adopt(directory, known, Provenance.Recording.of(request.recording()).sha256()));
+    // The limit of loops holds until the fit is complete. After that, a fit without a limit trains on.
+    Integer loops = request.spec().loops();
+    if (!plan.hasResultFor(loops)) {
+      plan.restart(Stage.EVALUATION, loops == null && !plan.isComplete(Stage.EVALUATION) ? plan.spec() : plan.spec().withLoops(loops));
+    }
+    plan.repeatWarnings(Stage.ESTIMATION, reporter);
+    plan.repeatWarnings(Stage.CALIBRATION, reporter);
+    Integer fold = known.fold();
+    return fold == null
+        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec().fold(), defaultFold()), Optional.empty())
+        : new Prepared(plan, OptionalInt.of(fold), fold, Optional.empty());
   }
 
   private boolean hasParameters() {
     return Files.exists(request.directory().resolve(ConfigLoader.FILE_NAME));
   }
 
-  /** Whether a file belongs into a new data directory: also the recording, or a hidden file. */
-  static boolean precedesFit(Path file, Path recording) {
-    String name = String.valueOf(file.getFileName());
-    return EARLY_FILES.contains(name) || name.startsWith(".")
-        || file.toAbsolutePath().normalize().equals(recording.toAbsolutePath().normalize());
+  private Prepared initialise(Continuation continuation) {
+    Path directory = request.directory();
+    Optional<FitPlan> stored = FitPlan.read(directory);
+    // A recording that was converted again is known by the checksum that it had first.
+    String recording = stored.filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, session))
+        .map(FitPlan::recording).orElseGet(() -> Provenance.Recording.of(request.recording()).sha256());
+    boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
+    FitSpec given = request.spec().over(earlierSpec(stored, recording));
+    Inputs inputs = hasParameters() && !ownParameters
+        ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
+        : Objects.requireNonNullElse(given.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
+    int fold = Objects.requireNonNullElse(given.fold(), defaultFold());
+    FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
+    Optional<FitPlan> continued = stored.filter(plan -> plan.recording().equals(recording) && plan.spec().equals(spec) && isUsable(plan));
+    continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
+    Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold, Optional.empty()))
+        .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, fold, ownParameters)));
+    calibrate(prepared.plan);
+    return prepared;
   }
 
-  private Prepared initialise() {
+  /** Begins anew. {@code ownParameters}: whether an earlier estimation has chosen the parameters, so that this one does it again. */
+  private Prepared estimate(FitSpec spec, int fold, boolean ownParameters) {
     Path directory = request.directory();
-    String recording = Provenance.Recording.of(request.recording()).sha256();
-    Optional<FitPlan> stored = FitPlan.read(directory);
-    FitSpec earlier = earlierSpec(stored, recording);
-    boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
-    FitSpec spec = resolve(request.spec().over(earlier), hasParameters() && !ownParameters);
-    Optional<FitPlan> continued = stored.filter(plan -> plan.recording().equals(recording) && plan.spec().equals(spec) && isUsable(plan));
-    if (continued.isEmpty() && ownParameters) {
-      Directories.remove(directory.resolve(ConfigLoader.FILE_NAME)); // the estimation chooses them again
+    if (ownParameters) {
+      Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
     }
-    FitPlan plan = continued.orElseGet(() -> FitPlan.begin(directory, spec, recording));
-    int fold = Objects.requireNonNull(spec.fold());
-    Optional<CouplingEstimate> couplings = Optional.empty();
-    plan.repeatWarnings(Stage.ESTIMATION, reporter);
-    if (!plan.isComplete(Stage.ESTIMATION)) {
-      try {
-        couplings = reporter.context()
-            .run(stage -> new EstimationStage(directory, plan, estimates.apply(fold), stage).run(session.undisturbedTasks()));
-      } catch (ConfigException e) {
-        plan.restart(Stage.ESTIMATION, earlier); // otherwise a wrong option would be kept when the user leaves it out
-        throw e;
-      }
-    }
-    calibrate(plan);
+    FitPlan plan = FitPlan.begin(directory, spec, Provenance.Recording.of(request.recording()).sha256());
+    Optional<CouplingEstimate> couplings =
+        reporter.context().run(stage -> new EstimationStage(directory, plan, estimates.apply(fold), stage).run(session.undisturbedTasks()));
     return new Prepared(plan, OptionalInt.of(fold), fold, couplings);
   }
 
@@ -138,19 +132,8 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
         : FitSpec.DEFAULT;
   }
 
-  /** Fills in the defaults and the seed. {@code givenParameters}: whether the user has written or changed the parameter file. */
-  private FitSpec resolve(FitSpec spec, boolean givenParameters) {
-    Path directory = request.directory();
-    Inputs inputs = Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
-    if (givenParameters) {
-      inputs = TrainedFit.requireInputs(request, ConfigLoader.loadForInitialisation(directory, spec.settings()).experiment());
-    }
-    return spec.withFold(Objects.requireNonNullElse(spec.fold(), defaultFold(session))).withInputs(inputs)
-        .withSeed(ConfigLoader.seedForInitialisation(directory, spec.settings()));
-  }
-
   /** The fold that is held out unless another one is asked for. */
-  static int defaultFold(Session session) {
+  private int defaultFold() {
     return Math.min(1, LearnedRecording.folds(session));
   }
 

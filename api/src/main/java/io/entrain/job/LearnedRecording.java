@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.provenance.InitSources;
@@ -58,6 +59,12 @@ final class LearnedRecording {
       return Files.exists(directory.resolve(ExperimentFiles.RATES));
     }
     return sessions(provenance).stream().anyMatch(learned -> haveSameOrigin(learned.provenance(), session.provenance()));
+  }
+
+  /** Whether the rates that a fit has estimated are those of this recording. The fit need not be initialised yet. */
+  static boolean wasEstimatedFrom(Path directory, Session session) {
+    return ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES))
+        .filter(learned -> haveSameOrigin(learned.provenance(), session.provenance())).isPresent();
   }
 
   /**
@@ -163,21 +170,23 @@ final class LearnedRecording {
 
   /**
    * Compares contents of files and settings, but not names of files. Smoothing concerns figures only, and settings that one of them lacks
-   * are from another release.
+   * are from another release. The checksum of the rates shows whether the same files were read in another way.
    */
   static boolean haveSameOrigin(String learned, String provenance) {
     try {
       ObjectMapper mapper = new ObjectMapper();
       JsonNode first = mapper.readTree(learned);
       JsonNode second = mapper.readTree(provenance);
-      JsonNode settings = second.at("/settings");
       return first.at("/files").findValuesAsText("sha256").equals(second.at("/files").findValuesAsText("sha256"))
-          && first.at("/settings").propertyStream()
-              .allMatch(
-                  setting -> setting.getKey().equals(TrialEvents.SMOOTHING) || !settings.has(setting.getKey())
-                      || settings.get(setting.getKey()).equals(setting.getValue()));
+          && agree(first.path("settings"), second.path("settings"))
+          && agree(first.path(RecordingSource.RATES_CHECKSUM), second.path(RecordingSource.RATES_CHECKSUM));
     } catch (JsonProcessingException _) {
       return learned.equals(provenance);
     }
+  }
+
+  private static boolean agree(JsonNode first, JsonNode second) {
+    return first.propertyStream().filter(field -> !field.getKey().equals(TrialEvents.SMOOTHING) && second.has(field.getKey()))
+        .allMatch(field -> second.get(field.getKey()).equals(field.getValue()));
   }
 }

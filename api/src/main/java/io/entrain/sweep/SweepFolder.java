@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The folder {@value #NAME} of a data directory: the networks of all its sweeps. Each has the parameters of the
@@ -95,21 +96,29 @@ public final class SweepFolder {
     if (!Files.exists(file)) {
       return;
     }
-    List<String> differences;
-    try {
-      Map<String, String> stored = new HashMap<>(ParameterSnapshot.parse(Files.readString(file)).values());
-      String earlier = stored.remove(EARLIER_SOURCES);
-      if (earlier != null) {
-        stored.put(SOURCES, isEarlierForm(earlier, sources) ? common.values().get(SOURCES) : earlier);
-      }
-      differences = new ParameterSnapshot(stored).differences(parameters);
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
+    Map<String, String> stored = new HashMap<>(read(file));
+    String earlier = stored.remove(EARLIER_SOURCES);
+    if (earlier != null) {
+      stored.put(SOURCES, isEarlierForm(earlier, sources) ? common.values().get(SOURCES) : earlier);
     }
+    List<String> differences = new ParameterSnapshot(stored).differences(parameters);
     if (!differences.isEmpty()) {
       throw new ConfigException(
           "%s: the networks in it cannot be compared with new ones, because %s; rename or delete it, or give the earlier values with %s"
               .formatted(folder, String.join("; ", differences), OPTION));
+    }
+  }
+
+  /** Describes what the networks in the folder of a data directory were made from; empty if that is not recorded. */
+  public static Optional<String> storedSources(Path directory) {
+    return Optional.of(directory.resolve(NAME).resolve(COMMON)).filter(Files::exists).map(file -> read(file).get(SOURCES));
+  }
+
+  private static Map<String, String> read(Path file) {
+    try {
+      return ParameterSnapshot.parse(Files.readString(file)).values();
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
     }
   }
 

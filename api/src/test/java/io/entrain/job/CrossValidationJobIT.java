@@ -128,7 +128,7 @@ class CrossValidationJobIT {
   @Test
   void shouldRefuseOtherOptionsForTrainedFits() {
     assertThatThrownBy(() -> run(study, SPEC.withSettings(List.of("sig = 0.3")), null, JobListener.NONE))
-        .hasMessageStartingWith("set = [\"sig = 0.3\"]: the cross-validation in " + study + " was begun with []");
+        .hasMessageStartingWith("the cross-validation in " + study + " was fitted with other parameters: sig was 0.65 and is now 0.3");
     assertThat(study.resolve(FoldTables.SCORES)).exists();
   }
 

@@ -4,6 +4,7 @@ import io.entrain.cluster.job.JobOutput;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
 import io.entrain.job.CrossValidationJob;
+import io.entrain.job.DirectoryIdentity;
 import io.entrain.job.FitJob;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobEvent;
@@ -37,7 +38,7 @@ public final class BackgroundOutput implements JobOutput.Provider {
       case Job.Test test -> new Shown<>(
           new TestOutput(screen), TestJob.Result.class,
           (console, result) -> console.printAll(result, directory, test.noPlot() ? null : format));
-      case Job.Perturb _ when CrossValidationJob.isIn(directory) ->
+      case Job.Perturb _ when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
           new Shown<>(new CrossValidationOutput(screen), PerturbFoldsJob.Result.class, CrossValidationOutput::print);
       case Job.Perturb perturb ->
           new Shown<>(new VerdictOutput(screen, directory, perturb.noPlot() ? null : format), PerturbJob.Result.class, (_, _) -> {});

@@ -2,7 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
-import io.entrain.job.CrossValidationJob;
+import io.entrain.job.DirectoryIdentity;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
@@ -50,7 +50,7 @@ final class VerdictOutput extends JobConsole {
 
   /** Runs perturbations, and prints their verdicts. {@code format}: of the figures; null: none are drawn. */
   static void run(PerturbJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
-    if (CrossValidationJob.isIn(request.directory())) {
+    if (DirectoryIdentity.of(request.directory()) instanceof DirectoryIdentity.Study) {
       CrossValidationOutput.perturb(request, screen, contexts);
       return;
     }

@@ -2,6 +2,7 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.transfer.CheckpointHistory;
 import io.entrain.cluster.transfer.CheckpointHistory.Weights;
 import io.entrain.cluster.transfer.DirectoryMerge;
@@ -14,8 +15,8 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.job.CrossValidationJob;
-import io.entrain.table.FoldTables;
+import io.entrain.files.Sha256;
+import io.entrain.job.DirectoryIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -36,9 +37,6 @@ public final class DirectorySender {
   static final String DESCRIPTION = "/api/v1/directory?name=";
   /** Files of a fetched directory that belong to the runs of the cluster, and never go back. */
   private static final Pattern OF_RUNS = Pattern.compile("events\\.jsonl|run\\.json.*");
-  /** The table of a complete cross-validation, which stands for its fits. */
-  private static final String SCORES = FoldTables.SCORES;
-
   private final ControlClient client;
   private final TransferListener listener;
   private final Uploader uploader;
@@ -89,12 +87,13 @@ public final class DirectorySender {
     if (there.path("exists").asBoolean()) {
       return existing(local, name, there, false, sources);
     }
-    if (!init && !CrossValidationJob.isIn(local) && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
+    if (!init && !(DirectoryIdentity.of(local) instanceof DirectoryIdentity.Study)
+        && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
       throw new ConfigException(given + ": is not initialised; run 'entrain init " + SafeText.shellWord(given) + "' first, or add --init");
     }
     NavigableMap<String, Path> files = Uploader.filesOf(given, local);
     sources.forEach(file -> files.putIfAbsent(lastName(file.toString()), file));
-    String amount = uploader.send(given, files, name, there.path("max_upload_bytes").asLong(), null);
+    String amount = uploader.send(given, files, name, there, null, placeOf(given));
     new TransferRecord(Map.of()).after(files.keySet(), files::get).write(local);
     listener.sent("sent " + given + " to the cluster" + (name.equals(given) ? "" : " as " + name) + " (" + amount + ")");
     return name;
@@ -104,22 +103,44 @@ public final class DirectorySender {
    * As {@link #provide}, for a directory that a fit may create. If the nodes lack the recording, the directory is created with the
    * recording in it, so that it is complete when it is fetched.
    */
-  public String provideForFit(String given, @Nullable String as, String recording) {
-    if (local(given).filter(local -> Files.exists(local.resolve(ConfigLoader.FILE_NAME))).isPresent()) {
+  String provideForFit(String given, @Nullable String as, Job.OfRecording job) {
+    if (local(given).isPresent()) {
       return provide(given, as, true);
     }
+    String recording = job.recording();
+    String options = Sha256.fingerprint(Json.of(job.spec().withLoops(null)).toString());
     String name = as == null ? lastName(given) : as;
     Optional<String> held = held(recording, name);
     if (held.isPresent()) {
-      return as != null || held.get().equals(name + "/" + lastName(recording)) ? name : given;
+      String chosen = as != null || held.get().equals(name + "/" + lastName(recording)) ? name : given;
+      if (as == null && Files.isRegularFile(Path.of(recording)) && chosen.equals(name)) {
+        requireSameOrigin(given, name, options);
+      }
+      return chosen;
     }
     Upload.requireDirectory(name);
     if (describeOrRefuse(name).path("exists").asBoolean()) {
       throw new ControlException(
           Kind.REFUSED, "the cluster has a directory " + name + " without this recording; choose another name with --as NAME");
     }
-    sendFile(recording, name);
+    sendFile(recording, name, placeOf(given) + "-" + options);
     return name;
+  }
+
+  /** Tells a directory of this machine, which need not exist, from others with the same last name. */
+  private static String placeOf(String given) {
+    return Sha256.fingerprint(Path.of(given).toAbsolutePath().normalize().toString());
+  }
+
+  /** A fit continues the directory that was submitted from the same place. Elsewhere, it must repeat the name and the options. */
+  private void requireSameOrigin(String given, String name, String options) {
+    String origin = describeOrRefuse(name).path("origin").asText();
+    if (!origin.isEmpty() && !origin.startsWith(placeOf(given)) && !(given.equals(name) && origin.endsWith(options))) {
+      throw new ControlException(
+          Kind.REFUSED,
+          "%s: the cluster has a directory %s from another folder; choose another name with --as NAME, or continue that one with --as %s"
+              .formatted(given, name, SafeText.shellWord(name)));
+    }
   }
 
   /**
@@ -130,7 +151,7 @@ public final class DirectorySender {
    * @param directory data directory of the job on the nodes, which may have the file
    */
   public String provideFile(String given, String directory) {
-    return held(given, directory).orElseGet(() -> sendFile(given, folderOf(FileTree.fingerprint(Path.of(given)))));
+    return held(given, directory).orElseGet(() -> sendFile(given, folderOf(FileTree.fingerprint(Path.of(given))), null));
   }
 
   private static String folderOf(String fingerprint) {
@@ -151,10 +172,10 @@ public final class DirectorySender {
   }
 
   /** Sends a file into a new directory, and returns its name on the nodes. The file may be a link. */
-  private String sendFile(String given, String directory) {
+  private String sendFile(String given, String directory, @Nullable String origin) {
     try {
       NavigableMap<String, Path> file = new TreeMap<>(Map.of(lastName(given), Path.of(given).toRealPath()));
-      String amount = uploader.send(given, file, directory, describeOrRefuse(directory).path("max_upload_bytes").asLong(), null);
+      String amount = uploader.send(given, file, directory, describeOrRefuse(directory), null, origin);
       listener.sent("sent " + given + " to the cluster, into " + directory + " (" + amount + ")");
       return directory + "/" + lastName(given);
     } catch (IOException e) {
@@ -170,9 +191,9 @@ public final class DirectorySender {
     return describe(name).orElseThrow(() -> new ControlException(Kind.REFUSED, "the nodes are too old to receive files"));
   }
 
-  /** Whether a directory has parameters, or the fits of a cross-validation. */
+  /** Whether a directory has parameters, or the plan of a fit or a cross-validation. */
   static boolean isDataDirectory(Path directory) {
-    return Files.isRegularFile(directory.resolve(ConfigLoader.FILE_NAME)) || CrossValidationJob.isIn(directory);
+    return !(DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Empty);
   }
 
   /** The real path of a data directory on this machine; empty if there is none of this name. */
@@ -197,9 +218,10 @@ public final class DirectorySender {
   /** {@code named}: whether the user may have meant the directory of the nodes. */
   private String existing(Path local, String name, JsonNode there, boolean named, List<Path> sources) {
     List<String> names = new ArrayList<>(differences(local, there));
-    if (Files.exists(local.resolve(SCORES)) && !hasEqual(name + "/" + SCORES, local.resolve(SCORES))) {
-      names.add(SCORES);
-    }
+    // The fits of a cross-validation cannot be updated, so the cluster's copy must not be behind.
+    DirectoryIdentity.Study.PROGRESS_FILES.stream().filter(file -> Files.exists(local.resolve(file)))
+        .filter(file -> !TransferRecord.read(local).matches(file, local.resolve(file)) && !hasEqual(name + "/" + file, local.resolve(file)))
+        .forEach(names::add);
     String differing = String.join(", ", names);
     boolean sent = there.path("sent").asBoolean();
     if (differing.isEmpty()) {
@@ -264,7 +286,7 @@ public final class DirectorySender {
     }
     try {
       String amount =
-          uploader.send(local.toString(), files, name, there.path("max_upload_bytes").asLong(), theirs.map(Weights::digest).orElse(""));
+          uploader.send(local.toString(), files, name, there, theirs.map(Weights::digest).orElse(""), null);
       before.after(files.keySet(), files::get).write(local);
       listener.sent((ahead ? loops + ": sent the newer checkpoint" : "sent " + String.join(", ", files.keySet())) + " (" + amount + ")");
       return true;
@@ -289,12 +311,20 @@ public final class DirectorySender {
     return files;
   }
 
-  /** The files that show that a local directory has another network than the one that the nodes describe. */
+  /** What shows that a local directory has another network than the one that the nodes describe. */
   static List<String> differences(Path local, JsonNode described) {
     boolean earlierRelease = !described.has("identity");
     JsonNode theirs = described.path(earlierRelease ? "network" : "identity");
-    return (earlierRelease ? FileTree.network(local) : FileTree.identity(local)).entrySet().stream()
-        .filter(file -> !theirs.path(file.getKey()).asText().equals(file.getValue())).map(Map.Entry::getKey).toList();
+    JsonNode work = described.path("work");
+    Map<String, String> files = earlierRelease ? FileTree.network(local) : FileTree.identity(local);
+    // Parameters alone can become any kind of work.
+    DirectoryIdentity own = DirectoryIdentity.of(local);
+    boolean open = own instanceof DirectoryIdentity.Empty || own instanceof DirectoryIdentity.Network;
+    return Stream.concat(
+        files.entrySet().stream().filter(file -> !theirs.path(file.getKey()).asText().equals(file.getValue())),
+        FileTree.work(local).entrySet().stream()
+            .filter(entry -> !open && !work.path(entry.getKey()).asText(entry.getValue()).equals(entry.getValue())))
+        .map(Map.Entry::getKey).toList();
   }
 
   /** Such as {@code 12 files, 3.5 MiB}. */

@@ -9,8 +9,7 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.config.ConfigException;
-import io.entrain.files.Directories;
-import io.entrain.job.CrossValidationJob;
+import io.entrain.job.DirectoryIdentity;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.ProvenanceFile;
 import java.nio.file.Files;
@@ -50,7 +49,7 @@ public final class JobSubmitter {
     String key = key(submission);
     Optional<Path> local = DirectorySender.local(directory);
     String name = switch (job) {
-      case Job.OfRecording fit -> sender.provideForFit(directory, submission.as(), fit.recording());
+      case Job.OfRecording fit -> sender.provideForFit(directory, submission.as(), fit);
       case Job.Init _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
       case Job.Sweep _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
       default -> sender.provide(directory, submission.as(), job instanceof Job.Init);
@@ -92,9 +91,8 @@ public final class JobSubmitter {
 
   /** The recording that the network in a directory has learned, or the fits of its cross-validation, if it is still there. */
   private static Optional<Path> learnedRecording(Path directory) {
-    Stream<Path> fits =
-        CrossValidationJob.isIn(directory) ? Directories.names(directory).stream().map(directory::resolve) : Stream.of(directory);
-    return fits.filter(Files::isDirectory).flatMap(fit -> Stream.ofNullable(ProvenanceFile.read(fit).recording())).findFirst()
+    return DirectoryIdentity.of(directory).networks().stream().filter(Files::isDirectory)
+        .flatMap(fit -> Stream.ofNullable(ProvenanceFile.read(fit).recording())).findFirst()
         .filter(recording -> Files.isRegularFile(recording.file()) && FileTree.fingerprint(recording.file()).equals(recording.sha256()))
         .map(recording -> recording.file());
   }

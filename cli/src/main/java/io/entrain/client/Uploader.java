@@ -51,17 +51,20 @@ final class Uploader {
    *
    * @param given what the user has named
    * @param files by their names on the cluster; none is a link
-   * @param limit the number of bytes that the nodes accept
+   * @param there how the nodes describe the directory
    * @param replaces as in {@link Upload}
+   * @param origin likewise; nodes of earlier releases do not get it
    */
-  String send(String given, NavigableMap<String, Path> files, String directory, long limit, @Nullable String replaces) {
+  String send(
+      String given, NavigableMap<String, Path> files, String directory, JsonNode there, @Nullable String replaces, @Nullable String origin) {
+    long limit = there.path("max_upload_bytes").asLong();
     files.keySet().forEach(Upload::requireName);
     long bytes = files.values().stream().mapToLong(file -> file.toFile().length()).sum();
     if (bytes > limit) {
       throw new ConfigException(
           given + ": has " + DirectorySender.size(bytes) + ": must have at most " + DirectorySender.size(limit) + " to be sent");
     }
-    Upload upload = new Upload(directory, checksums(files, bytes), replaces);
+    Upload upload = new Upload(directory, checksums(files, bytes), replaces, there.has("origin") ? origin : null);
     List<Upload.Part> parts = upload.parts();
     for (JsonNode state = offer(upload); !state.path("missing").isEmpty(); state = offer(upload)) {
       long done = bytes - state.path("missing").valueStream().mapToLong(number -> parts.get(number.asInt()).length()).sum();

@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.CrossValidationJob;
+import io.entrain.job.DirectoryIdentity;
 import io.entrain.job.FitJob;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
@@ -79,7 +80,7 @@ final class JobStages {
       case Job.CrossValidate all -> JobResult.CrossValidated.of(shown(CrossValidationJob.run(request(all), context)));
       case Job.Sweep sweep -> JobResult.Swept.of(shown(SweepJob.run(request(sweep), context)));
       case Job.Test test -> Optional.of(JobResult.Tested.of(shown(TestJob.run(request(test), context))));
-      case Job.Perturb perturb when CrossValidationJob.isIn(directory) ->
+      case Job.Perturb perturb when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
           Optional.of(JobResult.Perturbed.of(shown(PerturbFoldsJob.run(request(perturb), context))));
       case Job.Perturb perturb -> Optional.of(JobResult.Perturbed.of(shown(PerturbJob.run(request(perturb), context))));
     };

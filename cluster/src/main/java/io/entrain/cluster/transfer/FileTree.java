@@ -7,6 +7,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
+import io.entrain.job.DirectoryIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -98,6 +99,15 @@ public record FileTree(List<Entry> files, List<String> skipped) {
       }
     });
     return checksums;
+  }
+
+  /** The {@linkplain DirectoryIdentity#fingerprints fingerprints} of the work in a directory; none if its plan is damaged. */
+  public static Map<String, String> work(Path directory) {
+    try {
+      return DirectoryIdentity.of(directory).fingerprints();
+    } catch (ConfigException | DataFileException _) {
+      return Map.of(); // the job that continues it reports this, and a fetch can repair it
+    }
   }
 
   /**

@@ -36,10 +36,12 @@ public final class RootFiles {
    * @param identity as {@link FileTree#identity}
    * @param checkpoint the newest one; null: none
    * @param digest that of the weights after the loop that the client has asked for, as {@link CheckpointHistory#digestAfter}
+   * @param work as {@link FileTree#work}
+   * @param origin that of the {@link Upload} that has created it; empty if it had none
    */
   public record Directory(
       boolean exists, boolean sent, Map<String, String> network, long maxUploadBytes, String file, Map<String, String> identity,
-      CheckpointHistory.@Nullable Weights checkpoint, String digest) {}
+      CheckpointHistory.@Nullable Weights checkpoint, String digest, Map<String, String> work, String origin) {}
 
   /** Fingerprints by the path, size and time of their files, because a large recording takes longer to read than clients wait. */
   private final Map<List<Object>, CompletableFuture<String>> fingerprints = new ConcurrentHashMap<>();
@@ -51,14 +53,15 @@ public final class RootFiles {
   /** Describes a directory. {@code name}: any text; what is not below the root does not exist. {@code loop}: 0 for none. */
   public Directory describe(String name, int loop) {
     Directory absent =
-        new Directory(false, false, Map.of(), Upload.MAX_BYTES, file(name).map(this::fingerprint).orElse(""), Map.of(), null, "");
+        new Directory(false, false, Map.of(), Upload.MAX_BYTES, file(name).map(this::fingerprint).orElse(""), Map.of(), null, "", Map.of(), "");
     try {
       Path directory = roots.resolve(name);
       return !Files.isDirectory(directory)
           ? absent
           : new Directory(
               true, Uploads.wasSent(directory), FileTree.network(directory), Upload.MAX_BYTES, "", FileTree.identity(directory),
-              CheckpointHistory.newest(directory).orElse(null), loop == 0 ? "" : CheckpointHistory.digestAfter(directory, loop));
+              CheckpointHistory.newest(directory).orElse(null), loop == 0 ? "" : CheckpointHistory.digestAfter(directory, loop),
+              FileTree.work(directory), Uploads.origin(directory));
     } catch (PathRefusedException _) {
       return absent;
     }

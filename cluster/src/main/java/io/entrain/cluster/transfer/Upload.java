@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * would do.
  * @param directory name of the directory
  * @param replaces for an update of a directory that exists: the digest of its newest checkpoint, or empty if it has none. Null: it is new
+ * @param origin a text by which the client recognises a new directory later; null: none
  */
-public record Upload(String directory, List<SentFile> files, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String replaces) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Upload(String directory, List<SentFile> files, @Nullable String replaces, @Nullable String origin) {
   /** Maximum size of all files together. */
   public static final long MAX_BYTES = 16L << 30;
 
@@ -59,6 +61,9 @@ public record Upload(String directory, List<SentFile> files, @JsonInclude(JsonIn
       throw new ConfigException("files: must list 1 to " + MAX_FILES + " files");
     }
     requireDistinct(files);
+    if (origin != null && !origin.matches("[\\w-]{1,100}")) {
+      throw new ConfigException("origin = " + SafeText.quoted(origin) + ": must have 1 to 100 letters, digits and hyphens");
+    }
     if (replaces != null && files.stream().anyMatch(file -> file.name().contains("/") || FileTree.NETWORK.contains(file.name()))) {
       throw new ConfigException("files: an update can have neither folders nor any of " + FileTree.NETWORK);
     }
@@ -66,7 +71,7 @@ public record Upload(String directory, List<SentFile> files, @JsonInclude(JsonIn
 
   /** Files for a new directory. */
   public Upload(String directory, List<SentFile> files) {
-    this(directory, files, null);
+    this(directory, files, null, null);
   }
 
   /**

@@ -27,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -50,6 +51,7 @@ public final class Uploads {
   private static final String FILES = "files";
   private static final String ARRIVED = "arrived";
   private static final String MARK = SentDirectory.MARK;
+  private static final String ORIGIN = ".origin";
 
   private final ConfinedRoots roots;
 
@@ -67,6 +69,16 @@ public final class Uploads {
   /** Whether a directory has come from an upload. */
   static boolean wasSent(Path directory) {
     return Files.exists(directory.resolve(MARK));
+  }
+
+  /** The origin of the upload that has created a directory; empty if it had none. */
+  static String origin(Path directory) {
+    Path file = directory.resolve(ORIGIN);
+    try {
+      return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Files.readString(file) : "";
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
   }
 
   /**
@@ -91,6 +103,7 @@ public final class Uploads {
         requireRoom(upload);
         begin(upload, folder);
         AtomicFile.writeText(folder.resolve(FILES).resolve(MARK), id);
+        Optional.ofNullable(upload.origin()).ifPresent(origin -> AtomicFile.writeText(folder.resolve(FILES).resolve(ORIGIN), origin));
         if (!directory.startsWith(SentDirectory.PERSONAL)) {
           DirectoryOwners.markForCluster(folder.resolve(FILES));
         }

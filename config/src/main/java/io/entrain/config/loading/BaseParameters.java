@@ -44,11 +44,19 @@ public final class BaseParameters {
    * @throws ConfigException if they are invalid
    */
   public LoadedConfig with(GivenSettings given) {
-    return new ParameterReading(given.over(settings, directory), directory).valid()
-        .load(
-            () -> {
-              throw new ConfigException("seed: is missing");
-            });
+    return new ParameterReading(given.over(settings, directory), directory).valid().load(BaseParameters::missingSeed);
+  }
+
+  /** How the parameters with other settings, which must include a seed, differ from those that a directory was initialised with. */
+  public List<String> differencesTo(Path initialised, GivenSettings given) {
+    return ParameterSnapshot.in(initialised).map(initial -> {
+      InitialisedParameters reader = new InitialisedParameters(initial, AddedParameters.ALL, BaseParameters::missingSeed);
+      return initial.differences(reader.read(given.over(settings, directory), directory).load(BaseParameters::missingSeed).parameters());
+    }).orElse(List.of());
+  }
+
+  private static Seed missingSeed() {
+    throw new ConfigException("seed: is missing");
   }
 
   /**
