@@ -344,8 +344,7 @@ def compare(
     """
     given: Dict[str, object] = {"fold": fold, "perturbation": perturbation, **options}
     scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
-    folder = Path(directory) if perturbation is None else Path(directory) / "perturbations" / str(perturbation)
-    return _comparison(Path(directory), folder, scores[0].warnings)
+    return _comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
 
 
 def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:

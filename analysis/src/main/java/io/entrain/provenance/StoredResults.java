@@ -133,9 +133,21 @@ public final class StoredResults {
   public Optional<StoredResult> comparison() {
     String commands = "%s, and then 'entrain compare %s %s'".formatted(testWithSpikes(), directoryWord, recordingWord);
     return find(COMPARISON).map(file -> {
-      WeightsId weights = ResultInputs.ofComparison(directory).map(ResultInputs::weights).orElseGet(this::comparedByEarlierRelease);
+      Optional<ResultInputs> inputs = ResultInputs.ofComparison(directory);
+      WeightsId weights = inputs.map(ResultInputs::weights).orElseGet(this::comparedByEarlierRelease);
+      if (inputs.filter(this::isOfOtherRecording).isPresent()) {
+        String message = "%s is not the score of the fit: it was computed from another file than the learned recording. To renew it, run %s.";
+        return new StoredResult(Path.of(COMPARISON), weights.loop(), State.STALE, message.formatted(COMPARISON, commands));
+      }
       return result(file, weights, stateOf(weights), commands);
     });
+  }
+
+  /** Only release 0.5.0, whose tables lack the denoised baseline, has let such a comparison replace the score of a fit. */
+  private boolean isOfOtherRecording(ResultInputs inputs) {
+    return selection.isPresent() && !AttributeCsv.read(directory.resolve(COMPARISON)).has("denoised_explained")
+        && find(ProvenanceFile.FIT_SUMMARY).map(file -> JsonFields.parse(file, text(file))).filter(json -> json.has(ResultInputs.FIELD))
+            .filter(json -> !ResultInputs.in(json).recordingSha256().equals(inputs.recordingSha256())).isPresent();
   }
 
   /** Such a comparison does not name its weights. They are taken to be those that the fit has scored, or else those of the spikes. */

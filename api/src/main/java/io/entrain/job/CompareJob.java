@@ -20,6 +20,7 @@ import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.DenoisedRates;
 import io.entrain.hdf5.Hdf5File;
@@ -61,6 +62,9 @@ public final class CompareJob {
   private static final double MIN_FANO_RATIO = 0.75;
 
   private static final int MAX_NAMES = 5;
+
+  /** In the directory of a fit, this has a folder for each comparison with another recording. */
+  private static final String OTHER_RECORDINGS = "comparisons";
 
   /**
    * What to compare.
@@ -162,19 +166,35 @@ public final class CompareJob {
     wrongRates(MeanRates.of(model, recorded, binMs)).ifPresent(reporter::warn);
     ResultInputs inputs = inputs(spikes, fold);
     int heldOutFold = heldOut ? fold : 0;
-    Optional<SingleTrialScore> singleTrials = embedded.isPresent()
+    Path folder = folder(provenance, inputs);
+    Optional<SingleTrialScore> singleTrials = embedded.isPresent() || !folder.equals(directory)
         ? Optional.empty()
         : new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, inputs, results.score().isPoor(), couplings).run(reporter);
-    List<Path> files = new ArrayList<>(ComparisonTables.write(results, directory));
+    List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).filter(_ -> embedded.isEmpty()).ifPresent(trials -> {
       ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
       ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.smoothing());
-      files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(directory, config.digest(), inputs.weights()));
+      files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(folder, config.digest(), inputs.weights()));
     });
-    files.add(inputs.writeForComparison(directory));
+    files.add(inputs.writeForComparison(folder));
     return new Result(
-        results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoised.map(DenoisedRates::method), Optional.empty(), directory,
+        results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoised.map(DenoisedRates::method), Optional.empty(), folder,
         files, reporter.warnings());
+  }
+
+  /** Where the tables belong. Those in the directory of a fit are its score, which another recording must not replace. */
+  private Path folder(Provenance provenance, ResultInputs inputs) {
+    if (provenance.selection() == null || RecordingValidator.session(recording)
+        .filter(session -> LearnedRecording.isSame(directory, provenance, recording, session)).isPresent()) {
+      return directory;
+    }
+    Path folder = directory.resolve(OTHER_RECORDINGS).resolve(inputs.recordingSha256());
+    Directories.create(folder);
+    reporter.warn(
+        Warning.Kind.RECORDING,
+        "%s: is not the recording that the network has learned. The fit keeps its own score, and this comparison is in %s."
+            .formatted(recording, folder));
+    return folder;
   }
 
   /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
