@@ -43,6 +43,11 @@ def changed_inputs(
     }
 
 
+def couplings(no_couplings: Optional[bool]) -> Dict[str, bool]:
+    """The option for a fit with or without couplings. None leaves the choice to the directory."""
+    return {} if no_couplings is None else {"no_couplings" if no_couplings else "couplings": True}
+
+
 def time(given: object) -> object:
     """A time with its unit. Numbers are seconds."""
     return f"{float(given):.9f}".rstrip("0").rstrip(".") + "s" if isinstance(given, numbers.Real) else given

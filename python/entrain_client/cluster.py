@@ -124,7 +124,7 @@ class Cluster:
         inputs: Optional[str] = None,
         events: Union[str, Sequence[str], None] = None,
         predict: Union[str, Sequence[str], None] = None,
-        no_couplings: bool = False,
+        no_couplings: Optional[bool] = None,
         set: Union[str, Sequence[str], None] = None,  # noqa: A002
         priority: int = 0,
         nodes: Optional[int] = None,
@@ -292,12 +292,12 @@ def _fit_options(
     inputs: Optional[str] = None,
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
-    no_couplings: bool = False,
+    no_couplings: Optional[bool] = None,
     set: Union[str, Sequence[str], None] = None,  # noqa: A002
 ) -> Dict[str, Any]:
     return {
         "loops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
-        "no_couplings": no_couplings, "set": [set] if isinstance(set, str) else list(set or ()),
+        **arguments.couplings(no_couplings), "set": [set] if isinstance(set, str) else list(set or ()),
     }  # fmt: skip
 
 

@@ -294,7 +294,7 @@ def fit(
     inputs: Optional[str] = None,
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
-    no_couplings: bool = False,
+    no_couplings: Optional[bool] = None,
     set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
     threads: Optional[int] = None,
     **options: object,
@@ -315,7 +315,7 @@ def fit(
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        "no_couplings": no_couplings, "set": set, "threads": threads, **options,
+        **arguments.couplings(no_couplings), "set": set, "threads": threads, **options,
     }  # fmt: skip
     (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(given, joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)

@@ -1,6 +1,7 @@
 package io.entrain.fit;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.SafeText;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param loops the last loop that is trained at most; by default about 50 for each task
  * @param seed by default that of the parameters, or a random one
  * @param set parameters besides those in {@code entrain.conf}, each written like a line of this file
+ * @param couplings whether the request takes back a recorded {@code noCouplings}. It is never stored
  */
 public record FitSpec(
     @Nullable Integer fold,
@@ -33,7 +35,8 @@ public record FitSpec(
     boolean noCouplings,
     @Nullable Integer loops,
     @Nullable Long seed,
-    List<String> set) {
+    List<String> set,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean couplings) {
   public static final FitSpec DEFAULT = new FitSpec(null, null, List.of(), List.of(), null, false, null, null, List.of());
 
   /**
@@ -47,6 +50,16 @@ public record FitSpec(
     set = texts("set", set);
     ConfigException.requireAtLeast(0, "fold", Objects.requireNonNullElse(fold, 0));
     ConfigException.requireAtLeast(1, "loops", Objects.requireNonNullElse(loops, 1));
+    if (couplings && noCouplings) {
+      throw new ConfigException("`no_couplings`: cannot be combined with a request for couplings");
+    }
+  }
+
+  /** Options that leave a recorded {@code noCouplings} as it is. */
+  public FitSpec(
+      @Nullable Integer fold, @Nullable Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory,
+      boolean noCouplings, @Nullable Integer loops, @Nullable Long seed, List<String> set) {
+    this(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, false);
   }
 
   private static List<String> texts(String field, @Nullable List<String> given) {
@@ -73,27 +86,27 @@ public record FitSpec(
     return new FitSpec(
         fold == null ? earlier.fold : fold, inputs == null ? earlier.inputs : inputs, events.isEmpty() ? earlier.events : events,
         predict.isEmpty() ? earlier.predict : predict, excitatory == null ? earlier.excitatory : excitatory,
-        noCouplings || earlier.noCouplings, loops == null ? earlier.loops : loops, null, settings);
+        noCouplings || (earlier.noCouplings && !couplings), loops == null ? earlier.loops : loops, null, settings);
   }
 
   public FitSpec withFold(@Nullable Integer other) {
-    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set);
+    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings);
   }
 
   public FitSpec withInputs(Inputs other) {
-    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set);
+    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set, couplings);
   }
 
   public FitSpec withLoops(@Nullable Integer other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set, couplings);
   }
 
   public FitSpec withSeed(@Nullable Long other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set, couplings);
   }
 
   public FitSpec withSettings(List<String> other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other, couplings);
   }
 
   /** The lines of {@link #set}. They include a given seed only in the result of {@link #over}. */

@@ -33,6 +33,9 @@ final class FitArguments {
           + "identifiable, so the network cannot predict perturbations.")
   private boolean withoutCouplings;
 
+  @Option(names = "--couplings", description = "The opposite of --no-couplings (default, unless the directory has recorded that option).")
+  private boolean withCouplings;
+
   @Option(
       names = "--events",
       paramLabel = "COLUMN",
@@ -58,6 +61,6 @@ final class FitArguments {
   FitSpec spec(@Nullable Integer fold, @Nullable Long seed) {
     return new FitSpec(
         fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops, seed,
-        settings.given().lines());
+        settings.given().lines(), withCouplings);
   }
 }
