@@ -1,13 +1,15 @@
 """Experiments in data directories on this machine."""
 
 import csv
+import itertools
 import json
 import numbers
 import os
 import tempfile
 import weakref
+from collections import defaultdict
 from pathlib import Path
-from typing import Any, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -29,6 +31,9 @@ Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.Pa
 
 PARAMETERS = "entrain.conf"
 _SHORTEST_PERTURBATION_MS = 3
+# Simulations without a seed are counted for each directory. Their seeds lie far from those that people choose.
+_FIRST_UNNAMED_SEED = 1 << 40
+_simulations: "defaultdict[Path, Iterator[int]]" = defaultdict(itertools.count)
 
 
 def plain_value(value: object) -> object:
@@ -136,16 +141,25 @@ class Experiment:
         return TestResults(self.directory / "test.h5", alignment.of(self.directory))
 
     def simulate(self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None) -> Spikes:
-        """Simulates trials of each condition with frozen weights, and returns the spikes of all neurons. This replaces the last test.
+        """Simulates trials of each condition with frozen weights, and returns the spikes of all neurons.
 
-        ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. ``restore``: the checkpoint.
+        ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, each call gives other trials,
+        and a script gives the same ones whenever it is run. ``restore``: the checkpoint.
+
+        The trials replace the last test, unless they are of the network that a fit has scored and ``restore`` is not given.
 
         >>> network.simulate(20, seed=1).to_pandas()
         """
-        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "no_plot": True}
-        command.run("test", self._ready(), *command.options(given))
-        results = TestResults(self.directory / "test.h5")
-        return Spikes(self.directory / "spikes.h5", alignment.of(self.directory), results.times_ms[-1], results.learn_every_ms)
+        directory = self._ready()
+        if seed is None and (earlier := next(_simulations[directory.resolve()])):
+            seed = _FIRST_UNNAMED_SEED + earlier
+        scored = restore is None and (directory / "fit.json").exists() and stored.state(directory, "fit.json").state == "current"
+        with tempfile.TemporaryDirectory() as temporary:
+            folder = Path(temporary) if scored else directory
+            given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
+            command.run("test", directory, *command.options(given))
+            results = TestResults(folder / "test.h5")
+            return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms)
 
     def perturb(
         self,

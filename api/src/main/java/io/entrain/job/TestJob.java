@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.Directories;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.simulation.Backend;
@@ -23,14 +24,15 @@ public final class TestJob {
    * @param checkpoint null: the one that a fit has selected, or else the newest, or else the untrained network
    * @param spikes spikes that are written to a separate file; null: none
    * @param seed chooses other random numbers for the trials; null: the usual ones of the network
+   * @param folder gets the files; usually the data directory
    */
   public record Request(
       Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes,
-      @Nullable Long seed) {
+      @Nullable Long seed, Path folder) {
     /** A test with the usual random numbers. */
     public Request(
         Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes) {
-      this(directory, trials, neurons, checkpoint, spikes, null);
+      this(directory, trials, neurons, checkpoint, spikes, null, directory);
     }
   }
 
@@ -50,11 +52,13 @@ public final class TestJob {
     TestOptions.SpikeOutput spikes = request.spikes();
     TestOptions options =
         new TestOptions(request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes, request.seed());
+    Path folder = request.folder().equals(request.directory()) ? directory.path() : request.folder();
+    Directories.create(folder);
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
         HardwareChoice
-            .run(backend, hardware -> reporter.context().experiment(directory, hardware).test(options, reporter, reporter), reporter);
+            .run(backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter), reporter);
     List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, spikes.format().fileName());
-    return new Result(results, names.stream().map(directory.path()::resolve).toList(), reporter.warnings());
+    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
   }
 }

@@ -96,6 +96,11 @@ final class TestCommand extends BaseCommand {
       description = "Simulate other trials, with this seed for their noise (default: the same trials in each test).")
   private @Nullable Long seed;
 
+  @Option(
+      names = "--save-in", paramLabel = "FOLDER",
+      description = "Write the results there, without figures, and keep the last test of DIR, such as the trials that a fit has scored.")
+  private @Nullable Path folder;
+
   @Option(names = "--no-plot", description = "Write only HDF5 files, no figures.")
   private boolean noPlot;
 
@@ -106,8 +111,8 @@ final class TestCommand extends BaseCommand {
     RestorePoint checkpoint = OptionConverters.Checkpoint.point(restore);
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
     boolean submitted = submission.given(spec());
-    if (seed != null && (submitted || perturbation.given())) {
-      throw new ConfigException("--seed: applies only to a test on this machine without a perturbation");
+    if ((seed != null || folder != null) && (submitted || perturbation.given())) {
+      throw new ConfigException((seed != null ? "--seed" : "--save-in") + ": applies only to a test on this machine without a perturbation");
     }
     if (perturbation.given()) {
       if (submitted) {
@@ -132,12 +137,13 @@ final class TestCommand extends BaseCommand {
     }
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,
-        spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat), seed);
+        spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat), seed,
+        folder == null ? directory : folder);
     if (submitted) {
       Job job = new Job.Test(trials, typed("--neurons"), restore, typed("--spikes"), spikesFormat, noPlot, figures.name());
       return submission.submit(this, directory, job, outputFormat.json());
     }
-    TestOutput.run(request, screen, noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
+    TestOutput.run(request, screen, noPlot || folder != null ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
     return ExitCode.OK;
   }
 

@@ -104,12 +104,17 @@ public record LocalExperiment(ExperimentDirectory directory, Backend backend, @N
    * @param listener receives finished trials and warnings
    */
   public TestResults test(TestOptions options, ProgressListener progress, TrainingListener listener) {
+    return test(options, directory.path(), progress, listener);
+  }
+
+  /** The same, but the files are written into this folder. */
+  public TestResults test(TestOptions options, Path folder, ProgressListener progress, TrainingListener listener) {
     ConfigException.requireAtLeast(1, "trials", options.trials());
     ConfigException.requireAtLeast(1, "threads", options.threads());
     directory.loaded().notes().forEach(listener::warn);
     TestedNetwork network = TestedNetwork.open(this, options.restorePoint(), options.threads(), listener::warn);
-    TestResults results = new TestRunner(directory.path(), network, options, progress).run(listener);
-    TestResultsFile.write(directory.path().resolve(TestResultsFile.NAME), results);
+    TestResults results = new TestRunner(directory.path(), network, options, progress).run(folder, listener);
+    TestResultsFile.write(folder.resolve(TestResultsFile.NAME), results);
     return results;
   }
 

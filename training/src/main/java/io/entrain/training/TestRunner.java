@@ -76,13 +76,13 @@ public final class TestRunner {
   /** A trial, the number of spikes of all neurons, and how long it took. */
   private record TimedTrial(TestResults.Trial trial, int[] counts, double seconds) {}
 
-  /** Runs the trials. Writes the file of spikes if the options ask for it. */
-  public TestResults run(TrainingListener listener) {
+  /** Runs the trials. Writes the file of spikes into a folder, if the options ask for it. */
+  public TestResults run(Path folder, TrainingListener listener) {
     TestOptions.SpikeOutput output = options.spikes();
     if (output == null) {
       return runTrials(listener);
     }
-    Path file = directory.resolve(output.format().fileName());
+    Path file = folder.resolve(output.format().fileName());
     TimeConfig time = config.time();
     int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
     try (SpikeLog log = new SpikeLog(file, trials, recorded(output.neurons()), time.steps(), time.dtMs())) {
