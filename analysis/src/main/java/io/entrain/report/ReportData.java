@@ -16,6 +16,7 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.experiment.UnitNames;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.metrics.TestResults;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -128,12 +130,15 @@ public final class ReportData {
     });
     results.fit().filter(result -> admit(result, json)).ifPresent(result -> json.set("fit", fit(directory.resolve(result.file()))));
     results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
-        .forEach(result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()))));
+        .forEach(result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()), UnitNames.in(directory))));
   }
 
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
-  private static ObjectNode perturbation(Path verdicts) {
-    ObjectNode json = table(withoutOutdatedSupport(AttributeCsv.read(verdicts)));
+  private static ObjectNode perturbation(Path verdicts, UnitNames units) {
+    AttributeTable rows = withoutOutdatedSupport(AttributeCsv.read(verdicts));
+    String[] names = new String[rows.rows()];
+    Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
+    ObjectNode json = table(rows.with("perturbation", names));
     PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
       ObjectNode course = json.putObject("course");
       course.set("times_ms", Series.numbers(mean.timesMs()));

@@ -20,6 +20,7 @@ import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.experiment.UnitNames;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.DenoisedRates;
@@ -163,7 +164,7 @@ public final class CompareJob {
         unverified ? "PSTH of the other folds" : "PSTH of the training trials",
         StimulationEffect.of(allModel, allRecorded, fold, embedded.isPresent() ? List.of() : stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
-    wrongRates(MeanRates.of(model, recorded, binMs)).ifPresent(reporter::warn);
+    wrongRates(MeanRates.of(model, recorded, binMs), new UnitNames(results.neurons())).ifPresent(reporter::warn);
     ResultInputs inputs = inputs(spikes, fold);
     int heldOutFold = heldOut ? fold : 0;
     Path folder = folder(provenance, inputs);
@@ -305,11 +306,11 @@ public final class CompareJob {
   }
 
   /** Names the neurons whose mean rate is far off. */
-  static Optional<Warning> wrongRates(MeanRates rates) {
+  static Optional<Warning> wrongRates(MeanRates rates, UnitNames units) {
     List<Integer> neurons = rates.farOff();
     String names = SafeText.list(
         neurons, MAX_NAMES,
-        i -> String.format(Locale.ROOT, "neuron %d (%.1f Hz instead of %.1f)", i + 1, rates.modelHz()[i], rates.recordedHz()[i]));
+        i -> String.format(Locale.ROOT, "%s (%.1f Hz instead of %.1f)", units.neuron(i), rates.modelHz()[i], rates.recordedHz()[i]));
     String message = "In %d of the %d neurons, the mean rate differs from the recorded one by more than a factor of %d: %s"
         .formatted(neurons.size(), rates.modelHz().length, MeanRates.MIN_RATIO, names);
     return neurons.isEmpty() ? Optional.empty() : Optional.of(new Warning(Warning.Kind.WRONG_RATES, message));

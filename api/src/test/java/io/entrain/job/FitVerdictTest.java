@@ -2,12 +2,14 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.NeuronVariances;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.experiment.UnitNames;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitVerdict.Limit;
 import java.util.Arrays;
@@ -144,9 +146,10 @@ class FitVerdictTest {
 
   @Test
   void shouldNameNeuronsWhoseRateIsFarOff() {
-    assertThat(CompareJob.wrongRates(new MeanRates(new double[] {5, 28.93}, new double[] {6, 0.2})).orElseThrow().message())
+    UnitNames units = new UnitNames(AttributeTable.ofRows(2));
+    assertThat(CompareJob.wrongRates(new MeanRates(new double[] {5, 28.93}, new double[] {6, 0.2}), units).orElseThrow().message())
         .contains("1 of the 2 neurons", "neuron 2 (28.9 Hz instead of 0.2)");
-    assertThat(CompareJob.wrongRates(new MeanRates(all(5), all(6)))).isEmpty();
+    assertThat(CompareJob.wrongRates(new MeanRates(all(5), all(6)), units)).isEmpty();
   }
 
   /** One neuron causes the whole loss, so the error over neurons is as large as the loss. */

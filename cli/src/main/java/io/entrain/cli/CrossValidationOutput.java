@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.comparison.FoldScore;
+import io.entrain.experiment.UnitNames;
 import io.entrain.files.SafeText;
 import io.entrain.job.CrossValidationJob;
 import io.entrain.job.FitJob;
@@ -104,7 +105,8 @@ final class CrossValidationOutput extends JobConsole {
 
   private void print(FoldEffects group) {
     screen.line("");
-    screen.text("%s: effect on %s".formatted(group.perturbation(), SafeText.printableWords(group.group())));
+    String perturbation = UnitNames.in(group.fits().getFirst().directory()).perturbation(group.perturbation());
+    screen.text("%s: effect on %s".formatted(perturbation, SafeText.printableWords(group.group())));
     TextTable table = new TextTable("FOLD", "SEED", "RATE (Hz)", "CHANGE", "VERDICT");
     for (FoldEffects.InFit fit : group.fits()) {
       EffectVerdict effect = fit.effect();

@@ -162,10 +162,15 @@ public final class NeuronAttributes {
         .with(RECORDED, Arrays.stream(recorded).mapToObj(unit -> unit < 0 ? "" : String.valueOf(unit + 1)).toArray(String[]::new));
   }
 
+  /** The rows of the file, however many there are; none if it is missing. */
+  static AttributeTable stored(Path directory) {
+    Path file = directory.resolve(FILE);
+    return Files.exists(file) ? ordered(AttributeCsv.read(file, _ -> {})) : AttributeTable.ofRows(0);
+  }
+
   /** The neuron of the network for each neuron of an embedded recording; empty if the recording is not embedded. */
   public static Optional<int[]> embedded(Path directory) {
-    Path file = directory.resolve(FILE);
-    AttributeTable neurons = Files.exists(file) ? ordered(AttributeCsv.read(file, _ -> {})) : AttributeTable.ofRows(0);
+    AttributeTable neurons = stored(directory);
     if (!neurons.has(RECORDED)) {
       return Optional.empty();
     }
