@@ -68,8 +68,10 @@ class Alignment(NamedTuple):
             result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=by_id(rows if self.ids is None else self.ids[rows]))
             if "id" in table:
                 result["id"] = by_id(table.id)
-        if "task" in table and self.tasks is not None and np.isin(table.task, 1 + np.arange(len(self.tasks))).all():
-            result.setdefault("condition", np.array(self.tasks)[table.task.astype(int) - 1])
+        if "task" in table and self.tasks is not None and table.task.dtype.kind in "iuf":
+            numbers = np.nan_to_num(table.task)  # a trial that was left out has none
+            if np.isin(numbers, np.arange(1 + len(self.tasks))).all():
+                result.setdefault("condition", np.array(["", *self.tasks])[numbers.astype(int)])
         return result
 
 
@@ -88,10 +90,37 @@ def recording_files(directory: Path) -> List[Path]:
         return []
     recording = directory / provenance.recording.file
     files = [recording, *(directory / name for name in (provenance.get("sources") or {}).get("rates", []))]
-    if recording.is_file() and _checksum(recording.resolve(), _version(recording)) != provenance.recording.sha256:
+    changed = recording.is_file() and _checksum(recording.resolve(), _version(recording)) != provenance.recording.sha256
+    if changed and not _have_same_origin(directory / "estimated-rates.h5", recording):
         command.warn(f"{recording}: has changed since the network in {directory} learned it, so it is not used")
         files = [file for file in files if file != recording]
     return [file for file in files if file.is_file()]
+
+
+def origin(source: h5py.File) -> Record:
+    """The source files and the settings of a converted recording; empty if another program has written it."""
+    try:
+        return Record(json.loads(np.ravel(source["provenance"].asstr()[()])[0], object_hook=Record))
+    except (KeyError, TypeError, ValueError):
+        return Record()
+
+
+def event_of(source: h5py.File) -> str:
+    """The event that the trials of a converted recording are aligned to."""
+    return str(origin(source).get("settings", {}).get("align", "the event"))
+
+
+def _have_same_origin(learned: Path, recording: Path) -> bool:
+    """Whether a recording was only converted again. The rule is that of the engine: names of files and the smoothing do not count."""
+    try:
+        with h5py.File(learned, "r") as one, h5py.File(recording, "r") as other:
+            first, second = origin(one), origin(other)
+    except OSError:
+        return False
+    sources = [[file.get("sha256") for file in each.get("files", [])] for each in (first, second)]
+    return bool(sources[0]) and sources[0] == sources[1] and all(
+        name == "smooth" or second.get(part, {}).get(name, value) == value
+        for part in ("settings", "rates_sha256") for name, value in first.get(part, {}).items())
 
 
 def _version(file: Path) -> object:
@@ -121,7 +150,7 @@ def of(directory: Path) -> Alignment:
     first_row = int((read_json(directory / "provenance.json").get("sources") or {}).get("rows", "0:").split(":")[0])
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
-        return Alignment(start_s, "the event", [str(task) for task in source["tasks"].asstr()[:]], ids, names)
+        return Alignment(start_s, event_of(source), [str(task) for task in source["tasks"].asstr()[:]], ids, names)
 
 
 def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:
@@ -131,5 +160,7 @@ def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:
             if "recorded/conditions" in source:
                 conditions = source["recorded/conditions"]
                 names = [str(task) for task in conditions.asstr()[:]]
-                return Alignment(float(conditions.attrs["start_ms"]) / 1000, "the event", names, ids)
+                event = np.ravel(conditions.attrs["aligned_to"])[0]
+                start_s = float(conditions.attrs["start_ms"]) / 1000
+                return Alignment(start_s, event.decode() if isinstance(event, bytes) else str(event), names, ids)
     return Alignment(ids=ids)

@@ -23,7 +23,7 @@ def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tup
 
 def neurons(
     chosen: Collection[object], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
-    label: str, event: str, ax: Any,
+    label: str, event: str, ax: Any, condition: str = "",
 ) -> Figure:
     """Currents and rates of neurons beside their targets. ``currents`` is (trials, time, neurons), the others are (time, neurons)."""
     figure, axes = _axes(ax, 2, len(chosen), (2.8 * len(chosen), 4.6))
@@ -36,10 +36,12 @@ def neurons(
         current.set_title(_literal(f"unit {neuron}"))
         rate.plot(times, model_hz[:, m], color="tab:blue", label="model")
         rate.plot(times, target_hz[:, m], color="black", linewidth=1, label=label)
-        rate.set_xlabel(f"time after {event} (s)")
+        rate.set_xlabel(_time_label(event))
     axes[0, 0].set_ylabel("synaptic current (threshold)")
     axes[1, 0].set_ylabel("firing rate (Hz)")
-    axes[0, 0].legend(fontsize="small")
+    axes[0, 0].legend(fontsize="small", title=None if ax is None else _literal(condition))
+    if ax is None and condition:
+        figure.suptitle(_literal(condition), fontsize="medium")
     axes[1, 0].legend(fontsize="small")
     return figure
 
@@ -49,13 +51,13 @@ def raster(spikes: Sequence[np.ndarray], event: str, ax: Any) -> Figure:
     figure, ((axes,),) = _axes(ax, 1, 1, (7, 4))
     axes.eventplot(spikes, lineoffsets=np.arange(len(spikes)), linelengths=0.8, color="black")
     axes.axvline(0, color="tab:red", linewidth=1, label="time 0")
-    axes.set_xlabel(f"time after {event} (s)")
+    axes.set_xlabel(_time_label(event))
     axes.set_ylabel("tested neuron")
     axes.legend(loc="upper left", fontsize="small")
     return figure
 
 
-def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str], ax: Any) -> Figure:
+def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str], ax: Any, event: str = "the event") -> Figure:
     """A heat map for each task, with the neurons sorted by the time of their peak in the first one."""
     order = np.argsort(tasks[0].argmax(axis=0), kind="stable")
     width = times_s[1] - times_s[0] if len(times_s) > 1 else 1
@@ -63,7 +65,7 @@ def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str],
     figure, axes = _axes(ax, 1, len(tasks), (1 + 3.5 * len(tasks), 3.5))
     for axis, rates, name in zip(axes[0], tasks, names):
         image = axis.imshow(rates[:, order].T, aspect="auto", extent=extent, vmin=0, vmax=np.percentile(tasks, 99), cmap="magma")
-        axis.set(title=_literal(name), xlabel="time after the event (s)")
+        axis.set(title=_literal(name), xlabel=_time_label(event))
     axes[0, 0].set_ylabel("neuron")
     figure.colorbar(image, ax=axes, label="firing rate (Hz)")
     return figure
@@ -85,14 +87,15 @@ def effect(
         axis.fill_between(times_s, rate + change - error, rate + change + error, color="tab:red", alpha=0.3, linewidth=0)
         if during_s is not None:
             axis.axvspan(*during_s, color="0.9", zorder=0, label="perturbation")
-        axis.set(title=_literal(name), xlabel=f"time after {event} (s)")
+        axis.set(title=_literal(name), xlabel=_time_label(event))
     axes[0, 0].set_ylabel(f"mean rate of {which} (Hz)")
     axes[0, 0].legend(fontsize="small")
     return figure
 
 
 def trajectories(
-    times_s: np.ndarray, model: np.ndarray, recorded: np.ndarray, variance: np.ndarray, names: Sequence[str], label: str, ax: Any
+    times_s: np.ndarray, model: np.ndarray, recorded: np.ndarray, variance: np.ndarray, names: Sequence[str], label: str, ax: Any,
+    event: str = "the event",
 ) -> Figure:
     """Two principal components against each other and over time. ``model`` and ``recorded`` are (tasks, time, components)."""
     figure, ((plane, *courses),) = _axes(plt.subplots(1, 3, figsize=(12, 3.8), layout="constrained")[1] if ax is None else ax, 1, 3, (0, 0))
@@ -104,9 +107,13 @@ def trajectories(
                 axis.plot(times_s, course, color=f"C{task}", **style)
     plane.set(xlabel=components[0], ylabel=components[1], title=f"network (solid) and {label} (dashed)")
     for axis, component in zip(courses, components):
-        axis.set(xlabel="time after the event (s)", ylabel=component)
+        axis.set(xlabel=_time_label(event), ylabel=component)
     courses[-1].legend(fontsize="small")
     return figure
+
+
+def _time_label(event: str) -> str:
+    return _literal(f"time after {event} (s)")
 
 
 def _literal(text: str) -> str:

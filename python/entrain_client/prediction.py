@@ -27,6 +27,7 @@ class Prediction:
             self.held_out = bool(source.attrs["held_out_fold"] > 0)
         tasks, bins, neurons = self.model_hz.shape
         self.times_s: np.ndarray = alignment.seconds(bin_ms * np.arange(bins))
+        self._event = alignment.event
         self.task_names: List[str] = alignment.task_names(tasks)
         self.unit_ids: np.ndarray = alignment.unit_ids(neurons)
 
@@ -59,7 +60,7 @@ class Prediction:
         from . import figures
 
         label = "held-out trials" if self.held_out else "recorded"
-        return figures.trajectories(self.times_s, *self._projections(2), self.task_names, label, ax)
+        return figures.trajectories(self.times_s, *self._projections(2), self.task_names, label, ax, self._event)
 
     def _projections(self, components: int) -> Tuple[np.ndarray, np.ndarray, np.ndarray]:
         tasks, bins, neurons = self.recorded_hz.shape

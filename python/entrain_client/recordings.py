@@ -46,6 +46,7 @@ class Recording:
             self.neurons.update({name: by_id(self.neurons[name]) for name in ("id", "unit_id") if name in self.neurons})
             self.unit_ids: np.ndarray = self.neurons.unit_id
             self.trials = alignment.Alignment(tasks=self.tasks).labelled(_columns(source, "trial_attributes"))
+            self._event = alignment.event_of(source)
             self.times_s: np.ndarray = source.attrs["start_s"] + source.attrs["bin_s"] * np.arange(self.rates_hz.shape[1])
 
     def __fspath__(self) -> str:
@@ -63,7 +64,7 @@ class Recording:
         """Draws the rates of all neurons, sorted by the time of their peak, on an axes for each task. Needs Matplotlib."""
         from . import figures
 
-        return figures.recorded_rates(self.rates_hz, self.times_s, self.tasks, ax)
+        return figures.recorded_rates(self.rates_hz, self.times_s, self.tasks, ax, self._event)
 
 
 class Comparison(Tables):

@@ -110,7 +110,9 @@ class TestResults:
         columns = [self.position(neuron) for neuron in chosen]
         currents, targets = (table[task][..., columns] for table in (self.currents, self.targets))
         centres_s = self.times_s + self.learn_every_ms / 2000
-        return figures.neurons(self.unit_ids[columns], centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax)
+        condition = self.task_names[task] if len(self.task_names) > 1 else ""
+        return figures.neurons(
+            self.unit_ids[columns], centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax, condition)
 
     def plot_raster(self, trial: int = 0, task: int = 0, ax: Any = None) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""
