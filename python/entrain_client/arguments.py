@@ -7,12 +7,14 @@ from typing import Dict, Mapping, Optional, Sequence, Tuple, Union
 import h5py
 import numpy as np
 
-from . import alignment
+from . import alignment, command
 from .command import EntrainError
 from .units import Neurons
 
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
+# No perturbation is meant to last for less than the time constant of a synapse.
+_SHORTEST_PERTURBATION_MS = 3
 
 
 def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
@@ -41,6 +43,17 @@ def changed_inputs(
         "strength": strength if strength is None or isinstance(strength, str) else f"{strength[0]}: {100 * strength[1]}%",
         "mix": mix if mix is None or isinstance(mix, str) else ", ".join(f"{task}: {100 * share}%" for task, share in mix.items()),
     }
+
+
+def check_period(during: Optional[Tuple[object, object]], during_s: object) -> None:
+    """Refuses a perturbation with two periods, and warns if ``during`` seems to be in seconds."""
+    if during is None:
+        return
+    if during_s is not None:
+        raise EntrainError("during and during_s: only one of them can be given")
+    begin, end = during
+    if isinstance(begin, numbers.Real) and isinstance(end, numbers.Real) and float(end) - float(begin) < _SHORTEST_PERTURBATION_MS:
+        command.warn(f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end})")
 
 
 def couplings(no_couplings: Optional[bool]) -> Dict[str, bool]:

@@ -3,7 +3,6 @@
 import csv
 import itertools
 import json
-import numbers
 import os
 import tempfile
 import weakref
@@ -30,7 +29,6 @@ from .units import Neurons
 Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
 
 PARAMETERS = "entrain.conf"
-_SHORTEST_PERTURBATION_MS = 3
 # Simulations without a seed are counted for each directory. Their seeds lie far from those that people choose.
 _FIRST_UNNAMED_SEED = 1 << 40
 _simulations: "defaultdict[Path, Iterator[int]]" = defaultdict(itertools.count)
@@ -195,12 +193,9 @@ class Experiment:
         checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare`. Other options are those of ``entrain test``.
         """
         aligned = alignment.of(self._ready())
+        arguments.check_period(during, during_s)
         if during_s is not None:
-            if during is not None:
-                raise EntrainError("during and during_s: only one of them can be given")
             during = (aligned.milliseconds(during_s[0]), aligned.milliseconds(during_s[1]))
-        elif during is not None:
-            _warn_of_seconds(*during)
         begin, end = (None, None) if during is None else during
         driven = None if drive is None else f"{self._neurons('drive', drive[0])}: {drive[1]}"
         silenced = self._neurons("silence", silence)
@@ -329,12 +324,6 @@ class Experiment:
         if not file.exists():
             raise EntrainError(f"{file}: there is no such file; {advice}")
         return file
-
-
-def _warn_of_seconds(begin: object, end: object) -> None:
-    """No perturbation is meant to last for less than the time constant of a synapse."""
-    if isinstance(begin, numbers.Real) and isinstance(end, numbers.Real) and float(end) - float(begin) < _SHORTEST_PERTURBATION_MS:
-        command.warn(f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end})")
 
 
 def _values(given: object) -> str:
