@@ -61,6 +61,11 @@ class Experiment:
     def __repr__(self) -> str:
         return f"experiment in {self.directory}" + ("" if self.directory.exists() else ", which does not exist yet")
 
+    @property
+    def initialised(self) -> bool:
+        """Whether the network exists. :meth:`init` refuses to replace one that is trained."""
+        return (self._ready() / "param.json").exists()
+
     # --- commands ---
 
     @property
@@ -102,6 +107,7 @@ class Experiment:
         loops: int = 1,
         restore: Optional[Checkpoint] = None,
         *,
+        until: Optional[int] = None,
         save_best: bool = False,
         validate_every: Optional[int] = None,
         patience: Optional[int] = None,
@@ -112,12 +118,13 @@ class Experiment:
 
         Leaving the iteration early, or interrupting it, stops training after the current loop. A checkpoint is saved in any case.
         ``restore``: ``"latest"``, ``"best"`` or a loop to continue from; otherwise, training begins with the initial weights.
+        ``until``: in place of both, the loop up to which it continues, so that the same call does nothing a second time.
         ``save_best``: also keep the best checkpoint. ``validate_every``: loops between simulations with frozen weights. ``patience``: loops
         without improvement before early stopping. Other options are those of ``entrain train``.
         """
         given = {"save_best": save_best, "validate_every": validate_every, "patience": patience, "threads": threads}
-        words = command.options({"nloops": loops, "restore": restore, **given, **options})
-        training = Training(command.lines("train", self._ready(), *words), loops, self._failures.append)
+        words = command.options({"nloops": None if until and loops == 1 else loops, "until": until, "restore": restore, **given, **options})
+        training = Training(command.lines("train", self._ready(), *words), until or loops, self._failures.append)
         self._training = weakref.ref(training)
         return training
 

@@ -1,5 +1,7 @@
-"""Runs the Python of each how-to guide: run_guides.py [PAGE...]. A page continues with the names of those before it."""
+"""Runs the Python of each how-to guide twice: run_guides.py [PAGE...]. A page continues with the names of those before it."""
 
+import contextlib
+import io
 import re
 import shutil
 import subprocess
@@ -14,15 +16,26 @@ def code(page: str) -> str:
     return "\n".join(re.findall(r"(?ms)^```python\n(.*?)^```$", (ROOT / f"docs/how-to/{page}.md").read_text(encoding="utf-8")))
 
 
+def run(pages: "list[str]") -> "tuple[str, dict[Path, int]]":
+    """Returns what the pages print, and when each checkpoint was written."""
+    names: "dict[str, object]" = {}
+    printed = io.StringIO()
+    for page in pages:
+        Path(f"{page}.py").write_text(code(page), encoding="utf-8")
+        with contextlib.redirect_stdout(printed):
+            exec(compile(code(page), f"{page}.py", "exec"), names)
+        print("done:", page, flush=True)
+    return printed.getvalue(), {file: file.stat().st_mtime_ns for file in Path().rglob("*ckpt*")}
+
+
 def main(pages: "list[str]") -> None:
     for example, folder in (("two-areas", "two-areas"), ("recording", "session")):
         subprocess.run([sys.executable, ROOT / f"examples/{example}/make_session.py", folder], check=True)
     shutil.copytree(ROOT / "examples/connectome", "my-connectome")
-    names: "dict[str, object]" = {}
-    for page in pages:
-        Path(f"{page}.py").write_text(code(page), encoding="utf-8")
-        exec(compile(code(page), f"{page}.py", "exec"), names)
-        print("done:", page, flush=True)
+    (first, checkpoints), (second, later) = run(pages), run(pages)
+    assert first == second, f"the first run has printed\n{first}\nand the second one\n{second}"
+    assert checkpoints and checkpoints == later, f"the second run has trained: {sorted(later.items() - checkpoints.items())}"
+    print(first)
 
 
 if __name__ == "__main__":
