@@ -1,5 +1,6 @@
 """Runs on a cluster, over the control API."""
 
+import hashlib
 import http.client
 import json
 import os
@@ -10,11 +11,11 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
-from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Callable, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, TypeVar, Union
 
 import numpy as np
 
-from . import arguments, command, transfer
+from . import arguments, command, http_download, http_upload, transfer
 from .command import EntrainError
 from .record import Record
 
@@ -22,6 +23,7 @@ _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
 _TIMEOUT_S = 30
 _WAIT_S = 15
 _RETRY_S = 60
+_T = TypeVar("_T")
 
 
 def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, None] = None, ca: Union[str, Path, None] = None) -> "Cluster":
@@ -100,14 +102,16 @@ class Cluster:
         send_as: Optional[str],
         key: Optional[str],
     ) -> "Run":
-        """Only a submission that may have something to send needs the ``entrain`` command."""
+        """Only a submission that may have something to send uses the ``entrain`` command, if there is one."""
         job = settings.get("job", {})
         paths = [str(directory), job.get("recording"), job.get("perturbations")]
-        if send_as is None and not any(path and os.path.exists(path) for path in paths):
-            body = {"directory": str(directory), "settings": settings, "priority": priority, "nodes": nodes}
-            return Run(self, self.request("POST", "runs", body, key)["id"])
-        options = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
-        return Run(self, self._transfer("submit", directory, *command.options(options, joined=True))["id"])
+        if send_as is not None or any(path and os.path.exists(path) for path in paths):
+            if transfer.has_engine():
+                given = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
+                return Run(self, self._transfer("submit", directory, *command.options(given, joined=True))["id"])
+            directory, settings = http_upload.provide_all(self, str(directory), send_as, settings)
+        body = {"directory": str(directory), "settings": settings, "priority": priority, "nodes": nodes}
+        return Run(self, self.request("POST", "runs", body, key)["id"])
 
     def _transfer(self, *words: object) -> Record:
         return transfer.run(transfer.Access(self._addresses, self._token, self._ca), *words)
@@ -258,16 +262,27 @@ class Cluster:
 
         Requests that change something carry a key, so that they take effect once even if they are sent to several nodes.
         """
-        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
+        headers = {"Content-Type": "application/json"}
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
-        data = None if body is None else json.dumps(body, default=_number).encode()
+        return self._send(method, path, headers, None if body is None else json.dumps(body, default=_number).encode(), _record)
+
+    def _post_part(self, path: str, part: bytes) -> None:
+        self._send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
+
+    def _get_part(self, path: str) -> bytes:
+        return self._send("GET", path, {}, None, _checked)
+
+    def _send(
+        self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes], read: Callable[[http.client.HTTPResponse], _T]
+    ) -> _T:
+        headers = {"Authorization": f"Bearer {self._token}", **headers}
         problems = []
         for address in list(self._addresses):
             request = urllib.request.Request(f"{address}/api/v1/{path}", data=data, headers=headers, method=method)
             try:
                 with urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context) as response:
-                    answer: Record = json.load(response, object_hook=Record)
+                    answer = read(response)
             except urllib.error.HTTPError as e:
                 if e.code < 500:
                     raise (transfer.RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
@@ -314,6 +329,17 @@ def _number(value: object) -> object:
     if isinstance(value, np.generic):
         return value.item()
     raise TypeError(f"{value!r}: cannot be sent to a cluster")
+
+
+def _record(response: http.client.HTTPResponse) -> Record:
+    return json.load(response, object_hook=Record)
+
+
+def _checked(response: http.client.HTTPResponse) -> bytes:
+    part = response.read()
+    if hashlib.sha256(part).hexdigest() != response.headers["Entrain-Sha256"]:
+        raise ValueError("a part of a file has arrived with a wrong checksum")
+    return part
 
 
 def _detail(error: urllib.error.HTTPError) -> str:
@@ -393,6 +419,8 @@ class Run:
         the run, in the working directory). ``replace``: replace local files that have changed on both sides, and displace a local
         training. Checkpoints are never deleted: they move to a folder ``earlier-N``.
         """
+        if not transfer.has_engine():
+            return http_download.fetch(self._cluster, self._path, None if to is None else Path(to), replace)
         fetched = self._cluster._transfer("fetch", self.name, *command.options({"to": to, "replace": replace}, joined=True))
         return Path(os.path.abspath(fetched.directory))
 

@@ -22,6 +22,15 @@ class Access(NamedTuple):
     ca: Optional[str]
 
 
+def has_engine() -> bool:
+    """Whether this machine can run the commands. If not, ``http_upload`` and ``http_download`` do a simpler transfer."""
+    try:
+        command.ready()
+    except EntrainError:
+        return False
+    return True
+
+
 def run(access: Access, *words: object) -> Record:
     """Runs a command that transfers files, and returns its result."""
     with tempfile.TemporaryDirectory() as folder:

@@ -1,0 +1,142 @@
+"""Sends data directories and recordings from a machine without the engine. A copy that the cluster has is never updated."""
+
+import contextlib
+import hashlib
+import json
+import os
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Dict, List, Mapping, Optional, Tuple
+
+from .command import EntrainError, warn
+from .http_files import PARAMETERS, PART_BYTES, PLANS, describe, differences, fingerprint, has_work, list_files, read_part, show_progress
+from .progress import Progress
+from .record import Record
+from .transfer import RefusedError
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+
+def provide_all(cluster: "Cluster", given: str, send_as: Optional[str], settings: Mapping[str, Any]) -> Tuple[str, Dict[str, Any]]:
+    """Sends what a run needs. Returns its directory and its settings, with the names that the nodes have for them."""
+    job = dict(settings.get("job", {}))
+    fits = job.get("kind") in ("fit", "cross-validate")
+    if fits and not has_work(Path(given)):
+        name = _provide_for_fit(cluster, given, send_as, job)
+    else:
+        name = _provide(cluster, given, send_as, init=fits or job.get("kind") == "sweep" or bool(settings.get("init_tasks")))
+    for field in ("recording", "perturbations"):
+        if file := job.get(field):
+            job[field] = _held(cluster, file, name) or _send_file(cluster, file, f"files-{fingerprint(Path(file))}")
+    return name, {**settings, "job": job} if job else dict(settings)
+
+
+def _provide(cluster: "Cluster", given: str, send_as: Optional[str], init: bool) -> str:
+    """Returns the name under which the nodes have a data directory. Sends it if only this machine has it."""
+    if not given.strip() or not has_work(Path(given)):
+        if send_as is not None:
+            raise EntrainError(f"send_as: {given} must be a directory on this machine with {PARAMETERS}")
+        return given
+    local = Path(given).resolve()
+    for name in (given, str(local)) if send_as is None else ():
+        try:
+            there = describe(cluster, name)
+        except RefusedError:
+            return given  # nodes of an earlier release
+        if there.exists:
+            return _existing(cluster, local, name, there, named=True)
+    name = _last_name(given) if send_as is None else send_as
+    there = describe(cluster, name)
+    if there.exists:
+        return _existing(cluster, local, name, there, named=False)
+    if not init and not any((local / file).exists() for file in ("param.json", *PLANS)):
+        raise EntrainError(f"{given}: is not initialised; call init() first, or add init_tasks=1")
+    sizes, skipped = list_files(local)
+    if skipped:
+        raise EntrainError(f"{local}: only plain files can be sent, no links: {', '.join(skipped[:5])}")
+    _send(cluster, local, {file: local / file for file in sizes}, name, _digest(os.path.abspath(given)))
+    return name
+
+
+def _provide_for_fit(cluster: "Cluster", given: str, send_as: Optional[str], job: Mapping[str, Any]) -> str:
+    """The same for a directory that a fit creates. If the nodes lack the recording, it is sent into that directory."""
+    name, recording = _last_name(given) if send_as is None else send_as, job["recording"]
+    place = _digest(os.path.abspath(given))
+    options = _digest(json.dumps({**job, "recording": None, "loops": None}, sort_keys=True, default=str))
+    held, there = _held(cluster, recording, name), describe(cluster, name)
+    if held is None:
+        if there.exists:
+            raise EntrainError(f"the cluster has a directory {name} without this recording; choose another name with send_as=NAME")
+        _send_file(cluster, recording, name, f"{place}-{options}")
+    elif send_as is None:
+        if given != name and held != f"{name}/{_last_name(recording)}":
+            return given
+        origin = there.get("origin")
+        if origin and os.path.isfile(recording) and not origin.startswith(place) and not (given == name and origin.endswith(options)):
+            raise EntrainError(
+                f"{given}: the cluster has a directory {name} from another folder; choose another name with send_as=NAME, "
+                f"or continue that one with send_as={name!r}")
+    return name
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(os.fsencode(text)).hexdigest()[:16]
+
+
+def _held(cluster: "Cluster", given: str, directory: str) -> Optional[str]:
+    """The name under which the nodes have a file with the same content. A file that this machine lacks is taken to be theirs."""
+    if not os.path.isfile(given):
+        return given
+    content, name = fingerprint(Path(given)), _last_name(given)
+    candidates = (f"{directory}/{name}", given, os.path.abspath(given), f"files-{content}/{name}")
+    return next((there for there in candidates if describe(cluster, there).get("file") == content), None)
+
+
+def _send_file(cluster: "Cluster", given: str, directory: str, origin: Optional[str] = None) -> str:
+    _send(cluster, Path(given), {_last_name(given): Path(given)}, directory, origin)
+    return f"{directory}/{_last_name(given)}"
+
+
+def _last_name(path: str) -> str:
+    return os.path.basename(os.path.abspath(path))
+
+
+def _existing(cluster: "Cluster", local: Path, name: str, there: Record, named: bool) -> str:
+    """``named``: whether the user may have meant the directory of the nodes."""
+    differing = differences(cluster, local, name)
+    problem = f"the cluster has another network in {name} than {local} (they differ in {differing})"
+    if differing and (there.sent or not named):
+        raise EntrainError(f"{problem}; send yours under another name with send_as=NAME")
+    if differing:
+        warn(f"{problem}, and uses its own; to send yours, add send_as=NAME")
+    elif there.sent or not named:
+        warn(f"the cluster has {name} already, and uses its own copy; nothing is sent")
+    return name
+
+
+def _send(cluster: "Cluster", local: Path, files: Dict[str, Path], name: str, origin: Optional[str]) -> None:
+    """Sends files, by their names on the nodes, into a new directory. ``local``: what the user has named."""
+    sizes = {file: path.stat().st_size for file, path in files.items()}
+    there = describe(cluster, name)
+    total, limit = sum(sizes.values()), there.max_upload_bytes
+    if total > limit:
+        raise EntrainError(f"{local}: has {total / 2**30:.1f} GiB: must have at most {limit / 2**30:.1f} GiB to be sent")
+    parts = [(file, offset) for file, size in sizes.items() for offset in range(0, size, PART_BYTES)]
+    lengths = [min(PART_BYTES, sizes[file] - offset) for file, offset in parts]
+    checksums: Dict[str, List[str]] = {file: [] for file in sizes}
+    with contextlib.closing(Progress()) as progress:
+        done = 0
+        for (file, offset), length in zip(parts, lengths):
+            show_progress(progress, "reading", done, total)
+            checksums[file].append(hashlib.sha256(read_part(files[file], offset)).hexdigest())
+            done += length
+        upload = {"directory": name, "files": [{"name": file, "size": size, "sha256": checksums[file]} for file, size in sizes.items()]}
+        if origin and "origin" in there:  # nodes of earlier releases refuse it
+            upload["origin"] = origin
+        while (state := cluster.request("POST", "uploads", upload)).missing:
+            done = total - sum(lengths[number] for number in state.missing)
+            for number in state.missing:
+                show_progress(progress, "sending", done, total)
+                file, offset = parts[number]
+                cluster._post_part(f"uploads/{state.id}/parts/{number}", read_part(files[file], offset))
+                done += lengths[number]
