@@ -9,6 +9,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.parallel.Parallel;
+import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.sweep.SweptParameter;
 import java.io.IOException;
@@ -17,11 +18,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,13 +204,22 @@ class FitJobIT {
     assertThat(Entrain.open(network()).config().dynamics().learning().penlamFF()).isEqualTo(0.5);
   }
 
+  private Map<Path, String> checksums() throws IOException {
+    try (Stream<Path> files = Files.walk(network())) {
+      return files.filter(file -> Files.isRegularFile(file) && !file.endsWith("run.lock"))
+          .collect(Collectors.toMap(file -> file, file -> Provenance.Recording.of(file).sha256()));
+    }
+  }
+
   @Test
-  void shouldForgetAnOptionThatWasRefused() {
+  void shouldForgetAnOptionThatWasRefused() throws IOException {
     FitSpec wrong = new FitSpec(null, null, List.of("typo"), List.of(), null, false, null, null, List.of());
     assertThatThrownBy(() -> fit(wrong)).isInstanceOf(ConfigException.class);
     assertThat(network()).doesNotExist();
     kill(SPEC, Reporter.PILOT_RUN, 2);
+    Map<Path, String> before = checksums();
     assertThatThrownBy(() -> fit(wrong)).isInstanceOf(ConfigException.class);
+    assertThat(checksums()).isEqualTo(before);
     assertEqualTo(shared.resolve("network"), undisturbed, fit(FitSpec.DEFAULT));
   }
 

@@ -2,6 +2,9 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +46,15 @@ class EarlierFitPlansIT {
     assertThat(columns("fitted/comparison-variance.csv", 9)).isEqualTo(columns("scores.expected", 9));
     CommandRun.succeed("train", stored.resolve("fitted"), "-n", 3, "-t", 1, "-r", "latest");
     assertLastLoops("fitted");
+  }
+
+  @Test
+  void shouldNotTakeItsComparisonWithAnotherRecordingForTheScoreOfTheFit() {
+    Path fit = stored.resolve("fitted");
+    assertThat(StoredResults.in(fit).comparison().orElseThrow().state()).isEqualTo(StoredResult.State.CURRENT);
+    ResultInputs own = ResultInputs.ofComparison(fit).orElseThrow();
+    new ResultInputs(own.checkpointLoop(), own.weightsDigest(), "0".repeat(16), own.fold(), own.simulatedTrials()).writeForComparison(fit);
+    assertThat(StoredResults.in(fit).comparison().orElseThrow().state()).isEqualTo(StoredResult.State.STALE);
   }
 
   @Test
