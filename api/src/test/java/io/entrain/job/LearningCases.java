@@ -50,6 +50,15 @@ final class LearningCases {
       "PCompute = rows",
       "PCompute = small, PHistory = 200 ms");
 
+  /** Settings with which a network learns more slowly, and the correlation that it must reach in the same number of loops. */
+  record Slower(String settings, double minCorrelation) {}
+
+  /** The first row reaches 0.59. The second one follows the advice of {@code init}, and reaches 0.50 instead of 0.35. */
+  static final List<Slower> SLOWER = List.of(
+      new Slower(
+          "LX = 20, feedforward_traces = expected, feedforward_every = 10 ms, feedforward_rates.args { mu = 20 Hz, tasks = 1 }", 0.55),
+      new Slower("pree = 0.05, X_bale = 1.2, X_bali = 0.8", 0.45));
+
   /** Settings with which a network does not learn, and for which {@code init} must name a remedy that works. */
   static final List<String> WITH_REMEDY =
       List.of("synaptic_delay = 0.5 ms", "synaptic_delay = 1 ms", "synaptic_delay = 2 ms");

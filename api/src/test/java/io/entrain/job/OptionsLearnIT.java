@@ -48,10 +48,14 @@ class OptionsLearnIT {
   }
 
   private void assertLearns(int loops) {
+    assertLearns(loops, MIN_CORRELATION);
+  }
+
+  private void assertLearns(int loops, double minCorrelation) {
     TrainJob.Result training = train(loops);
     List<LoopSummary> last = training.loops().subList(loops - 5, loops);
     // The median, because a single trial can have a burst.
-    assertThat(last.stream().mapToDouble(LoopSummary::correlation).sorted().toArray()[2]).isGreaterThan(MIN_CORRELATION);
+    assertThat(last.stream().mapToDouble(LoopSummary::correlation).sorted().toArray()[2]).isGreaterThan(minCorrelation);
     assertThat(last).allSatisfy(loop -> assertThat(loop.rateHz()).isBetween(1.0, 30.0));
     assertThat(training.warnings()).isEmpty();
   }
@@ -70,6 +74,20 @@ class OptionsLearnIT {
     assertThat(remedy.find()).isTrue();
     assertThat(initialise(settings + ", " + remedy.group()).warnings()).isEmpty();
     assertLearns(LOOPS);
+  }
+
+  @ParameterizedTest
+  @FieldSource("io.entrain.job.LearningCases#SLOWER")
+  void shouldLearnMoreSlowlyWithASetting(LearningCases.Slower row) throws IOException {
+    assertThat(initialise(row.settings()).warnings()).isEmpty();
+    assertLearns(LOOPS, row.minCorrelation());
+  }
+
+  /** Both remedies have a row: the first one among the slower networks, and the second one in all others. */
+  @Test
+  void shouldAdviseMoreInputForASparseNetworkThatIsSilent() throws IOException {
+    assertThat(initialise("pree = 0.05").warnings().getFirst().message())
+        .endsWith("use a larger X_bale and X_bali, or more static inputs (pree)");
   }
 
   @Test
