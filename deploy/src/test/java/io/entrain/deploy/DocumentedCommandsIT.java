@@ -33,6 +33,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the commands of the documents, in their order, in the unpacked archive with Java, and compares the output with the documented one.
@@ -79,6 +81,9 @@ class DocumentedCommandsIT {
   /** The same for lines of a fit that need a terminal, a complete training, or the name under which the program was called. */
   private static final Pattern OF_A_REAL_FIT =
       Pattern.compile("Log .*|Little is left to explain.*|is about as good\\.|(Report )?\\./entrain .*");
+
+  /** The durations in the lines of stages and of loops. */
+  private static final Pattern DURATION = Pattern.compile("(?m)^(\\[\\d/\\d].*?) +\\d+ s$|^( +\\d+ +\\d+) +\\d+\\.\\d{5}");
 
   private static final Pattern FIELD = Pattern.compile("\"\\w+\":");
   private static final Pattern RUN_ID = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{8}");
@@ -214,6 +219,26 @@ class DocumentedCommandsIT {
   void shouldRunTheCommandsOfTheTutorial() throws IOException {
     check("", "docs/tutorials/two-areas.md");
     assertThat(servedPage("areas")).contains("<title>");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/tutorials/two-areas.md", "docs/tutorials/sinusoids.md"})
+  @Tag("slow")
+  void shouldPrintTheScoresAndVerdictsOfATutorialAtFullSize(String tutorial) throws IOException {
+    Files.copy(unpacked.resolve("entrain"), folder.resolve("entrain"), StandardCopyOption.REPLACE_EXISTING);
+    try (ShellSession shell = new ShellSession(folder, Map.of("HOME", folder.toString(), "ENTRAIN_JAVA_OPTS", "-XX:AOTMode=off"))) {
+      for (MarkdownCode block : blocks(tutorial).toList()) {
+        String printed = withoutDurations(shell.run(runnable(block.commands())));
+        assertThat(block.output().lines().map(line -> withoutDurations(line.replaceFirst("\\.\\.\\.$", ""))))
+            .as("documented lines that are missing in %s", printed)
+            .allMatch(line -> line.startsWith("Log ") || line.contains("./entrain ") || printed.contains(line));
+      }
+    }
+  }
+
+  /** Also joins the lines, which a terminal breaks elsewhere. */
+  private static String withoutDurations(String text) {
+    return DURATION.matcher(text).replaceAll("$1$2").replaceAll("\\s+", " ").strip();
   }
 
   /** The tutorial names this command only in its text, because it does not end by itself. */
