@@ -1,9 +1,11 @@
 """Tests of sending and fetching. They need the entrain command, and a node in $ENTRAIN_ADDRESS and $ENTRAIN_TOKEN."""
 
+import contextlib
 import os
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import entrain_client as entrain
 from run_guides import code
@@ -83,6 +85,49 @@ class TransferTest(unittest.TestCase):
         (sent / "link").symlink_to(sent / "entrain.conf")
         with self.assertRaisesRegex(entrain.EntrainError, "no links: link"):
             self.cluster.submit(sent, 1, init_tasks=1)
+
+
+class WithoutEngineTest(unittest.TestCase):
+    """Programs for release 0.4.0 could do this on a machine without Java."""
+
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name).resolve()
+        environment = mock.patch.dict(os.environ, ENTRAIN_HOME=folder.name)
+        environment.start()
+        self.addCleanup(environment.stop)
+        self.cluster = entrain.connect()
+
+    def test_sends_and_fetches_without_losing_a_checkpoint(self) -> None:
+        sent = self.folder / "py-direct"
+        sent.mkdir()
+        (sent / "entrain.conf").write_text(PARAMETERS)
+        (sent / "large.bin").write_bytes(os.urandom(5 << 20))
+        run = self.cluster.submit(sent, 1, init_tasks=1)
+        run.wait()
+        self.assertEqual((run.fetch(self.folder / "copy") / "large.bin").read_bytes(), (sent / "large.bin").read_bytes())
+        first = {file.name for file in run.fetch(sent).glob("*ckpt*")}
+        with self.assertWarnsRegex(entrain.EntrainWarning, "nothing is sent"):
+            self.cluster.submit(sent, until=6, checkpoint_loops=1).wait()
+        with self.assertRaisesRegex(entrain.EntrainError, "replace=True"):
+            run.fetch(sent)
+        (sent / "ckpt9.json").write_text("mine")
+        with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
+            self.assertEqual(entrain.open(run.fetch(sent, replace=True)).learning_curve().loop[-1], 6)
+        self.assertEqual({file.name for file in (sent / "earlier-1").iterdir()}, first | {"ckpt9.json"})
+
+    def test_tells_studies_of_the_same_name_apart(self) -> None:
+        recording = self.folder / "session.h5"
+        recording.write_text("The job is cancelled, so any file will do.")
+        run = self.cluster.submit_cross_validation(self.folder / "control/py-study", recording)
+        with contextlib.suppress(entrain.EntrainError):  # it may have failed already
+            run.cancel()
+        with self.assertRaisesRegex(entrain.EntrainError, "from another folder.*send_as"):
+            self.cluster.submit_fit(self.folder / "full/py-study", recording)
+        (self.folder / "cross-validation-plan.json").write_text("{}")
+        with self.assertRaisesRegex(entrain.EntrainError, "another network than the run"):
+            run.fetch(self.folder, replace=True)
 
 
 if __name__ == "__main__":

@@ -10,6 +10,8 @@ from test_recordings import TABLE, session
 
 import entrain_client as entrain
 from entrain_client import alignment
+from entrain_client.record import Record
+from entrain_client.tables import read_ids
 
 
 class StoredResultsTest(unittest.TestCase):
@@ -46,6 +48,7 @@ class StoredResultsTest(unittest.TestCase):
             study.perturb(2, mix={"1": 1})
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))
         self.assertEqual(list(effects.folds.fold), [1, 2])
+        np.testing.assert_equal(study.perturb(2, silence=[0, 1], during=(100, "0.3s")).folds.change_hz, effects.folds.change_hz)
         self.assertAlmostEqual(effects.mean.change_hz[0], effects.folds.change_hz.mean())
         with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
             list(study.networks[1].train(1, threads=1))
@@ -55,6 +58,26 @@ class StoredResultsTest(unittest.TestCase):
     def test_converts_equal_data_in_memory_to_an_equal_file(self) -> None:
         entrain.convert(session(), self.folder / "again.h5", trials=TABLE, window=(0.1, 0.5), folds=5)
         self.assertEqual((self.folder / "again.h5").read_bytes(), (self.folder / "session.h5").read_bytes())
+
+    def test_knows_a_recording_that_was_converted_again_and_names_its_event(self) -> None:
+        entrain.convert(session(), self.folder / "session.h5", trials=TABLE, window=(0.1, 0.5), folds=5, smooth=0.05)
+        network = self.open_network()
+        self.assertEqual(network.recording.file.name, "session.h5")
+        self.assertEqual(network.plot().axes[-1].get_xlabel(), "time after start_time (s)")
+
+    def test_labels_trials_although_some_were_left_out(self) -> None:
+        trials = alignment.Alignment(tasks=["left", "right"]).labelled(Record(task=read_ids(np.array(["2", "", "1"]))))
+        self.assertEqual(trials.condition.tolist(), ["right", "", "left"])
+
+    def test_refuses_couplings_for_a_fit_without_them(self) -> None:
+        with self.assertRaisesRegex(entrain.EntrainError, "was fitted with no_couplings"):
+            entrain.fit(self.folder / "network", self.folder / "session.h5", no_couplings=False)
+
+    def test_simulates_new_trials_and_keeps_the_scored_ones(self) -> None:
+        network = self.open_network()
+        scored = [(network.directory / name).read_bytes() for name in ("test.h5", "spikes.h5")]
+        self.assertFalse(np.array_equal(network.simulate(2).times_s, network.simulate(2).times_s))
+        self.assertTrue(scored == [(network.directory / name).read_bytes() for name in ("test.h5", "spikes.h5")])
 
     def test_keeps_what_a_program_does_to_the_comparison(self) -> None:
         network = self.open_network()

@@ -254,7 +254,17 @@ class RemoteClientIT {
         "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' %s \"$@\"\n"
             .formatted(ProcessHandle.current().info().command().orElseThrow(), classes, Main.class.getName());
     assertThat(Files.writeString(laptop.resolve("entrain"), script).toFile().setExecutable(true)).isTrue();
-    ProcessBuilder python = new ProcessBuilder("/usr/bin/python3", "-B", "../python/tests/test_cluster.py").redirectErrorStream(true);
+    runPython("TransferTest");
+  }
+
+  @Test
+  void shouldSendAndFetchFromPythonWithoutTheEngine() throws IOException, InterruptedException {
+    runPython("WithoutEngineTest");
+  }
+
+  private void runPython(String tests) throws IOException, InterruptedException {
+    ProcessBuilder python =
+        new ProcessBuilder("/usr/bin/python3", "-B", "../python/tests/test_cluster.py", tests).redirectErrorStream(true);
     python.environment().putAll(node.environment("anna"));
     python.environment().putAll(Map.of("PYTHONPATH", "../python", "ENTRAIN_HOME", laptop.toString()));
     Process process = python.start();

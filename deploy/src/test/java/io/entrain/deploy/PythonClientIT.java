@@ -77,6 +77,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldRunTheProgramsOfEachRelease() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_releases.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldTellIdsFromIndices() throws IOException, InterruptedException {
     assertThat(run(Map.of(), python, TESTS.resolve("test_selection.py").toString())).endsWith("OK\n");
   }
@@ -100,6 +105,7 @@ class PythonClientIT {
 
   @Test
   @Tag("slow")
+  @Timeout(1800)
   void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
     String tools = withTools();
     assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString()))
