@@ -136,7 +136,8 @@ public final class StoredResults {
       Optional<ResultInputs> inputs = ResultInputs.ofComparison(directory);
       WeightsId weights = inputs.map(ResultInputs::weights).orElseGet(this::comparedByEarlierRelease);
       if (inputs.filter(this::isOfOtherRecording).isPresent()) {
-        String message = "%s is not the score of the fit: it was computed from another file than the learned recording. To renew it, run %s.";
+        String message =
+            "%s is not the score of the fit: it was computed from another file than the learned recording. To renew it, run %s.";
         return new StoredResult(Path.of(COMPARISON), weights.loop(), State.STALE, message.formatted(COMPARISON, commands));
       }
       return result(file, weights, stateOf(weights), commands);

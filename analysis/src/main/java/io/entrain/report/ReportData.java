@@ -130,7 +130,8 @@ public final class ReportData {
     });
     results.fit().filter(result -> admit(result, json)).ifPresent(result -> json.set("fit", fit(directory.resolve(result.file()))));
     results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
-        .forEach(result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()), UnitNames.in(directory))));
+        .forEach(
+            result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()), UnitNames.in(directory))));
   }
 
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */

@@ -78,8 +78,9 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
     Path first = trained.getFirst().directory();
     Provenance provenance = ProvenanceFile.read(first);
     LearnedRecording.requireSame(first, provenance, recording, session);
-    requireOptions(Objects.requireNonNullElse(provenance.fit(), stored.spec()).withInputs(
-        RecordedNetwork.inputs(ConfigLoader.inspect(first).experiment())));
+    requireOptions(
+        Objects.requireNonNullElse(provenance.fit(), stored.spec()).withInputs(
+            RecordedNetwork.inputs(ConfigLoader.inspect(first).experiment())));
     if (!Objects.equals(stored.spec().seed(), requested.spec().seed())) {
       throw refusal("seed = " + requested.spec().seed(), "was begun with the seed " + stored.spec().seed());
     }
@@ -121,7 +122,9 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
     }
     Map<String, String> before = fixedOptions(recorded);
     return fixedOptions(requested).entrySet().stream().filter(option -> !option.getValue().equals(before.get(option.getKey())))
-        .map(option -> refusal("`" + option.getKey() + "` " + option.getValue(), "was fitted with this value: " + before.get(option.getKey())))
+        .map(
+            option -> refusal(
+                "`" + option.getKey() + "` " + option.getValue(), "was fitted with this value: " + before.get(option.getKey())))
         .findFirst();
   }
 

@@ -23,7 +23,9 @@ public final class ResultsJob {
 
   public static Result run(Request request, JobContext context) {
     Path directory = request.directory();
-    return context.run(_ -> new Result(DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ? ofFolds(directory) : StoredResults.in(directory).all()));
+    return context.run(
+        _ -> new Result(
+            DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ? ofFolds(directory) : StoredResults.in(directory).all()));
   }
 
   private static List<StoredResult> ofFolds(Path directory) {

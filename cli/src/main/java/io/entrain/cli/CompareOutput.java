@@ -71,7 +71,8 @@ final class CompareOutput {
   /** An object for each group of trials and neurons, and one for each stimulation. */
   static void printJson(CompareJob.Result result, Screen screen) {
     for (VarianceShare share : result.results().shares()) {
-      screen.result(JobConsole.json(share, result.warnings()).put("checkpoint_loop", result.loop()).put("folder", result.folder().toString()));
+      screen.result(
+          JobConsole.json(share, result.warnings()).put("checkpoint_loop", result.loop()).put("folder", result.folder().toString()));
     }
     for (StimulationEffect effect : result.results().stimulations()) {
       screen.result(

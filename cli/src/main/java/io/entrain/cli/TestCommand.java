@@ -112,7 +112,8 @@ final class TestCommand extends BaseCommand {
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
     boolean submitted = submission.given(spec());
     if ((seed != null || folder != null) && (submitted || perturbation.given())) {
-      throw new ConfigException((seed != null ? "--seed" : "--save-in") + ": applies only to a test on this machine without a perturbation");
+      throw new ConfigException(
+          (seed != null ? "--seed" : "--save-in") + ": applies only to a test on this machine without a perturbation");
     }
     if (perturbation.given()) {
       if (submitted) {

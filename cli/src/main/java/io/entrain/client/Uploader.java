@@ -56,7 +56,8 @@ final class Uploader {
    * @param origin likewise; nodes of earlier releases do not get it
    */
   String send(
-      String given, NavigableMap<String, Path> files, String directory, JsonNode there, @Nullable String replaces, @Nullable String origin) {
+      String given, NavigableMap<String, Path> files, String directory, JsonNode there, @Nullable String replaces,
+      @Nullable String origin) {
     long limit = there.path("max_upload_bytes").asLong();
     files.keySet().forEach(Upload::requireName);
     long bytes = files.values().stream().mapToLong(file -> file.toFile().length()).sum();

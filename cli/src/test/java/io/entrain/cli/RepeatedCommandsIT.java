@@ -160,7 +160,8 @@ class RepeatedCommandsIT {
       case FIT -> FitJob.run(new FitJob.Request(directory, recording, SPEC), context);
       case STUDY -> CrossValidationJob.run(new CrossValidationJob.Request(directory, recording, SPEC, null), context);
       case SWEEP ->
-          SweepJob.run(new SweepJob.Request(TinyNetwork.in(directory, ""), List.of(SweptParameter.seeds(2)), LOOPS, 2, null, false), context);
+          SweepJob
+              .run(new SweepJob.Request(TinyNetwork.in(directory, ""), List.of(SweptParameter.seeds(2)), LOOPS, 2, null, false), context);
     }
     assertThat(Files.exists(directory.resolve(kind.result))).isEqualTo(state == State.COMPLETE);
   }
@@ -217,8 +218,10 @@ class RepeatedCommandsIT {
 
   /** Nothing can be fetched before it exists. */
   private static Stream<Row> rows() {
-    return Stream.of(Kind.values()).flatMap(kind -> Stream.of(State.values()).flatMap(state -> Stream.of(Place.values())
-        .flatMap(place -> Stream.of(Options.values()).map(options -> new Row(kind, state, place, options)))))
+    return Stream.of(Kind.values()).flatMap(
+        kind -> Stream.of(State.values()).flatMap(
+            state -> Stream.of(Place.values())
+                .flatMap(place -> Stream.of(Options.values()).map(options -> new Row(kind, state, place, options)))))
         .filter(row -> row.state != State.NEW || row.place != Place.FETCHED);
   }
 

@@ -53,7 +53,8 @@ public final class RootFiles {
   /** Describes a directory. {@code name}: any text; what is not below the root does not exist. {@code loop}: 0 for none. */
   public Directory describe(String name, int loop) {
     Directory absent =
-        new Directory(false, false, Map.of(), Upload.MAX_BYTES, file(name).map(this::fingerprint).orElse(""), Map.of(), null, "", Map.of(), "");
+        new Directory(
+            false, false, Map.of(), Upload.MAX_BYTES, file(name).map(this::fingerprint).orElse(""), Map.of(), null, "", Map.of(), "");
     try {
       Path directory = roots.resolve(name);
       return !Files.isDirectory(directory)
