@@ -10,6 +10,8 @@ import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
 public final class PerturbFoldsJob {
@@ -34,6 +36,9 @@ public final class PerturbFoldsJob {
     if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
     }
+    // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
+    Path recording = Optional.ofNullable(request.recording())
+        .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(fit.directory(), null).stream()).findFirst()).orElse(null);
     List<PerturbJob.Result> results = new ArrayList<>();
     for (Fit fit : fits) {
       JobListener progress = new JobListener() {
@@ -42,7 +47,7 @@ public final class PerturbFoldsJob {
           reporter.advanced("perturbing the fits", results.size(), fits.size());
         }
       };
-      results.add(PerturbJob.run(in(fit.directory(), request), reporter.context().with(progress)));
+      results.add(PerturbJob.run(in(fit.directory(), request, recording), reporter.context().with(progress)));
     }
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
     List<FoldEffects> effects = new ArrayList<>();
@@ -69,9 +74,9 @@ public final class PerturbFoldsJob {
     return FitPlan.read(fit.directory()).filter(plan -> plan.isComplete(FitPlan.Stage.EVALUATION)).isPresent();
   }
 
-  private static PerturbJob.Request in(Path directory, PerturbJob.Request request) {
+  private static PerturbJob.Request in(Path directory, PerturbJob.Request request, @Nullable Path recording) {
     return new PerturbJob.Request(
         directory, request.change(), request.from(), request.to(), request.origin(), request.file(), request.trials(), request.controls(),
-        request.checkpoint(), request.spikes(), request.recording());
+        request.checkpoint(), request.spikes(), recording);
   }
 }
