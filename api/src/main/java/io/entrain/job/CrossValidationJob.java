@@ -218,12 +218,17 @@ public final class CrossValidationJob {
     JobContext context = reporter.context().sharedBy(lanes).with(new FitListener(fits.size()));
     Parallel.forEach(lanes, _ -> {
       for (Task task = tasks.poll(); task != null && !reporter.stopRequested(); task = tasks.poll()) {
+        Path own = task.fit.directory();
+        boolean isNew = !Files.exists(own);
         try {
           fit(task, plan.spec(), context);
         } catch (CancellationException _) {
           return;
         } catch (RuntimeException | Error e) {
           tasks.clear();
+          if (isNew && e instanceof ConfigException && DirectoryIdentity.of(own) instanceof DirectoryIdentity.Network) {
+            Directories.remove(own); // the fit was refused, so this has only the copy of the parameters
+          }
           throw e;
         }
       }

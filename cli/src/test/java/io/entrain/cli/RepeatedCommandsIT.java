@@ -253,6 +253,10 @@ class RepeatedCommandsIT {
     if (row.place == Place.SUBMITTED) {
       node.as("anna", ExitCode.OK, "fetch", name, "--to", directory);
     }
+    if (row.place == Place.SUBMITTED && kind == Kind.STUDY && row.state == State.INTERRUPTED) {
+      CommandRun.succeed("perturb", directory, "--silence=1", "-n", 2);
+      assertThat(directory.resolve("fold2-seed7/perturbations/silence-1-verdicts.csv")).content().contains(FileTree.fingerprint(recording));
+    }
     boolean hasDefaults = row.state == State.NEW && row.options == Options.OMITTED && kind != Kind.SWEEP;
     assertThat(Files.mismatch(directory.resolve(kind.result), stored(kind, State.COMPLETE).resolve(kind.result)) >= 0)
         .as("the result differs").isEqualTo(hasDefaults);
@@ -305,6 +309,7 @@ class RepeatedCommandsIT {
   void shouldRefuseEditedParametersOfAStudyBeforeItCopiesThem() throws IOException {
     Path study = Files.createDirectory(laptop.resolve("study"));
     Path parameters = Files.copy(stored(Kind.FIT, State.COMPLETE).resolve("entrain.conf"), study.resolve("entrain.conf"));
+    assertThat(assertRefused(study, () -> run(Kind.STUDY, study, recording, "--events=typo"))).contains("typo");
     succeed(Kind.STUDY, study, recording, "-n|2");
     Files.writeString(parameters, "# only a comment\n", StandardOpenOption.APPEND);
     succeed(Kind.STUDY, study, recording, "-n|3");
