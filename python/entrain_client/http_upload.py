@@ -4,6 +4,7 @@ import contextlib
 import hashlib
 import json
 import os
+import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Dict, List, Mapping, Optional, Tuple
 
@@ -64,6 +65,8 @@ def _provide_for_fit(cluster: "Cluster", given: str, send_as: Optional[str], job
     place = _digest(os.path.abspath(given))
     options = _digest(json.dumps({**job, "recording": None, "loops": None}, sort_keys=True, default=str))
     held, there = _held(cluster, recording, name), describe(cluster, name)
+    if held is not None and held != recording and re.match("files-[0-9a-f]{16}/", held) and not _is_on_cluster(cluster, send_as or given):
+        held = None  # an earlier job has sent it, which does not show that the user works in the root
     if held is None:
         if there.exists:
             raise EntrainError(f"the cluster has a directory {name} without this recording; choose another name with send_as=NAME")
@@ -77,6 +80,12 @@ def _provide_for_fit(cluster: "Cluster", given: str, send_as: Optional[str], job
                 f"{given}: the cluster has a directory {name} from another folder; choose another name with send_as=NAME, "
                 f"or continue that one with send_as={name!r}")
     return name
+
+
+def _is_on_cluster(cluster: "Cluster", name: str) -> bool:
+    """Whether the nodes have a directory, or can create it in a folder of their root."""
+    parts = Path(os.path.normpath(name)).parts
+    return (not os.path.isabs(name) and len(parts) > 1 and parts[0] != "..") or bool(describe(cluster, name).exists)
 
 
 def _digest(text: str) -> str:

@@ -37,6 +37,8 @@ public final class DirectorySender {
   static final String DESCRIPTION = "/api/v1/directory?name=";
   /** Files of a fetched directory that belong to the runs of the cluster, and never go back. */
   private static final Pattern OF_RUNS = Pattern.compile("events\\.jsonl|run\\.json.*");
+  private static final Pattern SHARED_FOLDER = Pattern.compile(folderOf("[0-9a-f]{16}/"));
+
   private final ControlClient client;
   private final TransferListener listener;
   private final Uploader uploader;
@@ -110,7 +112,8 @@ public final class DirectorySender {
     String recording = job.recording();
     String options = Sha256.fingerprint(Json.of(job.spec().withLoops(null)).toString());
     String name = as == null ? lastName(given) : as;
-    Optional<String> held = held(recording, name);
+    Optional<String> held =
+        held(recording, name).filter(file -> !isSharedCopy(file, recording) || isOnCluster(as == null ? given : as));
     if (held.isPresent()) {
       String chosen = as != null || held.get().equals(name + "/" + lastName(recording)) ? name : given;
       if (as == null && Files.isRegularFile(Path.of(recording)) && chosen.equals(name)) {
@@ -125,6 +128,17 @@ public final class DirectorySender {
     }
     sendFile(recording, name, placeOf(given) + "-" + options);
     return name;
+  }
+
+  /** Whether an earlier job has sent this file. That does not show that the user works in the root. */
+  private static boolean isSharedCopy(String held, String given) {
+    return !held.equals(given) && SHARED_FOLDER.matcher(held).lookingAt();
+  }
+
+  /** Whether the nodes have a directory, or can create it in a folder of their root. */
+  private boolean isOnCluster(String name) {
+    Path path = Path.of(name).normalize();
+    return (!path.isAbsolute() && !path.startsWith("..") && path.getNameCount() > 1) || describeOrRefuse(name).path("exists").asBoolean();
   }
 
   /** Tells a directory of this machine, which need not exist, from others with the same last name. */
