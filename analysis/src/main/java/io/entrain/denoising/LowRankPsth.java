@@ -61,7 +61,7 @@ final class LowRankPsth {
     return noiseHz[neuron] / Math.sqrt(Math.max(1, psth.trials()[row][neuron]));
   }
 
-  /** The product by whole rows, which the compiler vectorises; that of EJML takes several times as long. Factors of 0 cost nothing. */
+  /** The product by whole rows, which the compiler vectorises. Factors of 0 cost nothing. */
   private static DMatrixRMaj product(DMatrixRMaj left, DMatrixRMaj right) {
     double[][] sums = new double[left.numRows][right.numCols];
     double[] values = new double[right.numCols];
