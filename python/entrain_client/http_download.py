@@ -8,23 +8,20 @@ import shutil
 import tempfile
 import urllib.parse
 from pathlib import Path
-from typing import TYPE_CHECKING, Dict, Iterable, List, Optional
+from typing import Dict, Iterable, List, Optional
 
 from .command import EntrainError, warn
-from .http_files import PARAMETERS, PART_BYTES, describe, differences, has_work, list_files, read_part, show_progress
+from .http_files import PARAMETERS, PART_BYTES, ControlApi, describe, differences, has_work, list_files, read_part, show_progress
 from .progress import Progress
 from .record import Record
 from .transfer import RefusedError
-
-if TYPE_CHECKING:
-    from .cluster import Cluster
 
 _ATTEMPTS = 10
 _CHECKPOINT = re.compile(r"ckpt[^/]*\.json|(wpWeightIn|P)-ckpt[^/]*\.h5")
 _STAGING = ".fetching-"
 
 
-def fetch(cluster: "Cluster", run: str, to: Optional[Path], replace: bool) -> Path:
+def fetch(cluster: ControlApi, run: str, to: Optional[Path], replace: bool) -> Path:
     """Fetches the data directory of a run, and returns the local one. ``run``: path of the run in the API."""
     remote = cluster.request("GET", run).directory
     target = _below(Path.cwd(), remote.rsplit("/", 1)[-1]) if to is None else Path(os.path.abspath(to))
@@ -57,7 +54,7 @@ def _below(directory: Path, name: str) -> Path:
     return directory / name
 
 
-def _require_same_network(cluster: "Cluster", target: Path, remote: str) -> None:
+def _require_same_network(cluster: ControlApi, target: Path, remote: str) -> None:
     advice = "choose another directory with to=DIR"
     if describe(cluster, str(target)).exists:
         raise EntrainError(f"{target}: is in the root of the nodes; {advice}")
@@ -73,7 +70,7 @@ def _require_allowed(target: Path, lost: List[str], replace: bool) -> None:
         raise EntrainError(f"{target}: has files that would be replaced ({names}); allow this with replace=True, or use to=DIR")
 
 
-def _download(cluster: "Cluster", run: str, files: List[Record], staging: Path, progress: Progress) -> List[str]:
+def _download(cluster: ControlApi, run: str, files: List[Record], staging: Path, progress: Progress) -> List[str]:
     """Downloads until it has all files of one listing, and returns their names. The run may change files meanwhile."""
     held: Dict[str, Record] = {}
     for _ in range(_ATTEMPTS):

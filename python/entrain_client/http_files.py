@@ -3,13 +3,10 @@
 import hashlib
 import urllib.parse
 from pathlib import Path
-from typing import TYPE_CHECKING, Dict, List, Tuple
+from typing import Dict, List, Mapping, Optional, Protocol, Tuple
 
 from .progress import Progress
 from .record import Record
-
-if TYPE_CHECKING:
-    from .cluster import Cluster
 
 PART_BYTES = 4 << 20
 PARAMETERS = "entrain.conf"
@@ -18,12 +15,25 @@ PLANS = ("fit-plan.json", "cross-validation-plan.json")
 _NETWORK = (PARAMETERS, "init-set.conf", "seed.conf", "param.json", "experiment.id")
 
 
+class ControlApi(Protocol):
+    """The requests of a ``Cluster`` that transfers need."""
+
+    def request(self, method: str, path: str, body: Optional[Mapping[str, object]] = None) -> Record:
+        """Returns the response."""
+
+    def _post_part(self, path: str, part: bytes) -> None:
+        """Sends a part of a file."""
+
+    def _get_part(self, path: str) -> bytes:
+        """Receives a part of a file, and checks it."""
+
+
 def has_work(directory: Path) -> bool:
     """Whether a directory has parameters, or the plan of a fit or a cross-validation."""
     return any((directory / name).is_file() for name in (PARAMETERS, *PLANS))
 
 
-def describe(cluster: "Cluster", name: str) -> Record:
+def describe(cluster: ControlApi, name: str) -> Record:
     return cluster.request("GET", "directory?" + urllib.parse.urlencode({"name": name}))
 
 
@@ -34,7 +44,7 @@ def fingerprint(file: Path) -> str:
     return digest.hexdigest()[:16]
 
 
-def differences(cluster: "Cluster", local: Path, name: str) -> str:
+def differences(cluster: ControlApi, local: Path, name: str) -> str:
     """The files that may show other work than that of the nodes. Unlike the engine, this compares their bytes."""
     theirs = describe(cluster, name).network
     own = sorted(file for file in _NETWORK if (local / file).is_file() and not (local / file).is_symlink())

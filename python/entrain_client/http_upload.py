@@ -6,19 +6,17 @@ import json
 import os
 import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Dict, List, Mapping, Optional, Tuple
+from typing import Any, Dict, List, Mapping, Optional, Tuple
 
 from .command import EntrainError, warn
-from .http_files import PARAMETERS, PART_BYTES, PLANS, describe, differences, fingerprint, has_work, list_files, read_part, show_progress
+from .http_files import (
+    PARAMETERS, PART_BYTES, PLANS, ControlApi, describe, differences, fingerprint, has_work, list_files, read_part, show_progress)
 from .progress import Progress
 from .record import Record
 from .transfer import RefusedError
 
-if TYPE_CHECKING:
-    from .cluster import Cluster
 
-
-def provide_all(cluster: "Cluster", given: str, send_as: Optional[str], settings: Mapping[str, Any]) -> Tuple[str, Dict[str, Any]]:
+def provide_all(cluster: ControlApi, given: str, send_as: Optional[str], settings: Mapping[str, Any]) -> Tuple[str, Dict[str, Any]]:
     """Sends what a run needs. Returns its directory and its settings, with the names that the nodes have for them."""
     job = dict(settings.get("job", {}))
     fits = job.get("kind") in ("fit", "cross-validate")
@@ -32,7 +30,7 @@ def provide_all(cluster: "Cluster", given: str, send_as: Optional[str], settings
     return name, {**settings, "job": job} if job else dict(settings)
 
 
-def _provide(cluster: "Cluster", given: str, send_as: Optional[str], init: bool) -> str:
+def _provide(cluster: ControlApi, given: str, send_as: Optional[str], init: bool) -> str:
     """Returns the name under which the nodes have a data directory. Sends it if only this machine has it."""
     if not given.strip() or not has_work(Path(given)):
         if send_as is not None:
@@ -59,7 +57,7 @@ def _provide(cluster: "Cluster", given: str, send_as: Optional[str], init: bool)
     return name
 
 
-def _provide_for_fit(cluster: "Cluster", given: str, send_as: Optional[str], job: Mapping[str, Any]) -> str:
+def _provide_for_fit(cluster: ControlApi, given: str, send_as: Optional[str], job: Mapping[str, Any]) -> str:
     """The same for a directory that a fit creates. If the nodes lack the recording, it is sent into that directory."""
     name, recording = _last_name(given) if send_as is None else send_as, job["recording"]
     place = _digest(os.path.abspath(given))
@@ -82,7 +80,7 @@ def _provide_for_fit(cluster: "Cluster", given: str, send_as: Optional[str], job
     return name
 
 
-def _is_on_cluster(cluster: "Cluster", name: str) -> bool:
+def _is_on_cluster(cluster: ControlApi, name: str) -> bool:
     """Whether the nodes have a directory, or can create it in a folder of their root."""
     parts = Path(os.path.normpath(name)).parts
     return (not os.path.isabs(name) and len(parts) > 1 and parts[0] != "..") or bool(describe(cluster, name).exists)
@@ -92,7 +90,7 @@ def _digest(text: str) -> str:
     return hashlib.sha256(os.fsencode(text)).hexdigest()[:16]
 
 
-def _held(cluster: "Cluster", given: str, directory: str) -> Optional[str]:
+def _held(cluster: ControlApi, given: str, directory: str) -> Optional[str]:
     """The name under which the nodes have a file with the same content. A file that this machine lacks is taken to be theirs."""
     if not os.path.isfile(given):
         return given
@@ -101,7 +99,7 @@ def _held(cluster: "Cluster", given: str, directory: str) -> Optional[str]:
     return next((there for there in candidates if describe(cluster, there).get("file") == content), None)
 
 
-def _send_file(cluster: "Cluster", given: str, directory: str, origin: Optional[str] = None) -> str:
+def _send_file(cluster: ControlApi, given: str, directory: str, origin: Optional[str] = None) -> str:
     _send(cluster, Path(given), {_last_name(given): Path(given)}, directory, origin)
     return f"{directory}/{_last_name(given)}"
 
@@ -110,7 +108,7 @@ def _last_name(path: str) -> str:
     return os.path.basename(os.path.abspath(path))
 
 
-def _existing(cluster: "Cluster", local: Path, name: str, there: Record, named: bool) -> str:
+def _existing(cluster: ControlApi, local: Path, name: str, there: Record, named: bool) -> str:
     """``named``: whether the user may have meant the directory of the nodes."""
     differing = differences(cluster, local, name)
     problem = f"the cluster has another network in {name} than {local} (they differ in {differing})"
@@ -123,7 +121,7 @@ def _existing(cluster: "Cluster", local: Path, name: str, there: Record, named: 
     return name
 
 
-def _send(cluster: "Cluster", local: Path, files: Dict[str, Path], name: str, origin: Optional[str]) -> None:
+def _send(cluster: ControlApi, local: Path, files: Dict[str, Path], name: str, origin: Optional[str]) -> None:
     """Sends files, by their names on the nodes, into a new directory. ``local``: what the user has named."""
     sizes = {file: path.stat().st_size for file, path in files.items()}
     there = describe(cluster, name)
