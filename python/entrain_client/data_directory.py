@@ -29,6 +29,9 @@ from .units import Neurons
 Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
 
 PARAMETERS = "entrain.conf"
+# The folder for simulations that must not replace the trials of a fit. Its file "version" says whether they are the last test.
+_SIMULATED = ".simulated"
+_OF_A_FIT = ("fit.json", "test.h5", "spikes.h5")
 # Simulations without a seed are counted for each directory. Their seeds lie far from those that people choose.
 _FIRST_UNNAMED_SEED = 1 << 40
 _simulations: "defaultdict[Path, Iterator[int]]" = defaultdict(itertools.count)
@@ -151,20 +154,23 @@ class Experiment:
         ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, each call gives other trials,
         and a script gives the same ones whenever it is run. ``restore``: the checkpoint.
 
-        The trials replace the last test, unless they are of the network that a fit has scored and ``restore`` is not given.
+        :meth:`results` then has these trials. A fit keeps those that it has scored, for its report, its figures and :func:`compare`,
+        unless ``restore`` is given.
 
         >>> network.simulate(20, seed=1).to_pandas()
         """
         directory = self._ready()
         if seed is None and (earlier := next(_simulations[directory.resolve()])):
             seed = _FIRST_UNNAMED_SEED + earlier
-        scored = restore is None and (directory / "fit.json").exists() and stored.state(directory, "fit.json").state == "current"
-        with tempfile.TemporaryDirectory() as temporary:
-            folder = Path(temporary) if scored else directory
-            given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
-            command.run("test", directory, *command.options(given))
-            results = TestResults(folder / "test.h5")
-            return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms)
+        scored = restore is None and all(
+            (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
+        folder = directory / _SIMULATED if scored else directory
+        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
+        command.run("test", directory, *command.options(given))
+        if scored:
+            (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")
+        results = TestResults(folder / "test.h5")
+        return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms)
 
     def perturb(
         self,
@@ -266,6 +272,12 @@ class Experiment:
 
     def results(self) -> TestResults:
         """Results of the last test. Warns if it was not one of the default checkpoint, and fails if its weights were replaced since."""
+        version = self._ready() / _SIMULATED / "version"
+        if version.exists() and version.read_text(encoding="ascii") == str(stored.test_version(self.directory)):
+            return TestResults(version.with_name("test.h5"), alignment.of(self.directory))
+        return self._stored_test()
+
+    def _stored_test(self) -> TestResults:
         file = self._file("test.h5", "run test() first")
         stored.check(self.directory, file.name)
         return TestResults(file, alignment.of(self.directory))

@@ -193,7 +193,7 @@ class FittedNetwork(Experiment):
 
         ``ax``: two rows of four axes to draw on. Needs Matplotlib; returns its figure.
         """
-        results = self.results()
+        results = self._stored_test()
         order = results.neurons[np.argsort(-np.nan_to_num(results.correlation_mean[task][results.neurons]))]
         chosen = order[np.linspace(0, len(order) - 1, min(4, len(order))).astype(int)]
         compared = stored.state(self.directory, _COMPARISON)

@@ -26,7 +26,16 @@ def check(directory: Path, file: str) -> None:
 def version(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever a file was written. Entrain replaces files, or appends to the learning curve."""
     names = ("ckpt*.json", "provenance.json", "entrain.conf", "learning-curve.csv", "test.h5", "spikes.h5", "comparison*", "fit.json")
-    files = sorted(file for name in (*names, "cross-validation.csv", "fold*/ckpt*.json") for file in directory.glob(name))
+    return _stamps(directory, *names, "cross-validation.csv", "fold*/ckpt*.json")
+
+
+def test_version(directory: Path) -> Tuple[Tuple[int, int], ...]:
+    """Differs whenever the network was trained or tested."""
+    return _stamps(directory, "ckpt*.json", "test.h5")
+
+
+def _stamps(directory: Path, *patterns: str) -> Tuple[Tuple[int, int], ...]:
+    files = sorted(file for pattern in patterns for file in directory.glob(pattern))
     return tuple((found.st_ino, found.st_mtime_ns) for found in (file.stat() for file in files if file.exists()))
 
 

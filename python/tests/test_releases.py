@@ -1,4 +1,4 @@
-"""Programs as they were written for each release that had the Python client. Each passes with its release; never adapt one."""
+"""Programs as they were written for each release that had the Python client. Each passes with that client; never adapt one."""
 
 import tempfile
 import unittest
@@ -68,6 +68,7 @@ class ReleasesTest(unittest.TestCase):
         rows = network.comparison.neurons.to_pandas().iloc[[4, 7]]
         self.assertEqual(network.perturb(2, silence=rows.unit_id).neurons.tolist(), [4, 7])
         self.assertEqual(network.simulate(2, seed=1).counts(0.1).shape[::2], (4, 20))
+        self.assertEqual(network.results().trials, 2)
 
 
 if __name__ == "__main__":
