@@ -107,7 +107,8 @@ def origin(source: h5py.File) -> Record:
 
 def event_of(source: h5py.File) -> str:
     """The event that the trials of a converted recording are aligned to."""
-    return str(origin(source).get("settings", {}).get("align", "the event"))
+    column = str(origin(source).get("settings", {}).get("align", "the event"))
+    return "start of trial" if column == "start_time" else column
 
 
 def _have_same_origin(learned: Path, recording: Path) -> bool:

@@ -63,7 +63,7 @@ class StoredResultsTest(unittest.TestCase):
         entrain.convert(session(), self.folder / "session.h5", trials=TABLE, window=(0.1, 0.5), folds=5, smooth=0.05)
         network = self.open_network()
         self.assertEqual(network.recording.file.name, "session.h5")
-        self.assertEqual(network.plot().axes[-1].get_xlabel(), "time after start_time (s)")
+        self.assertEqual(network.plot().axes[-1].get_xlabel(), "time after start of trial (s)")
 
     def test_labels_trials_although_some_were_left_out(self) -> None:
         trials = alignment.Alignment(tasks=["left", "right"]).labelled(Record(task=read_ids(np.array(["2", "", "1"]))))
