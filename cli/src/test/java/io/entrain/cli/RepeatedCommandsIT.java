@@ -254,6 +254,7 @@ class RepeatedCommandsIT {
       node.as("anna", ExitCode.OK, "fetch", name, "--to", directory);
     }
     if (row.place == Place.SUBMITTED && kind == Kind.STUDY && row.state == State.INTERRUPTED) {
+      Files.copy(recording, laptop.resolve("session.h5")); // where it was for the first fit, before the study was copied
       CommandRun.succeed("perturb", directory, "--silence=1", "-n", 2);
       assertThat(directory.resolve("fold2-seed7/perturbations/silence-1-verdicts.csv")).content().contains(FileTree.fingerprint(recording));
     }
