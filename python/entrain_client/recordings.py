@@ -312,7 +312,7 @@ def fit(
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    noise-corrected R² 95.9 % (baseline 96.5 %)
+    noise-corrected R² 97.8 % (baseline 96.5 %, denoised baseline 99.1 %)
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
