@@ -1,7 +1,9 @@
 package io.entrain.job;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ConfigException;
+import io.entrain.experiment.UnitNames;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.table.FoldTables;
@@ -21,7 +23,7 @@ public final class PerturbFoldsJob {
    * @param effects for each perturbation in the order of the request, those on each group of neurons
    * @param files a table for each perturbation; the other results are in the directories of the fits
    */
-  public record Result(List<FoldEffects> effects, List<Path> files, List<Warning> warnings) {}
+  public record Result(List<FoldEffects> effects, List<Path> files, List<Warning> warnings, @JsonIgnore UnitNames units) {}
 
   private PerturbFoldsJob() {}
 
@@ -67,7 +69,7 @@ public final class PerturbFoldsJob {
       effects.addAll(groups);
       files.add(FoldTables.writeEffects(groups, choice, directory));
     }
-    return new Result(effects, files, reporter.warnings());
+    return new Result(effects, files, reporter.warnings(), UnitNames.in(fits.getFirst().directory()));
   }
 
   private static boolean isComplete(Fit fit) {

@@ -7,6 +7,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.experiment.UnitNames;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
@@ -70,7 +71,12 @@ public final class PerturbJob {
       ExperimentConfig config,
       AttributeTable neurons,
       Optional<RecordedTrials> recorded,
-      Optional<Warning> doubt) implements JobEvent {}
+      Optional<Warning> doubt) implements JobEvent {
+    /** The perturbation as a text for people, with the ids of the units that it lists. */
+    public String title() {
+      return new UnitNames(neurons).perturbation(results.choice().change().text());
+    }
+  }
 
   /** The effects, in the order of the request. */
   public record Result(List<Effect> effects, List<Warning> warnings) {}

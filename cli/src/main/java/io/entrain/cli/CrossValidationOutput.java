@@ -1,7 +1,6 @@
 package io.entrain.cli;
 
 import io.entrain.comparison.FoldScore;
-import io.entrain.experiment.UnitNames;
 import io.entrain.files.SafeText;
 import io.entrain.job.CrossValidationJob;
 import io.entrain.job.FitJob;
@@ -44,7 +43,7 @@ final class CrossValidationOutput extends JobConsole {
 
   void print(PerturbFoldsJob.Result result) {
     screen.result(result);
-    result.effects().forEach(this::print);
+    result.effects().forEach(group -> print(group, result.units().perturbation(group.perturbation())));
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));
@@ -103,9 +102,8 @@ final class CrossValidationOutput extends JobConsole {
         : String.format(Locale.ROOT, "%.1f \u00b1 %.1f %%", 100 * share.mean(), 100 * share.error());
   }
 
-  private void print(FoldEffects group) {
+  private void print(FoldEffects group, String perturbation) {
     screen.line("");
-    String perturbation = UnitNames.in(group.fits().getFirst().directory()).perturbation(group.perturbation());
     screen.text("%s: effect on %s".formatted(perturbation, SafeText.printableWords(group.group())));
     TextTable table = new TextTable("FOLD", "SEED", "RATE (Hz)", "CHANGE", "VERDICT");
     for (FoldEffects.InFit fit : group.fits()) {

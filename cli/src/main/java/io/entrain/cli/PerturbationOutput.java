@@ -6,7 +6,6 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.config.expression.ValueText;
-import io.entrain.experiment.UnitNames;
 import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
@@ -134,7 +133,7 @@ final class PerturbationOutput extends JobConsole {
     String time = time(results, recorded);
     String what = ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network;
     if (screen.interactive() && !time.isEmpty()) {
-      screen.text(UnitNames.in(directory).perturbation(results.choice().change().text()) + time + what);
+      screen.text(effect.title() + time + what);
     } else {
       screen.line(results.choice() + what + time);
     }

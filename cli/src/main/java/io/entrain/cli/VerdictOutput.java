@@ -1,7 +1,6 @@
 package io.entrain.cli;
 
 import io.entrain.config.expression.ValueText;
-import io.entrain.experiment.UnitNames;
 import io.entrain.files.SafeText;
 import io.entrain.job.DirectoryIdentity;
 import io.entrain.job.JobEvent;
@@ -71,7 +70,7 @@ final class VerdictOutput extends JobConsole {
     endStep();
     screen.text(
         "%s, %s to %s s after %s: %s, %d pairs of trials of each task".formatted(
-            UnitNames.in(directory).perturbation(results.choice().change().text()), ValueText.plain(fromS), ValueText.plain(toS),
+            effect.title(), ValueText.plain(fromS), ValueText.plain(toS),
             effect.recorded().map(RecordedTrials::event).orElse("the stimulus"), PerturbationOutput.changed(results), results.trials()));
     table(effect.verdicts()).lines().forEach(screen::line);
     screen.text(
