@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.files.Directories;
 import io.entrain.files.Sha256;
 import io.entrain.fit.FitSpec;
 import io.entrain.provenance.Provenance;
@@ -106,10 +107,11 @@ public sealed interface DirectoryIdentity {
     public Map<String, String> fingerprints() {
       Map<String, String> all = new TreeMap<>(Map.of(KIND, "study"));
       CrossValidationPlan.read(directory).ifPresent(plan -> all.putAll(ofPlan(plan.recording(), plan.spec())));
-      for (Path fit : networks()) {
-        Path parameters = fit.resolve(ParameterSnapshot.FILE_NAME);
+      // A node describes plans that were sent to it, so the work must not depend on the number of fits that a plan claims.
+      for (String fit : Directories.names(directory)) {
+        Path parameters = directory.resolve(fit).resolve(ParameterSnapshot.FILE_NAME);
         if (Files.isRegularFile(parameters, LinkOption.NOFOLLOW_LINKS)) {
-          all.put("parameters of " + fit.getFileName(), Provenance.Recording.of(parameters).sha256());
+          all.put("parameters of " + fit, Provenance.Recording.of(parameters).sha256());
         }
       }
       return all;
