@@ -90,7 +90,7 @@ def recording_files(directory: Path) -> List[Path]:
         return []
     recording = directory / provenance.recording.file
     files = [recording, *(directory / name for name in (provenance.get("sources") or {}).get("rates", []))]
-    changed = recording.is_file() and _checksum(recording.resolve(), _version(recording)) != provenance.recording.sha256
+    changed = recording.is_file() and fingerprint(recording) != provenance.recording.sha256
     if changed and not _have_same_origin(directory / "estimated-rates.h5", recording):
         command.warn(f"{recording}: has changed since the network in {directory} learned it, so it is not used")
         files = [file for file in files if file != recording]
@@ -122,6 +122,11 @@ def _have_same_origin(learned: Path, recording: Path) -> bool:
     return bool(sources[0]) and sources[0] == sources[1] and all(
         name == "smooth" or second.get(part, {}).get(name, value) == value
         for part in ("settings", "rates_sha256") for name, value in first.get(part, {}).items())
+
+
+def fingerprint(file: Path) -> str:
+    """Tells the content of a file from that of others, as the engine does."""
+    return _checksum(file.resolve(), _version(file))
 
 
 def _version(file: Path) -> object:

@@ -5,6 +5,7 @@ import urllib.parse
 from pathlib import Path
 from typing import Dict, List, Mapping, Optional, Protocol, Tuple
 
+from .alignment import fingerprint
 from .progress import Progress
 from .record import Record
 
@@ -35,13 +36,6 @@ def has_work(directory: Path) -> bool:
 
 def describe(cluster: ControlApi, name: str) -> Record:
     return cluster.request("GET", "directory?" + urllib.parse.urlencode({"name": name}))
-
-
-def fingerprint(file: Path) -> str:
-    digest = hashlib.sha256()
-    for offset in range(0, file.stat().st_size, PART_BYTES):
-        digest.update(read_part(file, offset))
-    return digest.hexdigest()[:16]
 
 
 def differences(cluster: ControlApi, local: Path, name: str) -> str:

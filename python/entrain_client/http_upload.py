@@ -8,9 +8,9 @@ import re
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Tuple
 
+from .alignment import fingerprint
 from .command import EntrainError, warn
-from .http_files import (
-    PARAMETERS, PART_BYTES, PLANS, ControlApi, describe, differences, fingerprint, has_work, list_files, read_part, show_progress)
+from .http_files import PARAMETERS, PART_BYTES, PLANS, ControlApi, describe, differences, has_work, list_files, read_part, show_progress
 from .progress import Progress
 from .record import Record
 from .transfer import RefusedError
