@@ -361,6 +361,9 @@ class RepeatedCommandsIT {
       assertThat(assertRefused(remote, () -> run(kind, laptop.resolve("full/net"), own, submitted("-n|4")))).contains("--as NAME");
     }
     succeed(Kind.STUDY, laptop.resolve("control/net"), own, submitted("-n|4"));
+    succeed(Kind.STUDY, laptop.resolve("full/net"), own, submitted("--as=net"));
+    succeed(Kind.STUDY, laptop.resolve("full/net"), own, submitted("-n|4|--as=full"));
+    assertThat(remote.resolveSibling("full").resolve(Kind.STUDY.result)).content().contains("fold1-seed1").doesNotContain("seed7");
 
     Path other = copy(Kind.STUDY, State.COMPLETE, "net");
     assertThat(assertRefused(other, () -> CommandRun.in(node.environment("anna"), "fetch", "net", "--to", other, "--replace")))
