@@ -89,7 +89,7 @@ public final class InspectJob {
       return new RecordedSession(source, source.recording() instanceof SpikeRecording spikes ? ratesHz(spikes) : new double[0]);
     } catch (ConfigException | DataFileException e) {
       if (RecordingFormat.isTable(path)) {
-        AttributeTable table = AttributeCsv.read(path, note);
+        AttributeTable table = tableOr(e, path, note);
         return Trials.areIn(table) ? new Table(Trials.of(table, 1).table(), true, e) : new Table(table, false, e);
       }
       Optional<FileContent> other = FileContent.of(path);
@@ -99,6 +99,15 @@ public final class InspectJob {
       return other.isPresent()
           ? new OtherFile(other.get(), e)
           : new HintNeeded(RecordingFormat.of(path).name(), RecordingFormat.arrays(path), e);
+    }
+  }
+
+  /** If a table cannot be read as one of attributes either, the first problem is the one that counts. */
+  private static AttributeTable tableOr(RuntimeException problem, Path path, Consumer<String> notes) {
+    try {
+      return AttributeCsv.read(path, notes);
+    } catch (DataFileException _) {
+      throw problem;
     }
   }
 

@@ -53,8 +53,12 @@ public final class AttributeCsv {
     requireSmall(file);
     try (TableReader reader = opener.get()) {
       List<Row> rows = new ArrayList<>();
+      long characters = 0;
       for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
         rows.add(row.get());
+        characters += row.get().cells().stream().mapToInt(String::length).sum();
+        TableLimits.requireCharacters(file, characters);
+        TableLimits.requireCells(file, Math.max(rows.size(), reader.minRows()) * reader.header().size());
       }
       for (int column = 0; column < reader.header().size(); column++) {
         DoubtfulCells.note(reader.header().get(column), column, rows, notes);

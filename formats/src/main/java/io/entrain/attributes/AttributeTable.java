@@ -4,13 +4,16 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.config.expression.ValueException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table with a row for each neuron or trial. Cells are texts; an empty text means that nothing is known. Immutable. */
@@ -54,6 +57,31 @@ public final class AttributeTable implements Condition.Columns {
       joined = joined.with(column, Objects.requireNonNull(other.columns.get(column)));
     }
     return joined;
+  }
+
+  /** This table with the same text in all cells of a column. */
+  public AttributeTable withConstant(String column, String text) {
+    return with(column, Collections.nCopies(rows, text).toArray(String[]::new));
+  }
+
+  /** The rows of several tables, one table after the other. A column that a table lacks is empty in its rows. */
+  public static AttributeTable concatenate(List<AttributeTable> tables) {
+    AttributeTable all = ofRows(tables.stream().mapToInt(AttributeTable::rows).sum());
+    for (AttributeTable table : tables) {
+      for (String column : table.columns().stream().filter(Predicate.not(all::has)).toList()) {
+        Stream<String> cells = tables.stream().flatMap(each -> IntStream.range(0, each.rows).mapToObj(row -> each.textOr(column, row, "")));
+        all = all.with(column, cells.toArray(String[]::new));
+      }
+    }
+    return all;
+  }
+
+  /** The rows of each text in a column, in the order in which the texts first occur. */
+  public Map<String, int[]> groups(String column) {
+    return IntStream.range(0, rows).boxed().collect(
+        Collectors.groupingBy(
+            row -> textOr(column, row, ""), LinkedHashMap::new,
+            Collectors.collectingAndThen(Collectors.toList(), own -> own.stream().mapToInt(Integer::intValue).toArray())));
   }
 
   public AttributeTable without(String column) {

@@ -10,34 +10,81 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the columns of a Parquet file that have one value in each row. */
-final class ParquetRows {
+final class ParquetRows implements TypedRows {
   /** The library would tell on standard error which vectors it uses. Loggers keep their level only while something refers to them. */
   private static final Logger LIBRARY_LOG = Logger.getLogger("dev.hardwood");
 
-  private ParquetRows() {}
+  /** Larger whole numbers, such as ids, would lose digits. */
+  private static final long MAX_EXACT = 999_999_999_999_999L;
 
-  /** Passes on the names of the columns, and then each row. */
-  static void read(Path file, Consumer<List<String>> rows) throws IOException {
+  private final ParquetFileReader parquet;
+  private final RowReader reader;
+  private final List<SchemaNode.PrimitiveNode> columns;
+  private final Map<String, Integer> durations;
+  private boolean named;
+
+  private ParquetRows(ParquetFileReader parquet) {
+    this.parquet = parquet;
+    columns = parquet.getFileSchema().getRootNode().children().stream()
+        .filter(node -> node instanceof SchemaNode.PrimitiveNode && node.maxRepetitionLevel() == 0)
+        .map(SchemaNode.PrimitiveNode.class::cast).toList();
+    durations = ArrowDurations.decimals(parquet.getFileMetaData().keyValueMetadata());
+    reader = parquet.rowReader();
+  }
+
+  /** The first row has the names of the columns. */
+  static ParquetRows open(Path file) throws IOException {
     LIBRARY_LOG.setLevel(Level.OFF);
-    try (ParquetFileReader parquet = ParquetFileReader.open(InputFile.of(file)); RowReader reader = parquet.rowReader()) {
-      List<SchemaNode.PrimitiveNode> columns = parquet.getFileSchema().getRootNode().children().stream()
-          .filter(node -> node instanceof SchemaNode.PrimitiveNode && node.maxRepetitionLevel() == 0)
-          .map(SchemaNode.PrimitiveNode.class::cast).toList();
-      Map<String, Integer> durations = ArrowDurations.decimals(parquet.getFileMetaData().keyValueMetadata());
-      rows.accept(columns.stream().map(SchemaNode::name).toList());
-      while (reader.hasNext()) {
-        reader.next();
-        rows.accept(columns.stream().map(column -> text(reader.getValue(column.name()), column, durations)).toList());
-      }
+    ParquetFileReader parquet = ParquetFileReader.open(InputFile.of(file));
+    try {
+      return new ParquetRows(parquet);
+    } catch (RuntimeException e) {
+      parquet.close();
+      throw e;
     }
+  }
+
+  @Override
+  public @Nullable List<Object> next() {
+    if (!named) {
+      named = true;
+      return columns.stream().<Object>map(SchemaNode::name).toList();
+    } else if (!reader.hasNext()) {
+      return null;
+    }
+    reader.next();
+    Object[] values = new Object[columns.size()];
+    Arrays.setAll(values, i -> typed(reader.getValue(columns.get(i).name()), columns.get(i)));
+    return Arrays.asList(values);
+  }
+
+  @Override
+  public long count() {
+    return parquet.getFileMetaData().numRows();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (parquet) {
+      reader.close();
+    }
+  }
+
+  private Object typed(@Nullable Object value, SchemaNode.PrimitiveNode column) {
+    return switch (value) {
+      case Double number when Double.isFinite(number) -> number;
+      case Integer number when number >= 0 -> number.doubleValue();
+      case Long number when number >= 0 && number <= MAX_EXACT && !durations.containsKey(column.name()) -> number.doubleValue();
+      case null, default -> text(value, column, durations);
+    };
   }
 
   /** Times and durations become seconds. */

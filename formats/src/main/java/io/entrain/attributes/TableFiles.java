@@ -1,6 +1,5 @@
 package io.entrain.attributes;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
@@ -11,8 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,15 +17,16 @@ import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Opens tables of any format as CSV text, so that one reader finds their headers and numbers. */
+/** Tells the formats of tables apart, and opens them. */
 public final class TableFiles {
-  /** Most characters of a table that is converted in memory. A small file may unpack to very many. */
-  private static final int MAX_CHARACTERS = 256 << 20;
+
   private static final int SIGNATURE_BYTES = 8;
+  private static final String PARQUET = "PAR1\u0015";
   private static final String ZIP = "PK\u0003\u0004";
   /** NEST names the file of each thread by a label, the number of the recorder and that of the thread. */
   private static final Pattern PART = Pattern.compile("(.+-\\d+)-\\d+\\.(dat|gdf)");
@@ -44,37 +42,49 @@ public final class TableFiles {
 
   private TableFiles() {}
 
-  /** What passes the rows of a binary file on. */
-  private interface RowSource {
-    void read(Consumer<List<String>> rows) throws IOException;
-  }
-
   /** Whether the name of a file is that of a table. */
   public static boolean isTable(Path file) {
     return file.toString().matches("(?i).*\\.(csv|tsv|txt|dat|gdf|xlsx|xlsm|xls|ods|parquet|pqt|feather)");
   }
 
   /**
-   * Opens a text file, the first sheet of an Excel workbook, or a Parquet file.
+   * Opens a text file, the first sheet of an Excel workbook, or a Parquet file, as CSV text.
    *
    * @param notes receives what the user should know about the file
    * @throws DataFileException if it is damaged or has another format
    */
   public static BufferedReader open(Path file, Consumer<String> notes) throws IOException {
-    return open(file, "", notes);
+    Optional<BinaryTable> table = binary(file, "", notes);
+    return table.isPresent() ? table.get().text() : text(file, notes);
   }
 
-  /** {@code sheet}: the sheet of a workbook; empty for the first one. */
-  static BufferedReader open(Path file, String sheet, Consumer<String> notes) throws IOException {
+  /** The name of the format of a table. */
+  public static String formatOf(Path file) {
+    try {
+      String signature = signature(file);
+      return signature.startsWith(PARQUET) ? "Parquet table" : signature.startsWith(ZIP) ? "Excel workbook" : "CSV table";
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+
+  /** Opens a Parquet file or a workbook; empty for other files. {@code sheet}: the sheet of a workbook; empty for the first one. */
+  static Optional<BinaryTable> binary(Path file, String sheet, Consumer<String> notes) throws IOException {
+    String signature = signature(file);
+    if (signature.startsWith(PARQUET)) {
+      return Optional.of(new BinaryTable(file, "a Parquet file", "read_parquet", () -> ParquetRows.open(file)));
+    }
+    return signature.startsWith(ZIP)
+        ? Optional.of(new BinaryTable(file, "a workbook or another zip archive", "read_excel", () -> WorkbookRows.open(file, sheet, notes)))
+        : Optional.empty();
+  }
+
+  /** Opens a table that is not {@link #binary}. */
+  static BufferedReader text(Path file, Consumer<String> notes) throws IOException {
     if (!partsIn(file).isEmpty()) {
       return joined(partsIn(file));
     }
     String signature = signature(file);
-    if (signature.startsWith("PAR1\u0015")) {
-      return text(file, "a Parquet file", "read_parquet", rows -> ParquetRows.read(file, rows));
-    } else if (signature.startsWith(ZIP)) {
-      return text(file, "a workbook or another zip archive", "read_excel", rows -> WorkbookRows.read(file, sheet, rows, notes));
-    }
     for (Map.Entry<String, List<String>> other : OTHERS.entrySet()) {
       if (signature.startsWith(other.getKey())) {
         throw notRead(file, other.getValue().getFirst(), other.getValue().getLast());
@@ -84,6 +94,9 @@ public final class TableFiles {
   }
 
   private static String signature(Path file) throws IOException {
+    if (!partsIn(file).isEmpty()) {
+      return "";
+    }
     try (InputStream in = Files.newInputStream(file)) {
       return new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
     }
@@ -139,28 +152,10 @@ public final class TableFiles {
   }
 
   /** The new file is beside the old one, where the reader of an ALF folder prefers it. */
-  private static String conversion(Path file, String function) {
+  static String conversion(Path file, String function) {
     Path converted = file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("(\\.csv)?\\.\\w+$", "") + ".csv");
     Path target = Files.exists(converted) ? Path.of(file + ".csv") : converted;
     return "save it as CSV: python3 -c 'import sys, pandas; pandas.%s(sys.argv[1]).to_csv(sys.argv[2])' %s %s"
         .formatted(function, SafeText.shellWord(file), SafeText.shellWord(target));
-  }
-
-  private static BufferedReader text(Path file, String format, String function, RowSource source) {
-    StringWriter text = new StringWriter();
-    try (CsvWriter writer = CsvWriter.builder().build(text)) {
-      source.read(row -> {
-        writer.writeRecord(row);
-        if (text.getBuffer().length() > MAX_CHARACTERS) {
-          throw new DataFileException(file, "unpacks to more than " + (MAX_CHARACTERS >> 20) + " MiB", conversion(file, function));
-        }
-      });
-    } catch (DataFileException e) {
-      throw e;
-    } catch (IOException | RuntimeException | LinkageError e) { // the last one if a native library for decompression cannot be loaded
-      String what = "is " + format + " that cannot be read (" + SafeText.printable(IoFailures.rootCause(e)) + ")";
-      throw new DataFileException(file, what, "unless it is damaged, " + conversion(file, function), e);
-    }
-    return new BufferedReader(new StringReader(text.toString()));
   }
 }

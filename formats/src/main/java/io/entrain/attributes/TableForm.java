@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  */
 record TableForm(char separator, int titles, Optional<NumberForm> numbers, boolean hasUnits, Optional<String> note) {
   private static final List<Character> SEPARATORS = List.of('\t', ';', ',', ' ');
-  private static final int MAX_ROWS = 1000;
+  static final int MAX_ROWS = 1000;
   /** With this line, Excel learns the separator of the others. */
   private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=(.)\"?\\s*", Pattern.CASE_INSENSITIVE);
 
@@ -58,7 +58,8 @@ record TableForm(char separator, int titles, Optional<NumberForm> numbers, boole
     return of(best, rows(text, best));
   }
 
-  private static TableForm of(char separator, List<List<String>> rows) {
+  /** The same from the first rows that are not blank. */
+  static TableForm of(char separator, List<List<String>> rows) {
     int titles = titles(rows);
     List<List<String>> table = rows.subList(titles, rows.size());
     List<String> cells = table.stream().flatMap(List::stream).map(String::strip).toList();

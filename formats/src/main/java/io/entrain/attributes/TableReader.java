@@ -1,17 +1,20 @@
 package io.entrain.attributes;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -40,41 +43,75 @@ public final class TableReader implements AutoCloseable {
 
   private final Path file;
   private final TableForm form;
-  private final CsvReader<CsvRecord> reader;
-  private final Iterator<CsvRecord> records;
+  private final Source source;
   private final List<String> header;
   /** The header and the titles above it. They come again where the files of several threads or sessions were joined. */
-  private final Set<List<String>> heading = new HashSet<>();
+  private final Set<List<?>> heading = new HashSet<>();
 
   /**
    * A row of a table.
    *
    * @param line number of its line in the file, from 1
-   * @param cells one for each column
+   * @param values one for each column: a text, or a {@link Double} if the file stores a number
    */
-  public record Row(long line, List<String> cells) {}
+  public record Row(long line, List<?> values) {
+    public String text(int column) {
+      return values.get(column) instanceof Double number ? AttributeTable.cell(number) : (String) values.get(column);
+    }
 
-  private TableReader(Path file, TableForm form, BufferedReader text, boolean named) {
+    /** The number in a cell; NaN if it has none. */
+    public double number(int column) {
+      return values.get(column) instanceof Double number ? number : Condition.number((String) values.get(column));
+    }
+
+    /** A view of all cells as texts. */
+    public List<String> cells() {
+      return new AbstractList<>() {
+        @Override
+        public String get(int column) {
+          return text(column);
+        }
+
+        @Override
+        public int size() {
+          return values.size();
+        }
+      };
+    }
+
+    boolean isBlank() {
+      for (Object value : values) {
+        if (!(value instanceof String text && text.isBlank())) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
+  /** An open file, its form, and its rows as they are stored. */
+  private record Source(Closeable file, TableForm form, Supplier<Optional<Row>> rows, long minRows) {}
+
+  private TableReader(Path file, TableForm form, Source source, boolean named) {
     this.file = file;
     this.form = form;
-    reader = TableForm.reader(form.separator()).ofCsvRecord(text);
-    records = reader.iterator();
-    Optional<CsvRecord> row = record();
+    this.source = source;
+    Optional<Row> row = record();
     for (int title = 0; title < form.titles(); title++) {
-      row.ifPresent(own -> heading.add(own.getFields()));
+      row.ifPresent(own -> heading.add(own.values));
       row = record();
     }
-    row.map(CsvRecord::getFields).filter(fields -> !TableForm.isNumeric(fields)).ifPresent(heading::add);
+    row.filter(own -> !TableForm.isNumeric(own.cells())).ifPresent(own -> heading.add(own.values));
     header = row.map(TableReader::header).orElseThrow(
         () -> new DataFileException(file, "is empty", "must have a header with the names of the columns"));
     if (named && TableForm.isNumeric(header)) {
       throw new DataFileException(
-          file, "has no header: line " + row.get().getStartingLineNumber() + " has only numbers",
+          file, "has no header: line " + row.get().line + " has only numbers",
           "add a line with the names of the columns");
     }
     if (form.hasUnits()) {
       throw new DataFileException(
-          file, "line " + record().orElseThrow().getStartingLineNumber() + " has units instead of numbers",
+          file, "line " + record().orElseThrow().line + " has units instead of numbers",
           "remove the line; times are in s unless --time-unit says otherwise");
     }
   }
@@ -103,25 +140,57 @@ public final class TableReader implements AutoCloseable {
 
   private static TableReader open(Path file, String sheet, Consumer<String> notes, boolean named, UnaryOperator<TableForm> change) {
     try {
-      BufferedReader text = TableFiles.open(file, sheet, notes);
-      char[] start = new char[SAMPLE];
-      text.mark(SAMPLE + 1);
-      int length = 0;
-      for (int read = 0; read >= 0 && length < SAMPLE; read = text.read(start, length, SAMPLE - length)) {
-        length += read;
+      Optional<BinaryTable> binary = TableFiles.binary(file, sheet, notes);
+      Closeable opened = binary.isPresent() ? binary.get() : TableFiles.text(file, notes);
+      try {
+        Source source = opened instanceof BufferedReader text ? source(text, Files.size(file)) : source(binary.orElseThrow());
+        TableForm form = change.apply(source.form);
+        form.note().ifPresent(notes);
+        return new TableReader(file, form, source, named);
+      } catch (IOException | RuntimeException e) {
+        opened.close();
+        throw e;
       }
-      text.reset();
-      TableForm form = change.apply(TableForm.of(new String(start, 0, length)));
-      form.note().ifPresent(notes);
-      return new TableReader(file, form, text, named);
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
   }
 
-  private static List<String> header(CsvRecord row) {
+  /** A single column may be the lines of a text that was pasted into a sheet. */
+  private static Source source(BinaryTable table) throws IOException {
+    List<List<String>> start = table.peek(TableForm.MAX_ROWS);
+    return start.stream().allMatch(row -> row.size() < 2)
+        ? source(table.text(), 0)
+        : new Source(table, TableForm.of(',', start), table::next, table.count());
+  }
+
+  /** Later lines are taken to have at most twice as many bytes as the first ones have characters. */
+  private static Source source(BufferedReader text, long bytes) throws IOException {
+    char[] start = new char[SAMPLE];
+    text.mark(SAMPLE + 1);
+    int length = 0;
+    for (int read = 0; read >= 0 && length < SAMPLE; read = text.read(start, length, SAMPLE - length)) {
+      length += read;
+    }
+    text.reset();
+    String sample = new String(start, 0, length);
+    TableForm form = TableForm.of(sample);
+    Iterator<CsvRecord> records = TableForm.reader(form.separator()).ofCsvRecord(text).iterator();
+    return new Source(
+        text, form,
+        () -> Optional.ofNullable(records.hasNext() ? records.next() : null)
+            .map(row -> new Row(row.getStartingLineNumber(), row.getFields())),
+        sample.lines().filter(line -> !line.isBlank()).count() * (bytes / SAMPLE / 2));
+  }
+
+  /** How many rows the table has at least, as far as this is known before they are read. */
+  public long minRows() {
+    return source.minRows;
+  }
+
+  private static List<String> header(Row row) {
     List<String> names = new ArrayList<>(
-        row.getFields().stream().map(name -> SECONDS.matcher(normal(name.strip())).replaceFirst("")).toList());
+        row.cells().stream().map(name -> SECONDS.matcher(normal(name.strip())).replaceFirst("")).toList());
     while (names.getLast().isEmpty()) {
       names.removeLast();
     }
@@ -136,37 +205,34 @@ public final class TableReader implements AutoCloseable {
 
   /** The next row that is not blank; empty at the end. */
   public Optional<Row> next() {
-    Optional<CsvRecord> next = record();
-    while (next.isPresent() && heading.contains(next.get().getFields())) {
+    Optional<Row> next = record();
+    while (next.isPresent() && heading.contains(next.get().values)) {
       next = record();
     }
     return next.map(this::row);
   }
 
-  private Optional<CsvRecord> record() {
-    return parsing(() -> {
-      while (records.hasNext()) {
-        CsvRecord next = records.next();
-        if (!TableForm.isBlank(next.getFields())) {
-          return Optional.of(next);
-        }
-      }
-      return Optional.empty();
-    });
+  private Optional<Row> record() {
+    Optional<Row> next = parsing(source.rows);
+    while (next.isPresent() && next.get().isBlank()) {
+      next = parsing(source.rows);
+    }
+    return next;
   }
 
-  private Row row(CsvRecord row) {
-    List<String> fields = row.getFields();
-    long line = row.getStartingLineNumber();
+  private Row row(Row row) {
+    List<String> fields = row.cells();
+    long line = row.line;
     boolean less = fields.size() < header.size();
-    if (less || !TableForm.isBlank(fields.subList(header.size(), fields.size()))) {
+    if (less || fields.size() > header.size() && !TableForm.isBlank(fields.subList(header.size(), fields.size()))) {
       String what = "line " + line + ", which begins with " + SafeText.quoted(fields.getFirst()) + ", has " + fields.size() + " values";
       String quotes = "; a value that contains " + (form.separator() == ',' ? "a comma" : "the separator") + " must be in quotation marks";
       throw new DataFileException(file, what, "must have " + header.size() + ", as the header" + (less ? "" : quotes));
     }
-    List<String> cells = new ArrayList<>(header.size());
+    List<Object> cells = new ArrayList<>(header.size());
     for (int column = 0; column < header.size(); column++) {
-      cells.add(SpreadsheetText.unescape(normal(form.cell(fields.get(column)))));
+      Object value = row.values.get(column);
+      cells.add(value instanceof String text ? SpreadsheetText.unescape(normal(form.cell(text))) : value);
     }
     return new Row(line, cells);
   }
@@ -176,7 +242,11 @@ public final class TableReader implements AutoCloseable {
    * letters and digits of Asian keyboards.
    */
   private static String normal(String text) {
-    if (text.chars().allMatch(character -> character > 0 && character < 0x80)) {
+    int ascii = 0;
+    while (ascii < text.length() && text.charAt(ascii) > 0 && text.charAt(ascii) < 0x80) {
+      ascii++;
+    }
+    if (ascii == text.length()) {
       return text;
     }
     StringBuilder plain = new StringBuilder();
@@ -206,7 +276,7 @@ public final class TableReader implements AutoCloseable {
   @Override
   public void close() {
     try {
-      reader.close();
+      source.file.close();
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
