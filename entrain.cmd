@@ -44,8 +44,8 @@ for %%c in (quickstart fit cross-validate plan init import train test perturb sw
     set "PROFILE=@%OPTIONS%"
   )
 )
-rem Checksums and encryption are fast only with the second compiler.
-for %%c in (submit fetch) do if "%COMMAND%"=="%%c" set "PROFILE=-XX:+TieredCompilation"
+rem Checksums, encryption and large recordings are fast only with the second compiler.
+for %%c in (submit fetch convert inspect) do if "%COMMAND%"=="%%c" set "PROFILE=-XX:+TieredCompilation"
 rem A node that runs out of memory must exit, so that its supervisor can restart it.
 if "%COMMAND%"=="node" set "MEMORY=%MEMORY% -XX:+ExitOnOutOfMemoryError"
 rem The JVM does not start with two garbage collectors.
