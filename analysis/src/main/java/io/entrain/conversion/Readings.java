@@ -11,6 +11,8 @@ import io.entrain.session.format.MissingOption;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +34,13 @@ public final class Readings {
   private static final int MAX_READINGS = 8;
   private static final double MIN_DURATION_S = 0.05;
   private static final double MAX_RATE_HZ = 500;
+  /** Above 1000, because trials whose times are in milliseconds have a message of their own. */
+  private static final double MAX_SPAN_RATIO = 2000;
 
   private Readings() {}
 
   /** What a reading gives. {@code durationS}: of all activity, or of a trial if each has its own clock. */
-  record Summary(int units, int trials, double durationS, double rateHz) {
+  record Summary(int units, int trials, double durationS, double rateHz, boolean spansTrials) {
     static Summary of(Recording recording) {
       int units = recording.units().rows();
       int trials = recording.trials().count();
@@ -44,7 +48,7 @@ public final class Readings {
         case BinnedRecording binned -> {
           float[] counts = binned.counts();
           double mean = IntStream.range(0, counts.length).mapToDouble(i -> counts[i]).filter(count -> count >= 0).average().orElse(0);
-          yield new Summary(units, trials, binned.bins() * binned.binWidthS(), mean / binned.binWidthS());
+          yield new Summary(units, trials, binned.bins() * binned.binWidthS(), mean / binned.binWidthS(), spansTrials(recording));
         }
         case SpikeRecording spikes -> {
           double[] starts = spikes.trials().event(Trials.START);
@@ -55,9 +59,15 @@ public final class Readings {
           double count = spikes.hasOneClock()
               ? spikes.times().length
               : IntStream.range(0, trials).mapToDouble(trial -> spikesIn(spikes, trial, starts[trial], stops[trial])).sum();
-          yield new Summary(units, trials, spikes.hasOneClock() ? totalS : totalS / trials, count / totalS / units);
+          yield new Summary(units, trials, spikes.hasOneClock() ? totalS : totalS / trials, count / totalS / units, spansTrials(recording));
         }
       };
+    }
+
+    /** With wrong axes or a wrong unit of time, the activity is far shorter than the time over which the trials begin. */
+    private static boolean spansTrials(Recording recording) {
+      DoubleSummaryStatistics starts = Arrays.stream(recording.trials().event(Trials.START)).filter(Double::isFinite).summaryStatistics();
+      return !recording.hasOneClock() || !(starts.getMax() - starts.getMin() > MAX_SPAN_RATIO * (recording.lastS() - recording.firstS()));
     }
 
     /** With a wrong unit of time, most spikes of a trial lie beyond its end. */
@@ -70,7 +80,7 @@ public final class Readings {
     }
 
     boolean isPlausible() {
-      return durationS >= MIN_DURATION_S && rateHz > 0 && rateHz <= MAX_RATE_HZ;
+      return spansTrials && durationS >= MIN_DURATION_S && rateHz > 0 && rateHz <= MAX_RATE_HZ;
     }
 
     String text() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the files of a recording do not say. What is null is found in the files.
  *
- * @param timeUnit unit of the times of spikes and trials: {@code s} or {@code ms}
+ * @param timeUnit unit of the times of spikes and trials: {@code s}, {@code ms} or {@code us}
  * @param samplingRate spike times are numbers of samples at this rate, Hz
  * @param sourceBin length of the bins of activity that is already binned, s
  * @param values what the bins contain: {@code counts}, {@code rates} or {@code deconvolved}
@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param clockOffset time that is added to the times of the activity to put them on the clock of the trials, s
  * @param keepSilence whether long silences count as real, not as time in which units were not observed
  * @param dropSilence whether they count as such time even if they could be real
+ * @param unitId the columns that together name the unit of a spike; empty: found in the files
  */
 public record ReadingHints(
     @Nullable String timeUnit,
@@ -41,7 +42,8 @@ public record ReadingHints(
     @Nullable String eventTimeUnit,
     @Nullable Double clockOffset,
     boolean keepSilence,
-    boolean dropSilence) {
+    boolean dropSilence,
+    List<String> unitId) {
   private static final Pattern SAMPLING_RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(k?)Hz");
 
   /**
@@ -55,7 +57,8 @@ public record ReadingHints(
       case null -> 1;
       case "s" -> 1;
       case "ms" -> 0.001;
-      default -> throw new ConfigException("`time_unit` " + timeUnit + ": must be s or ms");
+      case "us" -> 1e-6;
+      default -> throw new ConfigException("`time_unit` " + timeUnit + ": must be s or ms, or us for microseconds");
     };
     if (samplingRate != null && !(samplingRate > 0 && samplingRate < 1e9)) {
       throw new ConfigException("`sampling_rate` " + samplingRate + ": must be a number above 0, in Hz");
@@ -71,7 +74,7 @@ public record ReadingHints(
         new TrialOptions(
             trialTable, Optional.ofNullable(eventTimeUnit).map(ReadingHints::parseEventUnit), Objects.requireNonNullElse(clockOffset, 0.0),
             List.of()),
-        Optional.ofNullable(firstNumber));
+        Optional.ofNullable(firstNumber), unitId);
   }
 
   /** Whether the unit of the spike times is given, so that it is not questioned. */

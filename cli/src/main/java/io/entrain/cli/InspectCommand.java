@@ -1,7 +1,6 @@
 package io.entrain.cli;
 
 import io.entrain.job.InspectJob;
-import io.entrain.job.ReadingHints;
 import java.nio.file.Path;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -29,11 +28,8 @@ final class InspectCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    ReadingHints hints = new ReadingHints(
-        reading.timeUnit, reading.samplingRate, reading.bin, reading.values, reading.meanRate, reading.dataset, reading.axes,
-        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence, reading.dropSilence);
     try (InspectOutput console = new InspectOutput(screen(output.json()))) {
-      console.print(path, InspectJob.run(new InspectJob.Request(path, hints), console.context(null)));
+      console.print(path, InspectJob.run(new InspectJob.Request(path, reading.hints()), console.context(null)));
     }
     return ExitCode.OK;
   }

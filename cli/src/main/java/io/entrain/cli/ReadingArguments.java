@@ -1,11 +1,13 @@
 package io.entrain.cli;
 
+import io.entrain.job.ReadingHints;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for what the files of a recording do not say. */
 final class ReadingArguments {
-  @Option(names = "--time-unit", paramLabel = "U", description = "Unit of the times of spikes and trials: s or ms (default: s).")
+  @Option(names = "--time-unit", paramLabel = "U", description = "Unit of the times of spikes and trials: s, ms or us (default: s).")
   @Nullable
   String timeUnit;
 
@@ -78,4 +80,17 @@ final class ReadingArguments {
       description = "Whether the numbers of units and trials count from 0 or from 1 (default: found by their values).")
   @Nullable
   Integer firstNumber;
+
+  @Option(
+      names = "--unit-id",
+      paramLabel = "COLUMN",
+      split = ",",
+      description = "Columns or arrays that together name the unit of a spike, such as tetrode,cluster (default: found in the file).")
+  List<String> unitId = List.of();
+
+  ReadingHints hints() {
+    return new ReadingHints(
+        timeUnit, samplingRate, bin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence, dropSilence,
+        unitId);
+  }
 }

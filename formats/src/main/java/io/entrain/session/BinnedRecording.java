@@ -93,6 +93,27 @@ public record BinnedRecording(
   }
 
   @Override
+  public BinnedRecording withUnits(AttributeTable described) {
+    return new BinnedRecording(described, trials, zeroS, segments, binWidthS, bins, counts);
+  }
+
+  @Override
+  public BinnedRecording select(int[] chosenUnits, int[] chosenTrials) {
+    int[] parts = hasOneClock() ? new int[1] : chosenTrials;
+    float[] own = new float[parts.length * bins * chosenUnits.length];
+    int at = 0;
+    for (int part : parts) {
+      for (int bin = 0; bin < bins; bin++) {
+        for (int unit : chosenUnits) {
+          own[at++] = counts[(part * bins + bin) * units.rows() + unit];
+        }
+      }
+    }
+    double[] zeros = Arrays.stream(parts).mapToDouble(part -> zeroS[part]).toArray();
+    return new BinnedRecording(units.select(chosenUnits), trials.select(chosenTrials), zeros, segments, binWidthS, bins, own);
+  }
+
+  @Override
   public BinnedRecording shifted(double offsetS) {
     Segments later = new Segments(segments.firstBins(), Arrays.stream(segments.startS()).map(time -> time + offsetS).toArray());
     BinnedRecording shifted = new BinnedRecording(units, trials, zeroS, later, binWidthS, bins, counts);

@@ -23,6 +23,9 @@ public enum Meaning {
   SPIKE_UNIT,
   /** The electrode that recorded a spike. */
   SPIKE_CHANNEL,
+  /** The probe, shank or tetrode, within which units may be numbered. */
+  SPIKE_GROUP,
+  SPIKE_SESSION,
   SPIKE_TRIAL,
   SAMPLING_RATE,
   /** Binned activity in Hz. */

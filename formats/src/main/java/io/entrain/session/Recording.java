@@ -12,6 +12,12 @@ public sealed interface Recording permits SpikeRecording, BinnedRecording {
   /** The same activity with other trials. */
   Recording with(Trials trials);
 
+  /** The same activity with other attributes of its units. */
+  Recording withUnits(AttributeTable described);
+
+  /** The activity of some units in some trials. */
+  Recording select(int[] chosenUnits, int[] chosenTrials);
+
   /** The same activity, of which nothing is known outside of these times. There must be one clock for all trials. */
   Recording observedOnly(ObservedTimes times);
 

@@ -1,6 +1,7 @@
 package io.entrain.session;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,6 +49,25 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
   @Override
   public SpikeRecording observedOnly(ObservedTimes only) {
     return new SpikeRecording(units, trials, times, offsets, observed.intersection(only));
+  }
+
+  @Override
+  public SpikeRecording withUnits(AttributeTable described) {
+    return new SpikeRecording(described, trials, times, offsets, observed);
+  }
+
+  @Override
+  public SpikeRecording select(int[] chosenUnits, int[] chosenTrials) {
+    int[] starts = IntStream.concat(IntStream.of(0), Arrays.stream(chosenUnits).map(this::spikes)).toArray();
+    Vectors.accumulate(starts);
+    double[] own = new double[starts[chosenUnits.length]];
+    for (int i = 0; i < chosenUnits.length; i++) {
+      System.arraycopy(times, offsets[chosenUnits[i]], own, starts[i], spikes(chosenUnits[i]));
+    }
+    ObservedTimes when = observed.isAlways()
+        ? observed
+        : new ObservedTimes(Arrays.stream(chosenUnits).mapToObj(unit -> observed.bounds()[unit]).toArray(double[][]::new));
+    return new SpikeRecording(units.select(chosenUnits), trials.select(chosenTrials), own, starts, when);
   }
 
   @Override

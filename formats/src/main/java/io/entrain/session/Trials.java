@@ -98,6 +98,11 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     return new Trials(AttributeTable.ofRows(0));
   }
 
+  Trials select(int[] rows) {
+    double[] clocks = clockS.length == 0 ? clockS : Arrays.stream(rows).mapToDouble(row -> clockS[row]).toArray();
+    return new Trials(table.select(rows), secondsPerUnit, clocks);
+  }
+
   public int count() {
     return table.rows();
   }

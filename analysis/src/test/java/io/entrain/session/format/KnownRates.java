@@ -120,8 +120,9 @@ record KnownRates(long[][] samples, int[][] gaps) {
   /** Options for trials whose times have this unit, and whose clock is ahead by this time, s. */
   static ReadingOptions options(double secondsPerUnit, double trialUnitS, double offsetS) {
     return new ReadingOptions(
-        Optional.empty(), secondsPerUnit, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        new TrialOptions(Optional.empty(), Optional.of(trialUnitS), offsetS, List.of()), Optional.empty());
+        Optional.empty(), secondsPerUnit, Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty(), Optional.empty(), new TrialOptions(Optional.empty(), Optional.of(trialUnitS), offsetS, List.of()),
+        Optional.empty(), List.of());
   }
 
   static double[] ratesHz(Conversion conversion) {

@@ -151,13 +151,19 @@ final class ArrayLayout {
   }
 
   private Recording labelled(SpikeArrays spikes) throws IOException {
-    NamedArray times = spikes.times();
-    return labelled(times, times.numbers(), SortCodes.labels(spikes, arrays, log), spikes.units().orElseThrow().name(), spikes.trials());
+    double[] timesS = seconds(spikes.times(), spikes.times().numbers());
+    UnitLabels labels = spikes.labels(timesS, arrays, options, log);
+    return labelled(spikes.times(), timesS, labels, spikes.units().orElseThrow().name(), spikes.trials());
+  }
+
+  /** Converts the times of an array in place, and returns them. */
+  private double[] seconds(NamedArray source, double[] times) throws IOException {
+    TimeScale.of(source, times, arrays, options, log).toSeconds(times);
+    return times;
   }
 
   private Recording labelled(NamedArray source, double[] times, UnitLabels labels, String labelsName, Optional<NamedArray> numbers)
       throws IOException {
-    TimeScale.of(source, times, arrays, options, log).toSeconds(times);
     Descriptions descriptions = descriptions(source.group());
     AttributeTable described = descriptions.units(labels.units().rows(), true);
     UnitLabels all = labels.described(described, labelsName, numbering());
@@ -315,7 +321,7 @@ final class ArrayLayout {
       log.use(array.name(), Role.SPIKE_TIMES);
       log.note(
           array.name() + " has a row for each spike: the column that ascends to the end is taken as its time, the other one as its unit");
-      return labelled(array, spikes.get().times(), UnitLabels.of(spikes.get().units()), array.name(), Optional.empty());
+      return labelled(array, seconds(array, spikes.get().times()), UnitLabels.of(spikes.get().units()), array.name(), Optional.empty());
     }
     boolean calledTimes = array.rank(Meaning.SPIKE_TIME) >= 0 && array.rank(Meaning.COUNTS) < 0;
     if (calledTimes || array.rank(Meaning.SPIKE_TIME) >= 0 && options.binWidthS().isEmpty()) {

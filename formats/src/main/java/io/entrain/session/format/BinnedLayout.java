@@ -15,6 +15,8 @@ import java.util.Set;
 
 /** Reads an array of binned activity with what its file says of its axes, times, units and trials. */
 record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<PynappleFile> pynapple, ReadingOptions options, ReadingLog log) {
+  /** The axes of the activity of a single unit. */
+  private static final Set<String> RASTER_AXES = Set.of("trial,time", "time,trial");
   private static final Set<String> HERTZ = Set.of("hz", "spikes/s", "1/s", "sp/s");
   private static final Set<String> SPIKES = Set.of("spikes", "spike", "counts", "count", "spikes/bin");
 
@@ -28,6 +30,10 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
 
   /** Reads an array with two or three axes. {@code arrays}: all of the file. */
   Recording ofTable(double[] values, List<NamedArray> arrays) throws IOException {
+    if (array.shape().length == 2 && options.axes().filter(RASTER_AXES::contains).isPresent()) {
+      BinnedTable raster = new BinnedTable(array.name(), new long[] {array.shape()[0], array.shape()[1], 1}, values);
+      return recording(raster, descriptions.trials(), Segments.from(0), options.withAxes(options.axes().get() + ",unit"));
+    }
     BinnedTable table = new BinnedTable(array.name(), array.shape(), values);
     ReadingOptions named = TimeAxis.named(array.file().dimensions(array.name()), options);
     int trials = descriptions.rows(Descriptions.TRIAL);
@@ -41,9 +47,23 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
       double originS = pynapple.isPresent() ? pynapple.get().timeSupport()[0][0] : 0;
       times = stored.get().read(Math.toIntExact(array.shape()[axis]), originS, known, log);
     }
+    if (times.isEmpty() && known.binWidthS().isEmpty() && known.samplingHz().isEmpty()) {
+      refuseWithStoredWidth(arrays);
+    }
     return recording(
         table, descriptions.trials(), times.map(BinTimes::segments).orElse(Segments.from(0)),
         times.map(found -> known.withBin(found.binWidthS())).orElse(known));
+  }
+
+  /** Names a scalar such as {@code bin_size}. It is not used unasked: it has no unit, and may be the width of another analysis. */
+  private void refuseWithStoredWidth(List<NamedArray> arrays) throws IOException {
+    for (NamedArray other : arrays) {
+      if (other.is(NamedArray.Form.NUMBERS) && other.length() == 1 && other.last().matches("(?i)bin_?(size|width).*")) {
+        throw MissingOption.refusal(
+            "--source-bin", "10ms", "%s does not say how long its bins are; the file has %s = %s, which may be their length"
+                .formatted(array.name(), other.name(), AttributeTable.cell(other.numbers()[0])));
+      }
+    }
   }
 
   private Recording recording(BinnedTable table, AttributeTable trials, Segments segments, ReadingOptions known) throws IOException {

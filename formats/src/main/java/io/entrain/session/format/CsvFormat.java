@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableFiles;
 import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
-import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.session.Meaning;
@@ -14,7 +13,7 @@ import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +41,11 @@ final class CsvFormat implements RecordingFormat {
   }
 
   @Override
+  public String nameOf(Path source) {
+    return TableFiles.formatOf(source);
+  }
+
+  @Override
   public boolean recognises(Path source) throws IOException {
     return Files.isRegularFile(source) ? TableFiles.isTable(source) : !TableFiles.partsIn(source).isEmpty();
   }
@@ -60,10 +64,10 @@ final class CsvFormat implements RecordingFormat {
       Optional<Row> status = status(table);
       int time = status.isPresent() ? 0 : time(source, table);
       ReadingOptions known = options.inUnitOf(status.map(row -> "time (s)").orElse(table.header().get(time)));
-      Optional<Integer> unit = status.isPresent() ? Optional.empty() : unit(source, table, time);
+      Optional<Integer> unit = status.isPresent() ? Optional.empty() : unit(source, table, time, options);
       log.use(table.header().get(time), unit.isPresent() ? Role.SPIKE_TIMES : Role.SETTING);
       return unit.isPresent()
-          ? new SpikeRows(source, table.header(), time, unit.get()).read(table.rows(), known, log)
+          ? new SpikeRows(source, table, time, unit.get(), known).read(log)
           : binned(source, status.isPresent() ? table.withoutFirst() : table, time, status, known, log);
     }
   }
@@ -91,8 +95,11 @@ final class CsvFormat implements RecordingFormat {
    *
    * @throws DataFileException if the only such column counts the spikes
    */
-  private static Optional<Integer> unit(Path source, CsvRows table, int time) {
+  private static Optional<Integer> unit(Path source, CsvRows table, int time, ReadingOptions options) {
     List<String> header = table.header();
+    if (!options.unitId().isEmpty()) {
+      return Optional.of(header.indexOf(UnitIds.given(header, options).getLast()));
+    }
     List<Integer> columns = Meaning.SPIKE_UNIT.all(header).stream().map(header::indexOf).filter(column -> column != time).toList();
     List<Integer> certain = columns.stream().filter(column -> isOfUnits(header.get(column))).toList();
     if (!certain.isEmpty() || columns.isEmpty() || table.hasEqualSteps(time)) {
@@ -115,8 +122,8 @@ final class CsvFormat implements RecordingFormat {
     return number(source, row, column, "must be a number");
   }
 
-  private static double number(Path source, Row row, int column, String rule) {
-    double number = Condition.number(row.cells().get(column));
+  static double number(Path source, Row row, int column, String rule) {
+    double number = row.number(column);
     if (Double.isNaN(number)) {
       String what = "line " + row.line() + " contains " + SafeText.quoted(row.cells().get(column)) + " in column " + (column + 1);
       throw new DataFileException(source, what, rule);
@@ -125,12 +132,11 @@ final class CsvFormat implements RecordingFormat {
   }
 
   /** The columns with the activity of units. If the times ascend in equal steps, so that no line is a spike, remarks are left out. */
-  private static List<Integer> activity(CsvRows table, int time, List<Row> lines, ReadingLog log) {
+  private static List<Integer> activity(CsvRows table, int time, NumberColumns lines, ReadingLog log) {
     List<String> header = table.header();
     List<Integer> columns = IntStream.range(0, header.size())
         .filter(column -> column != time && !(header.get(column).equals(CsvRows.UNNAMED) && table.countsRows(column))).boxed().toList();
-    List<Integer> numbers = columns.stream()
-        .filter(column -> lines.stream().anyMatch(line -> !Double.isNaN(Condition.number(line.cells().get(column))))).toList();
+    List<Integer> numbers = columns.stream().filter(lines::hasNumbers).toList();
     if (numbers.isEmpty() || !table.hasEqualSteps(time)) {
       return columns;
     }
@@ -141,20 +147,15 @@ final class CsvFormat implements RecordingFormat {
   private static Recording binned(
       Path source, CsvRows table, int time, Optional<Row> status, ReadingOptions options, ReadingLog log) {
     List<String> header = table.header();
-    List<Row> lines = new ArrayList<>();
-    table.rows().forEachRemaining(lines::add);
+    NumberColumns lines = new NumberColumns(source, table, time);
     if (lines.size() < 2) {
       throw new DataFileException(source, "has " + lines.size() + " lines of data", "must have at least 2");
     }
     List<Integer> columns = activity(table, time, lines, log);
-    double[] values =
-        lines.stream().flatMapToDouble(line -> columns.stream().mapToDouble(column -> number(source, line, column, NO_UNITS))).toArray();
-    int decimals =
-        lines.stream().map(line -> line.cells().get(time)).mapToInt(text -> text.contains(".") ? text.length() - text.indexOf('.') - 1 : 0)
-            .max().orElse(0);
+    double[] values = lines.values(columns, NO_UNITS);
     double unit = options.secondsPerUnit();
-    double[] times = lines.stream().mapToDouble(line -> number(source, line, time) * unit).toArray();
-    BinTimes stored = BinTimes.of(source, times, row -> "line " + lines.get(row).line(), StrictMath.pow(10, -decimals) * unit, log);
+    double[] times = Arrays.stream(lines.values(List.of(time), "must be a number")).map(value -> value * unit).toArray();
+    BinTimes stored = BinTimes.of(source, times, row -> "line " + lines.line(row), StrictMath.pow(10, -lines.decimals()) * unit, log);
     BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, header.get(time))).orElse(stored);
     columns.forEach(column -> log.use(header.get(column), Role.ACTIVITY));
     log.ignore(header, "it counts the lines");

@@ -33,6 +33,7 @@ public record Doubt(String reason, List<Reading> readings, boolean needsChoice) 
         ? new Reading("--time-unit ms --event-time-unit s", options -> options.withUnit(1e-3).withTrialUnit(1))
         : new Reading("--time-unit ms", options -> options.withUnit(1e-3));
     List<Reading> readings = new ArrayList<>(List.of(new Reading("--time-unit s", options -> options), milliseconds));
+    readings.add(new Reading("--time-unit us", options -> options.withUnit(1e-6)));
     IntStream.of(10_000, 30_000).filter(_ -> Misreading.hasWholeTimes(spikes))
         .forEach(hz -> readings.add(new Reading("--sampling-rate " + hz, options -> options.withSamplingRate(hz))));
     return new Doubt(reason, readings, true);

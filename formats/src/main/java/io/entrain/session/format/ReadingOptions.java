@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param axes order of the axes of binned activity, as letters; empty: trials, time, units
  * @param trials what is known of the trials
  * @param firstNumber whether numbers of units and trials count from 0 or from 1; empty: found by their values
+ * @param unitId the columns that together name the unit of a spike; empty: found by their names and values
  */
 public record ReadingOptions(
     Optional<Double> samplingHz,
@@ -29,7 +30,8 @@ public record ReadingOptions(
     Optional<String> dataset,
     Optional<String> axes,
     TrialOptions trials,
-    Optional<Integer> firstNumber) {
+    Optional<Integer> firstNumber,
+    List<String> unitId) {
   /** For files that say everything, with times in seconds. */
   public static final ReadingOptions DEFAULT =
       new ReadingOptions(Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -38,7 +40,7 @@ public record ReadingOptions(
   public ReadingOptions(
       Optional<Double> samplingHz, double secondsPerUnit, Optional<Double> binWidthS, Optional<Values> values, Optional<String> dataset,
       Optional<String> axes) {
-    this(samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, TrialOptions.NONE, Optional.empty());
+    this(samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, TrialOptions.NONE, Optional.empty(), List.of());
   }
 
   /** The unit of the times of trials, s. */
@@ -51,22 +53,22 @@ public record ReadingOptions(
     List<Double> numbers = Meaning.TRIAL.in(separate.table().columns())
         .map(column -> Arrays.stream(separate.table().numbers(column)).boxed().toList()).orElse(List.of());
     TrialOptions numbered = new TrialOptions(trials.table(), trials.secondsPerUnit(), trials.clockOffsetS(), numbers);
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, numbered, firstNumber);
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, numbered, firstNumber, unitId);
   }
 
   ReadingOptions withBin(double lengthS) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trials, firstNumber);
+        samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trials, firstNumber, unitId);
   }
 
   /** These options with a sampling rate, Hz. */
   ReadingOptions withSamplingRate(double hz) {
-    return new ReadingOptions(Optional.of(hz), secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber);
+    return new ReadingOptions(Optional.of(hz), secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, unitId);
   }
 
   /** These options with a unit of times, s. */
   ReadingOptions withUnit(double seconds) {
-    return new ReadingOptions(samplingHz, seconds, binWidthS, values, meanHz, dataset, axes, trials, firstNumber);
+    return new ReadingOptions(samplingHz, seconds, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, unitId);
   }
 
   /** These options with the unit of times that the name of a column says, such as {@code spike_time_ms}. */
@@ -76,22 +78,26 @@ public record ReadingOptions(
 
   ReadingOptions withTrialUnit(double seconds) {
     TrialOptions other = new TrialOptions(trials.table(), Optional.of(seconds), trials.clockOffsetS(), trials.numbers());
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber);
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber, unitId);
   }
 
   ReadingOptions withDataset(String name) {
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, Optional.of(name), axes, trials, firstNumber);
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, Optional.of(name), axes, trials, firstNumber, unitId);
+  }
+
+  ReadingOptions withUnitId(List<String> columns) {
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, columns);
   }
 
   ReadingOptions withAxes(String order) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trials, firstNumber);
+        samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trials, firstNumber, unitId);
   }
 
   /** These options for other values, if the user does not say what they are. */
   ReadingOptions withValues(Values others) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, binWidthS, values.or(() -> Optional.of(others)), meanHz, dataset, axes, trials, firstNumber);
+        samplingHz, secondsPerUnit, binWidthS, values.or(() -> Optional.of(others)), meanHz, dataset, axes, trials, firstNumber, unitId);
   }
 
   /** These options for traces of calcium imaging, whose rows are cells. What the user gives has priority. */

@@ -21,6 +21,11 @@ public interface RecordingFormat {
   /** Name as shown to users. */
   String name();
 
+  /** The same for a source of this format, which may have a more precise name. */
+  default String nameOf(Path source) {
+    return name();
+  }
+
   /** Whether a file or folder seems to have this format. */
   boolean recognises(Path source) throws IOException;
 
@@ -57,12 +62,30 @@ public interface RecordingFormat {
           return format;
         }
       }
+      refuseParts(source);
     } catch (IOException e) {
       throw IoFailures.reading(source, e);
     }
     refuseZarr(source);
     String known = all().stream().map(RecordingFormat::name).collect(Collectors.joining(", "));
     throw new DataFileException(source, "is not a recording of a known format", "known are: " + known);
+  }
+
+  /** Refuses the files of Klusters, and a folder with a file for each unit, with a remedy. */
+  private static void refuseParts(Path source) throws IOException {
+    List<String> names = Files.isDirectory(source) ? SessionFolder.fileNames(source) : List.of(String.valueOf(source.getFileName()));
+    if (names.stream().anyMatch(name -> name.matches(".+\\.(res|clu)\\.\\d+"))) {
+      throw new DataFileException(
+          source, "is a sorting of Klusters (.res, .clu), and is not read",
+          "make a table of each shank: (echo spike_time,unit; tail -n +2 NAME.clu.1 | paste -d, NAME.res.1 -) > shank1.csv; convert them "
+              + "with --simultaneous and the --sampling-rate of NAME.xml. By convention, the clusters 0 and 1 are noise");
+    }
+    List<String> parts = names.stream().filter(name -> TableFiles.isTable(Path.of(name)) || name.endsWith(".npy")).toList();
+    if (parts.size() > 1) {
+      throw new DataFileException(
+          source, "is not a recording of a known format",
+          "if its " + parts.size() + " files have spike times, " + SessionFolder.allOf(source.resolve(parts.get(parts.size() / 2))));
+    }
   }
 
   private static void refuseZarr(Path source) {

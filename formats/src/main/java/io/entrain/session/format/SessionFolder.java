@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
 import io.entrain.session.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +21,20 @@ final class SessionFolder implements RecordingFormat {
 
   private static final int MAX_DEPTH = 3;
   private static final int MAX_FILES = 1000;
+  private static final int MAX_NAMED = 5;
 
   private final List<RecordingFormat> formats;
 
   /** {@code formats}: those of what the folder may contain. */
   SessionFolder(List<RecordingFormat> formats) {
     this.formats = formats;
+  }
+
+  /** Says how to convert all files that are like this one. */
+  static String allOf(Path file) {
+    String extension = Files.isDirectory(file) ? "" : file.getFileName().toString().replaceFirst(".*(?=\\.)", "");
+    return "convert all of them, as in " + SafeText.shellWord(file.resolveSibling("")) + "/*" + extension
+        + ": each is a session, or with --simultaneous a part of one, such as a unit or a probe";
   }
 
   static List<String> fileNames(Path folder) throws IOException {
@@ -77,7 +86,9 @@ final class SessionFolder implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     List<Path> recordings = recordings(source, 0);
     if (recordings.size() > 1) {
-      throw new DataFileException(source, "contains several recordings", "give one of them: " + recordings);
+      throw new DataFileException(
+          source, "contains several recordings",
+          "give one of them: [" + SafeText.list(recordings, MAX_NAMED, Path::toString) + "]. Or " + allOf(recordings.getFirst()));
     }
     Path only = recordings.getFirst();
     log.note("the recording is " + only + ", the only one in the folder");

@@ -26,6 +26,9 @@ record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedA
   /** Largest group in which all arrays are read to find the numbers of spikes. */
   private static final int MAX_GROUP = 100;
 
+  /** The names under which the systems of Blackrock and Tucker-Davis count the units of each electrode. */
+  private static final Set<List<String>> SORT_CODES = Set.of(List.of("unit"), List.of("sort", "code"), List.of("sortcode"));
+
   /** Words of groups with a list of units. */
   private static final Set<String> UNITS = Set.of("unit", "neuron", "cell", "cluster", "spike", "spiketrain");
 
@@ -122,6 +125,27 @@ record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedA
   /** Where the spikes of each unit begin, if an array says so. */
   private static Optional<int[]> ranges(NamedArray array, long spikes) throws IOException {
     return SpikeRanges.of(array.numbers(), spikes, Spelling.of(array.last()).words().contains("index"));
+  }
+
+  /** The unit of each spike, if an array names them. Other arrays beside it may have further parts of their ids. */
+  UnitLabels labels(double[] timesS, List<NamedArray> arrays, ReadingOptions options, ReadingLog log) throws IOException {
+    NamedArray own = units.orElseThrow();
+    List<NamedArray> beside =
+        arrays.stream().filter(array -> array.isVector() && array.group().equals(own.group()) && array.length() == own.length()).toList();
+    List<String> names = beside.stream().map(NamedArray::last).toList();
+    UnitIds ids = new UnitIds(names, own.last(), options);
+    if (ids.columns().equals(List.of(own.last()))) {
+      return UnitLabels.of(own);
+    }
+    List<UnitLabels> parts = new ArrayList<>();
+    for (String column : ids.columns()) {
+      parts.add(UnitLabels.of(beside.get(names.indexOf(column))));
+    }
+    int[] combinations = new int[timesS.length];
+    Arrays.setAll(combinations, spike -> ids.combination(i -> parts.get(i).units().text("id", parts.get(i).unitOfSpike()[spike])));
+    UnitLabels labels = ids.units(combinations, timesS, SORT_CODES.contains(Spelling.of(own.last()).words()), log);
+    ids.chosen().forEach(column -> log.use(own.group() + column, Role.SPIKE_UNITS));
+    return labels;
   }
 
   /** As {@link SpikeRanges#of}, if the units are given in this way; otherwise empty. */

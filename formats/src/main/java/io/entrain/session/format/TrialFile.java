@@ -12,6 +12,7 @@ import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +63,21 @@ public final class TrialFile {
       PynappleFile.of(all, log);
       Descriptions descriptions = new Descriptions(all, options.trialUnit(), log);
       AttributeTable named = descriptions.trials();
-      return Trials.of(named.rows() > 0 ? named : descriptions.onlyTrials(), options.trialUnit());
+      return withTimestamps(Trials.of(named.rows() > 0 ? named : descriptions.onlyTrials(), options.trialUnit()), all, log);
     });
+  }
+
+  /** The events and manipulations of CellExplorer have their beginnings and ends in the two columns of {@code timestamps}. */
+  private static Trials withTimestamps(Trials trials, List<NamedArray> arrays, ReadingLog log) throws IOException {
+    Optional<NamedArray> found = arrays.stream().filter(array -> array.last().equals("timestamps") && array.isTable())
+        .filter(array -> Arrays.equals(array.shape(), new long[] {trials.count() > 0 ? trials.count() : array.shape()[0], 2})).findFirst();
+    if (found.isEmpty() || trials.table().has(Trials.START)) {
+      return trials;
+    }
+    NumberGrid times = new NumberGrid(found.get().shape(), found.get().numbers());
+    log.use(found.get().name(), Role.TRIAL_COLUMN);
+    AttributeTable table = trials.count() > 0 ? trials.table() : AttributeTable.ofRows(times.rows());
+    return new Trials(table.with(Trials.START, times.column(0)).with(Trials.STOP, times.column(1)), trials.secondsPerUnit());
   }
 
   /** The arrays of the group that the user names; or else all but those of a structure with the spike times of each unit. */

@@ -109,7 +109,8 @@ class ArrayLayoutTest {
   }
 
   private void choose(String dataset) {
-    options = new ReadingOptions(Optional.empty(), 1, Optional.of(0.02), Optional.empty(), Optional.of(dataset), Optional.empty());
+    options = new ReadingOptions(
+        Optional.empty(), 1, Optional.of(0.02), Optional.empty(), Optional.of(dataset), Optional.empty());
   }
 
   @ParameterizedTest
@@ -183,8 +184,8 @@ class ArrayLayoutTest {
         .with("unit_area", new String[] {"a", "b", "c", "d"});
     assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("--first-number 0");
     options = new ReadingOptions(
-        Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), TrialOptions.NONE,
-        Optional.of(0));
+        Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.of(0), List.of());
     assertThat(spikes()).startsWith("0; 1 0.5 1.5 7.5");
   }
 

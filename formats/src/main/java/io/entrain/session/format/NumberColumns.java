@@ -1,0 +1,68 @@
+package io.entrain.session.format;
+
+import io.entrain.attributes.TableLimits;
+import io.entrain.attributes.TableReader.Row;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** All rows of a table as numbers. Of the texts, only the first one of each column is kept, for messages. */
+final class NumberColumns {
+  private record Numbers(long line, double[] values) {}
+
+  private final Path file;
+  private final List<Numbers> rows = new ArrayList<>();
+  private final Map<Integer, Row> firstTexts = new LinkedHashMap<>();
+  private final BitSet withNumbers = new BitSet();
+  private int decimals;
+
+  /** Reads a table. {@code time}: the column whose {@link #decimals} are counted. */
+  NumberColumns(Path file, CsvRows table, int time) {
+    this.file = file;
+    table.rows().forEachRemaining(row -> {
+      double[] values = new double[table.header().size()];
+      TableLimits.requireValues(file, Math.max(rows.size(), table.reader().minRows()) * values.length, "values");
+      for (int column = 0; column < values.length; column++) {
+        values[column] = row.number(column);
+        if (Double.isNaN(values[column])) {
+          firstTexts.putIfAbsent(column, row);
+        } else {
+          withNumbers.set(column);
+        }
+      }
+      rows.add(new Numbers(row.line(), values));
+      String text = row.text(time);
+      decimals = Math.max(decimals, text.contains(".") ? text.length() - text.indexOf('.') - 1 : 0);
+    });
+  }
+
+  int size() {
+    return rows.size();
+  }
+
+  long line(int row) {
+    return rows.get(row).line;
+  }
+
+  /** The largest number of decimals with which a time is written. */
+  int decimals() {
+    return decimals;
+  }
+
+  boolean hasNumbers(int column) {
+    return withNumbers.get(column);
+  }
+
+  /** The values of some columns, row by row. A text in one of them is refused with this rule. */
+  double[] values(List<Integer> columns, String rule) {
+    firstTexts.entrySet().stream().filter(text -> columns.contains(text.getKey()))
+        .forEach(text -> CsvFormat.number(file, text.getValue(), text.getKey(), rule));
+    double[] values = new double[rows.size() * columns.size()];
+    Arrays.setAll(values, i -> rows.get(i / columns.size()).values[columns.get(i % columns.size())]);
+    return values;
+  }
+}
