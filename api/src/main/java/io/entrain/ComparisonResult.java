@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param loop the checkpoint that was tested; 0: the untrained network
  * @param heldOutFold the fold in which {@code score} was measured, from 1; empty if its trials are not known to be held out
  * @param score the main result: that of the trained neurons, in the held-out trials if there are any
- * @param scores the results of all groups of trials and neurons, and then those of the areas
+ * @param scores the results of all groups of trials and neurons, and then those of the areas and of pooled sessions
  * @param files the tables that were written
  */
 public record ComparisonResult(
@@ -23,6 +23,8 @@ public record ComparisonResult(
     ComparisonResults results = result.results();
     return new ComparisonResult(
         result.loop(), result.heldOutFold() == 0 ? OptionalInt.empty() : OptionalInt.of(result.heldOutFold()), Score.of(results.score()),
-        Stream.concat(results.shares().stream(), results.areas().stream()).map(Score::of).toList(), result.files(), result.warnings());
+
+        Stream.of(results.shares(), results.areas(), results.sessions()).flatMap(List::stream).map(Score::of).toList(), result.files(),
+        result.warnings());
   }
 }

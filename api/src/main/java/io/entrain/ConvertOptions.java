@@ -2,6 +2,7 @@ package io.entrain;
 
 import io.entrain.conversion.FoldRule;
 import io.entrain.job.ConvertJob;
+import io.entrain.job.ConvertSources;
 import io.entrain.job.JobContext;
 import io.entrain.job.ReadingHints;
 import java.math.BigDecimal;
@@ -23,6 +24,7 @@ public final class ConvertOptions {
   private @Nullable Path stimulations;
   private int folds = 1;
   private boolean contiguous;
+  private boolean simultaneous;
   private @Nullable String foldColumn;
   private double bin = ConvertJob.DEFAULT_BIN_MS / 1000.0;
   private String smooth = ConvertJob.DEFAULT_SMOOTHING;
@@ -38,6 +40,7 @@ public final class ConvertOptions {
   private @Nullable Double clockOffset;
   private boolean keepSilence;
   private boolean dropSilence;
+  private List<String> unitId = List.of();
   private Progress progress = Progress.NONE;
 
   private ConvertOptions() {}
@@ -56,6 +59,12 @@ public final class ConvertOptions {
   /** The trials in one of several tables of a file, such as {@code /intervals/epochs}. */
   public ConvertOptions trials(Path file, String table) {
     trials = file + ":" + table;
+    return this;
+  }
+
+  /** Several sources are one session on one clock, such as two probes or a file for each unit. Without this, each is a session. */
+  public ConvertOptions simultaneous() {
+    simultaneous = true;
     return this;
   }
 
@@ -125,7 +134,7 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** The unit of the times of spikes and trials in the files: {@code s} or {@code ms}. */
+  /** The unit of the times of spikes and trials in the files: {@code s}, {@code ms} or {@code us}. */
   public ConvertOptions timeUnit(String unit) {
     timeUnit = unit;
     return this;
@@ -197,6 +206,12 @@ public final class ConvertOptions {
     return this;
   }
 
+  /** The columns or arrays that together name the unit of a spike, such as the tetrode and the cluster. */
+  public ConvertOptions unitId(String... columns) {
+    unitId = List.of(columns);
+    return this;
+  }
+
   /** Receives progress and warnings, and can cancel the job. */
   public ConvertOptions progress(Progress listener) {
     progress = listener;
@@ -206,12 +221,13 @@ public final class ConvertOptions {
   ReadingHints hints() {
     return new ReadingHints(
         timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence,
-        dropSilence);
+        dropSilence, unitId);
   }
 
-  ConvertJob.Request request(Path source, Path target) {
+  ConvertJob.Request request(List<Path> sources, @Nullable Path table, Path target) {
     return new ConvertJob.Request(
-        source, target, hints(), trials, align, window, by, keepTrials, keepUnits, stimulations,
+        new ConvertSources(sources, simultaneous, table),
+        target, hints(), trials, align, window, by, keepTrials, keepUnits, stimulations,
         new FoldRule(folds, contiguous, foldColumn),
         bin, smooth);
   }

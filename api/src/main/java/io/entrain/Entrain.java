@@ -127,7 +127,17 @@ public final class Entrain {
    * @throws ConfigException if an option is invalid, or does not fit the recording
    */
   public static ConversionResult convert(Path source, Path target, ConvertOptions options) {
-    return ConversionResult.of(ConvertJob.run(options.request(source, target), options.context()));
+    return convert(List.of(source), target, options);
+  }
+
+  /** Pools several sessions in one file. With {@link ConvertOptions#simultaneous}, the sources are the parts of one session. */
+  public static ConversionResult convert(List<Path> sources, Path target, ConvertOptions options) {
+    return ConversionResult.of(ConvertJob.run(options.request(sources, null, target), options.context()));
+  }
+
+  /** Pools the sessions of a table with the column {@code source}, and perhaps {@code trials}, {@code session} and attributes of units. */
+  public static ConversionResult convertSessions(Path table, Path target, ConvertOptions options) {
+    return ConversionResult.of(ConvertJob.run(options.request(List.of(), table, target), options.context()));
   }
 
   /**

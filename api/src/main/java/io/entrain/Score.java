@@ -6,7 +6,7 @@ import io.entrain.comparison.VarianceShare;
  * How much of the recorded responses a network explains in a group of trials and neurons. Shares are fractions; NaN if they are not known.
  *
  * @param trials {@code held out}, {@code fitted} or {@code all}; {@code fold K} and {@code other} if it is not known which were learned
- * @param neurons {@code all}, the role of the neurons in training, or their area
+ * @param neurons {@code all}, the role of the neurons in training, their area, or their session
  * @param explainable the share of the variance of the recorded mean responses that is not noise
  * @param explained the share of this explainable variance that the network explains
  * @param error the standard error of {@code explained}, over neurons

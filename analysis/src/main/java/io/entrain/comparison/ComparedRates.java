@@ -8,9 +8,11 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Parallel;
+import io.entrain.recording.SessionPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,6 +38,28 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
   public static ComparedRates of(SpikeTrains model, SpikeTrains recorded, int heldOutFold, Bins bins) {
     SpikeTrains scored = heldOutFold == 0 ? recorded : recorded.ofFold(heldOutFold);
     return new ComparedRates(heldOutFold, psths(model, model.tasks(), bins), psths(scored, model.tasks(), bins));
+  }
+
+  /** The rates of a whole recording, from those of its sessions. */
+  static ComparedRates join(List<SessionPart> sessions, List<ComparedRates> parts) {
+    return parts.size() == 1
+        ? parts.getFirst()
+        : new ComparedRates(
+            parts.getFirst().heldOutFold, joinTables(sessions, parts.stream().map(part -> part.modelHz).toList()),
+            joinTables(sessions, parts.stream().map(part -> part.recordedHz).toList()));
+  }
+
+  private static float[][][] joinTables(List<SessionPart> sessions, List<float[][][]> parts) {
+    int neurons = sessions.stream().mapToInt(session -> session.neurons().length).sum();
+    float[][][] all = new float[parts.getFirst().length][parts.getFirst()[0].length][neurons];
+    for (int task = 0; task < all.length; task++) {
+      for (int row = 0; row < all[task].length; row++) {
+        for (int session = 0; session < parts.size(); session++) {
+          sessions.get(session).copy(parts.get(session)[task][row], all[task][row]);
+        }
+      }
+    }
+    return all;
   }
 
   private static float[][][] psths(SpikeTrains trains, int tasks, Bins bins) {

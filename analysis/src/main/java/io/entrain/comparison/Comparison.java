@@ -1,6 +1,5 @@
 package io.entrain.comparison;
 
-import io.entrain.config.ConfigException;
 import io.entrain.linalg.Quantiles;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
@@ -26,18 +25,10 @@ public record Comparison(
     double[] bitsPerSpike,
     NeuronVariances variances,
     double spread) {
-  /**
-   * Compares.
-   *
-   * @param binMs width of the bins in which responses are compared, ms
-   * @param heldOutFold fold of the recorded trials that the network was not fitted to, from 1; 0: none
-   * @throws ConfigException if there are too few trials, bins or neurons
-   */
-  public static Comparison of(SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Baselines baselines) {
-    Responses responses = Responses.of(model, recorded, binMs);
-    Responses scored = heldOutFold == 0 ? responses : responses.with(recorded.ofFold(heldOutFold), binMs);
-    BinnedSpikes ofModel = scored.model();
-    BinnedSpikes ofRecording = scored.recorded();
+  /** {@code responses}: those of the network and of the scored trials. */
+  static Comparison of(SpikeTrains model, SpikeTrains recorded, Responses responses, Baselines baselines, double spread) {
+    BinnedSpikes ofModel = responses.model();
+    BinnedSpikes ofRecording = responses.recorded();
     List<SpikeStatistics> statistics = Parallel.map(List.of(model, recorded), SpikeStatistics::of);
     return new Comparison(
         statistics.getFirst(),
@@ -46,8 +37,19 @@ public record Comparison(
         ofNeurons(
             responses, series -> Math.sqrt(Math.clamp(ofRecording.signalVariance(series) / ofRecording.variance(series), 0, 1))),
         ofNeurons(responses, series -> recorded.binned() ? Double.NaN : bitsPerSpike(ofModel, ofRecording, series)),
-        NeuronVariances.of(scored, baselines),
-        VarianceShare.spread(responses, recorded, binMs, heldOutFold));
+        NeuronVariances.of(responses, baselines), spread);
+  }
+
+  static Comparison join(NeuronSets sessions, List<Comparison> parts, double spread) {
+    List<NeuronVariances> variances = parts.stream().map(Comparison::variances).toList();
+    return new Comparison(
+        SpikeStatistics.join(sessions, parts.stream().map(Comparison::model).toList()),
+        SpikeStatistics.join(sessions, parts.stream().map(Comparison::recorded).toList()), sessions.join(parts, Comparison::correlation),
+        sessions.join(parts, Comparison::ceiling), sessions.join(parts, Comparison::bitsPerSpike),
+        new NeuronVariances(
+            sessions.join(variances, NeuronVariances::explainable), sessions.join(variances, NeuronVariances::byNetwork),
+            sessions.join(variances, NeuronVariances::byMean), sessions.join(variances, NeuronVariances::byBaseline)),
+        spread);
   }
 
   /** Share of the explainable variance of the response of each neuron that the network explains; NaN if noise hides all variance. */

@@ -9,6 +9,7 @@ import java.util.List;
  * A network compared with a recording.
  *
  * @param areas the shares of variance in each area; may be empty
+ * @param sessions the shares of variance in each session; empty unless several are pooled
  * @param balance excitation and inhibition in the network
  * @param neurons what is known of the neurons
  * @param stimulations what stimulations change; may be empty
@@ -18,6 +19,7 @@ public record ComparisonResults(
     Comparison comparison,
     List<VarianceShare> shares,
     List<VarianceShare> areas,
+    List<VarianceShare> sessions,
     InputBalance balance,
     AttributeTable neurons,
     List<StimulationEffect> stimulations,
@@ -25,6 +27,7 @@ public record ComparisonResults(
   public ComparisonResults {
     shares = List.copyOf(shares);
     areas = List.copyOf(areas);
+    sessions = List.copyOf(sessions);
     stimulations = List.copyOf(stimulations);
   }
 

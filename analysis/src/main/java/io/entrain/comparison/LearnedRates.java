@@ -2,6 +2,7 @@ package io.entrain.comparison;
 
 import io.entrain.network.NeuronTable;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /**
  * The recorded rates that a network has learned, as a prediction for other trials.
@@ -22,15 +23,28 @@ public record LearnedRates(List<NeuronTable> tables, double rowMs, double fromMs
     return new LearnedRates(tables, rowMs, fromMs, bins, binMs, Math.min(model.neurons(), recorded.neurons()));
   }
 
+  /**
+   * The rates of some of the neurons and tasks of these tables, for the comparison of a session.
+   *
+   * @param columns the column of each neuron that is compared
+   * @param tableOf the table of each task
+   */
+  public Baseline select(int[] columns, IntUnaryOperator tableOf) {
+    return series -> expected(tables.get(tableOf.applyAsInt(series / neurons)), columns[series % neurons]);
+  }
+
   @Override
   public double[] expected(int series) {
-    NeuronTable rates = tables.get(series / neurons);
+    return expected(tables.get(series / neurons), series % neurons);
+  }
+
+  private double[] expected(NeuronTable rates, int column) {
     double[] expected = new double[bins];
     for (int bin = 0; bin < bins; bin++) {
       double from = (fromMs + bin * binMs) / rowMs;
       double to = Math.min(from + binMs / rowMs, rates.rows().length);
       for (int row = (int) from; row < to; row++) {
-        expected[bin] += rates.get(row, series % neurons) * (Math.min(to, row + 1.0) - Math.max(from, row)) * rowMs / 1000;
+        expected[bin] += rates.get(row, column) * (Math.min(to, row + 1.0) - Math.max(from, row)) * rowMs / 1000;
       }
     }
     return expected;

@@ -12,23 +12,23 @@ public record MeanRates(double[] modelHz, double[] recordedHz) {
   private static final double MIN_DIFFERENCE_HZ = 1.5;
 
   /** Averages over the tasks in which a neuron was observed. Each task counts equally, because the network has as many trials of each. */
-  public static MeanRates of(SpikeTrains model, SpikeTrains recorded, double binMs) {
-    int neurons = Math.min(model.neurons(), recorded.neurons());
-    int tasks = Math.min(model.tasks(), recorded.tasks());
-    int bins = (int) (Math.min(model.periodMs(), recorded.periodMs()) / binMs + 1e-9);
-    BinnedSpikes.Sums ofModel = BinnedSpikes.sums(model, neurons, tasks, bins, binMs);
-    BinnedSpikes.Sums ofRecording = BinnedSpikes.sums(recorded, neurons, tasks, bins, binMs);
+  static MeanRates of(Responses responses, double binMs) {
+    int neurons = responses.neurons();
+    int tasks = responses.tasks();
+    BinnedSpikes ofModel = responses.model();
+    BinnedSpikes ofRecording = responses.recorded();
+    int bins = ofModel.sum(0).length;
     MeanRates rates = new MeanRates(new double[neurons], new double[neurons]);
     for (int neuron = 0; neuron < neurons; neuron++) {
-      int[] series = IntStream.iterate(neuron, one -> one + neurons).limit(tasks).filter(one -> ofRecording.trials()[one] > 0).toArray();
+      int[] series = IntStream.iterate(neuron, one -> one + neurons).limit(tasks).filter(one -> ofRecording.trials(one) > 0).toArray();
       rates.modelHz[neuron] = meanCount(ofModel, series) * 1000 / (bins * binMs);
       rates.recordedHz[neuron] = meanCount(ofRecording, series) * 1000 / (bins * binMs);
     }
     return rates;
   }
 
-  private static double meanCount(BinnedSpikes.Sums sums, int[] series) {
-    return Arrays.stream(series).mapToDouble(one -> Arrays.stream(sums.counts()[one]).sum() / sums.trials()[one]).sum() / series.length;
+  private static double meanCount(BinnedSpikes sums, int[] series) {
+    return Arrays.stream(series).mapToDouble(one -> Arrays.stream(sums.sum(one)).sum() / sums.trials(one)).sum() / series.length;
   }
 
   /** The neurons whose rate in the network is far off; counted from 0, the worst one first. */

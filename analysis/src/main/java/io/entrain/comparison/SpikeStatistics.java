@@ -2,6 +2,7 @@ package io.entrain.comparison;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -45,6 +46,15 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     boolean counted = Arrays.stream(counts).flatMapToDouble(Arrays::stream).noneMatch(n -> Math.abs(n - Math.rint(n)) >= ROUNDING);
     double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, tasks)).toArray() : unknown;
     return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, tasks));
+  }
+
+  /** The statistics of several sessions. Pairs are those within sessions, thinned to about as many as one large session has. */
+  static SpikeStatistics join(NeuronSets sessions, List<SpikeStatistics> parts) {
+    double[] pairs = parts.stream().flatMapToDouble(part -> Arrays.stream(part.countCorrelations)).toArray();
+    int step = 1 + pairs.length / (MAX_IN_PAIRS * MAX_IN_PAIRS);
+    return new SpikeStatistics(
+        sessions.join(parts, SpikeStatistics::ratesHz), sessions.join(parts, SpikeStatistics::intervalCv),
+        sessions.join(parts, SpikeStatistics::fano), IntStream.range(0, pairs.length / step).mapToDouble(i -> pairs[i * step]).toArray());
   }
 
   private static double mean(double[] values) {
@@ -127,8 +137,8 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
 
   /** The counts without the mean of each task, with square sum 1; empty if they do not vary. */
   private static double[] normalised(double[] counts, int[] tasks) {
-    double[] sums = new double[counts.length];
-    int[] trials = new int[counts.length];
+    double[] sums = new double[Arrays.stream(tasks).max().orElse(0) + 1];
+    int[] trials = new int[sums.length];
     for (int trial = 0; trial < counts.length; trial++) {
       if (!Double.isNaN(counts[trial])) {
         sums[tasks[trial]] += counts[trial];

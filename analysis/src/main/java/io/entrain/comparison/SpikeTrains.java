@@ -59,6 +59,21 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       this(task, fold, timesMs, neurons, new double[0]);
     }
 
+    private Trial[] split(int sets, int[] setOf, int[] numbers) {
+      int[] sizes = new int[sets];
+      for (int neuron : neurons) {
+        sizes[setOf[neuron]]++;
+      }
+      Trial[] parts = Arrays.stream(sizes).mapToObj(size -> new Trial(task, fold, new double[size], new int[size])).toArray(Trial[]::new);
+      for (int spike = neurons.length - 1; spike >= 0; spike--) {
+        int set = setOf[neurons[spike]];
+        int at = --sizes[set];
+        parts[set].timesMs[at] = timesMs[spike];
+        parts[set].neurons[at] = numbers[neurons[spike]];
+      }
+      return parts;
+    }
+
     private Trial everyNth(int step) {
       Trial kept = only(spike -> neurons[spike] % step == 0);
       double[] observed = IntStream.range(0, observedMs.length).filter(i -> i / 2 % step == 0).mapToDouble(i -> observedMs[i]).toArray();
@@ -144,6 +159,9 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
    * @param chosen the old number of each neuron; -1 for one without spikes
    */
   public SpikeTrains ofNeurons(int[] chosen) {
+    if (isComplete() && Arrays.equals(chosen, IntStream.range(0, neurons).toArray())) {
+      return this;
+    }
     int[] numbers = new int[neurons];
     Arrays.fill(numbers, -1);
     IntStream.range(0, chosen.length).filter(i -> chosen[i] >= 0).forEach(i -> numbers[chosen[i]] = i);
@@ -151,6 +169,22 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       Trial kept = trial.only(spike -> numbers[trial.neurons[spike]] >= 0);
       return new Trial(trial.task, trial.fold, kept.timesMs, Arrays.stream(kept.neurons).map(old -> numbers[old]).toArray(), kept.counts);
     }));
+  }
+
+  /** Splits the spikes of a network into those of disjoint sets of neurons, which get new numbers. It visits each spike twice. */
+  List<SpikeTrains> split(List<int[]> sets) {
+    int[] setOf = new int[neurons];
+    int[] numbers = new int[neurons];
+    Arrays.fill(setOf, sets.size());
+    for (int set = 0; set < sets.size(); set++) {
+      for (int i = 0; i < sets.get(set).length; i++) {
+        setOf[sets.get(set)[i]] = set;
+        numbers[sets.get(set)[i]] = i;
+      }
+    }
+    List<Trial[]> parts = Parallel.map(trials, trial -> trial.split(sets.size() + 1, setOf, numbers));
+    return IntStream.range(0, sets.size())
+        .mapToObj(set -> new SpikeTrains(sets.get(set).length, periodMs, parts.stream().map(trial -> trial[set]).toList())).toList();
   }
 
   /** Every n-th neuron, with new numbers. */
@@ -201,13 +235,17 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
    * @throws DataFileException if it is not such a file
    */
   public static SpikeTrains read(Path path) {
+    return read(path, "");
+  }
+
+  static SpikeTrains read(Path path, String group) {
     try (Hdf5File file = Hdf5File.open(path)) {
-      if (TrialActivity.isIn(file)) {
-        return binned(file);
+      if (TrialActivity.isIn(file, group)) {
+        return binned(file, group);
       }
-      SpikeDatasets.Content spikes = SpikeDatasets.read(file);
+      SpikeDatasets.Content spikes = SpikeDatasets.read(file, group);
       SpikeDatasets table = spikes.trials();
-      int[] folds = file.exists(SpikeDatasets.FOLD) ? file.ints(SpikeDatasets.FOLD) : new int[table.tasks().length];
+      int[] folds = file.exists(group + SpikeDatasets.FOLD) ? file.ints(group + SpikeDatasets.FOLD) : new int[table.tasks().length];
       if (folds.length != table.tasks().length) {
         throw new DataFileException(path, "dataset " + SpikeDatasets.FOLD, "must have one number for each trial");
       }
@@ -219,7 +257,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       if (!(period > 0)) {
         throw new DataFileException(path, "its trials", "must end later than they and the stimulus begin");
       }
-      IntFunction<double[]> observed = PartlyObserved.read(file, folds.length, spikes.neurons());
+      IntFunction<double[]> observed = PartlyObserved.read(file, group, folds.length, spikes.neurons());
       List<Trial> trials = new ArrayList<>();
       for (int trial = 0; trial < table.tasks().length; trial++) {
         trials.add(trial(spikes, trial, folds[trial], table.startMs()[trial] + skip + edge, period).observedOnly(observed.apply(trial)));
@@ -228,10 +266,10 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     }
   }
 
-  private static SpikeTrains binned(Hdf5File file) {
-    TrialActivity activity = TrialActivity.read(file);
+  private static SpikeTrains binned(Hdf5File file, String group) {
+    TrialActivity activity = TrialActivity.read(file, group);
     double binMs = 1000 * activity.binS();
-    IntFunction<double[]> observed = PartlyObserved.read(file, activity.tasks().length, activity.neurons());
+    IntFunction<double[]> observed = PartlyObserved.read(file, group, activity.tasks().length, activity.neurons());
     List<Trial> trials = new ArrayList<>();
     int rows = 0;
     for (int trial = 0; trial < activity.tasks().length; trial++) {

@@ -84,6 +84,27 @@ public record StimulationEffect(
     return effects;
   }
 
+  /** The effects in a whole recording, from those in its sessions. */
+  static List<StimulationEffect> join(NeuronSets sessions, List<List<StimulationEffect>> parts) {
+    Map<String, List<StimulationEffect>> byName = new LinkedHashMap<>();
+    for (int session = 0; session < parts.size(); session++) {
+      int[] neurons = sessions.sets().get(session);
+      parts.get(session).forEach(effect -> byName.computeIfAbsent(effect.name, _ -> new ArrayList<>()).add(effect.ofNeurons(neurons)));
+    }
+    return byName.values().stream().map(
+        same -> of(
+            same.getFirst().name, same.getFirst().learned, same.stream().mapToInt(StimulationEffect::trials).sum(),
+            same.stream().flatMap(effect -> effect.changes.stream()).toList()))
+        .toList();
+  }
+
+  private StimulationEffect ofNeurons(int[] numbers) {
+    List<Change> renumbered = changes.stream()
+        .map(one -> new Change(one.task, numbers[one.neuron], one.networkHz, one.recordedHz, one.networkErrorHz, one.recordedErrorHz))
+        .toList();
+    return new StimulationEffect(name, learned, trials, renumbered, correlation, ceiling, chance);
+  }
+
   private static List<Change> changes(SpikeTrains model, Stimulation condition, Rates stimulated, Rates undisturbed) {
     Rates with = new Rates(model, condition.task(), condition, _ -> true);
     Rates without = new Rates(model, condition.undisturbed(), condition, _ -> true);

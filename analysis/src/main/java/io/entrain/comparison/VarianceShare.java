@@ -1,13 +1,8 @@
 package io.entrain.comparison;
 
-import io.entrain.config.ConfigException;
-import java.util.ArrayList;
+import io.entrain.recording.SessionPart;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -25,8 +20,6 @@ public record VarianceShare(
     String trials, int trialCount, String neurons, int neuronCount, Share explainable, Share explained, Share explainedByMean,
     Share explainedByDenoised) {
   public static final String HELD_OUT = "held out";
-
-  private static final int FEWEST_FOLDS = 3;
 
   private static final double MIN_OF_BASELINE = 0.7;
 
@@ -86,85 +79,19 @@ public record VarianceShare(
   }
 
   /**
-   * Compares groups of trials and neurons.
-   *
-   * @param binMs width of the bins in which responses are compared, ms
-   * @param heldOutFold fold of the recorded trials that the network was not fitted to, from 1; 0: all trials are one group
-   * @param groups name of the group of each neuron, such as its role or its area; empty: all neurons are one group
-   * @throws ConfigException if there are too few trials, bins or neurons, or if there is no such fold
-   */
-  public static List<VarianceShare> of(
-      SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, List<String> groups, Baselines baselines) {
-    Map<String, SpikeTrains> trials = new LinkedHashMap<>();
-    if (heldOutFold == 0) {
-      trials.put("all", recorded);
-    } else {
-      trials.put("fitted", recorded.select(trial -> trial.fold() != heldOutFold - 1));
-      trials.put(HELD_OUT, recorded.ofFold(heldOutFold));
-    }
-    List<VarianceShare> shares = new ArrayList<>();
-    trials.forEach((trialsName, group) -> {
-      Responses responses = Responses.of(model, group, binMs);
-      Baselines ofOthers = heldOutFold == 0 || trialsName.equals(HELD_OUT) ? baselines : Baselines.NONE;
-      if (groups.isEmpty()) {
-        shares.add(of(trialsName, group, "all", responses, _ -> true, ofOthers));
-      }
-      for (String name : new TreeSet<>(groups).descendingSet()) {
-        shares.add(of(trialsName, group, name, responses, neuron -> groups.get(neuron).equals(name), ofOthers));
-      }
-    });
-    return shares;
-  }
-
-  /**
    * The share of the variance of the recorded mean responses that is not noise, over all neurons and tasks with several trials. NaN if
    * there are none.
    *
    * @param binMs width of the bins in which responses are counted, ms
    */
-  public static Share explainable(SpikeTrains recorded, double binMs) {
-    int bins = (int) (recorded.periodMs() / binMs + 1e-9);
-    BinnedSpikes responses = new BinnedSpikes(recorded, recorded.neurons(), recorded.tasks(), bins, binMs);
-    int[] all = IntStream.range(0, responses.series()).filter(responses::repeated).toArray();
-    return Share.of(
-        Arrays.stream(all).mapToDouble(responses::signalVariance).toArray(), Arrays.stream(all).mapToDouble(responses::variance).toArray());
-  }
-
-  /**
-   * How much the share that a network explains differs from fold to fold: the standard deviation over the folds, without one of them. NaN
-   * if there are fewer than three others.
-   *
-   * @param without fold to leave out, from 1; 0: none
-   */
-  static double spread(Responses responses, SpikeTrains recorded, double binMs, int without) {
-    double[] shares = recorded.trials().stream().mapToInt(SpikeTrains.Trial::fold).distinct().filter(fold -> fold != without - 1)
-        .mapToObj(fold -> responses.with(recorded.ofFold(fold + 1), binMs))
-        .mapToDouble(ofFold -> {
-          int[] series = IntStream.range(0, ofFold.recorded().series()).filter(ofFold.recorded()::repeated).toArray();
-          return Share.of(
-              Arrays.stream(series).mapToDouble(ofFold::explained).toArray(),
-              Arrays.stream(series).mapToDouble(ofFold.recorded()::signalVariance).toArray()).value();
-        }).filter(share -> !Double.isNaN(share)).toArray();
-    double mean = Arrays.stream(shares).average().orElse(Double.NaN);
-    double squares = Arrays.stream(shares).map(share -> (share - mean) * (share - mean)).sum();
-    return shares.length < FEWEST_FOLDS ? Double.NaN : Math.sqrt(squares / (shares.length - 1));
-  }
-
-  private static VarianceShare of(
-      String trials, SpikeTrains recorded, String name, Responses responses, IntPredicate neurons, Baselines baselines) {
-    int[] series =
-        IntStream.range(0, responses.recorded().series())
-            .filter(responses.recorded()::repeated)
-            .filter(one -> neurons.test(one % responses.neurons()))
-            .toArray();
-    double[] total = Arrays.stream(series).mapToDouble(responses.recorded()::variance).toArray();
-    double[] signal = Arrays.stream(series).mapToDouble(responses.recorded()::signalVariance).toArray();
-    double[] explained = Arrays.stream(series).mapToDouble(responses::explained).toArray();
-    int count = (int) IntStream.range(0, responses.neurons()).filter(neurons).count();
-    double[] byMean = Arrays.stream(series).mapToDouble(each -> responses.recorded().explained(baselines.mean(), each)).toArray();
-    double[] byDenoised = Arrays.stream(series).mapToDouble(each -> responses.recorded().explained(baselines.denoised(), each)).toArray();
-    return new VarianceShare(
-        trials, recorded.trials().size(), name, count, Share.of(signal, total), Share.of(explained, signal), Share.of(byMean, signal),
-        Share.of(byDenoised, signal));
+  public static Share explainable(List<SessionTrials> sessions, double binMs) {
+    List<double[]> variances = SessionPart.map(sessions, session -> {
+      SpikeTrains recorded = session.read();
+      int bins = (int) (recorded.periodMs() / binMs + 1e-9);
+      BinnedSpikes responses = new BinnedSpikes(recorded, recorded.neurons(), recorded.tasks(), bins, binMs);
+      return IntStream.range(0, responses.series()).filter(responses::repeated)
+          .mapToObj(series -> new double[] {responses.signalVariance(series), responses.variance(series)}).toList();
+    }).stream().flatMap(List::stream).toList();
+    return Share.of(variances.stream().mapToDouble(pair -> pair[0]).toArray(), variances.stream().mapToDouble(pair -> pair[1]).toArray());
   }
 }

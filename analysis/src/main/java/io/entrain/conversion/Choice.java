@@ -20,6 +20,21 @@ public final class Choice {
     Arrays.fill(reasons, "");
   }
 
+  /** Drops all of so many elements. */
+  static Choice none(int count, String reason) {
+    Choice choice = new Choice(count);
+    choice.keep(new boolean[count], reason);
+    return choice;
+  }
+
+  /** Takes over the decisions about some elements. {@code positions}: where each element of {@code part} is here. */
+  void adopt(Choice part, int[] positions) {
+    for (int i = 0; i < positions.length; i++) {
+      reasons[positions[i]] = part.reasons[i];
+      excludedByUser.set(positions[i], part.excludedByUser.get(i));
+    }
+  }
+
   /** Drops an element that was kept so far. */
   void drop(int element, String reason) {
     if (reasons[element].isEmpty()) {

@@ -3,6 +3,8 @@ package io.entrain.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.SafeText;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -34,6 +36,12 @@ public record Conversion(
         result.neurons(), result.trials(), result.tasks(), result.timing(), result.rates(), result.folds(), result.activity(),
         result.stimulations(), provenance);
     return new Conversion(other, units, unitChoice, trialChoice, trialsOfTask, notes);
+  }
+
+  /** The sessions that are pooled; none if the recording is a single one. */
+  public List<SessionPart> sessions() {
+    Session whole = new Session(result.neurons(), result.trials(), result.tasks(), result.timing(), result.provenance());
+    return SessionPart.of(whole).stream().filter(part -> !part.name().isEmpty()).toList();
   }
 
   /** The identifier of a row of {@link #units}, for messages. */

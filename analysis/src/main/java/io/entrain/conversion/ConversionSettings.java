@@ -52,6 +52,12 @@ public record ConversionSettings(
     this(alignment, window, binWidthS, smoothing, units, trials, conditions, FoldRule.interleaved(folds), List.of(), false, false);
   }
 
+  /** The same settings with another window, and with other stimulations. */
+  ConversionSettings with(Optional<Window> otherWindow, List<StimulatedTrials> others) {
+    return new ConversionSettings(
+        alignment, otherWindow, binWidthS, smoothing, units, trials, conditions, folds, others, keepSilence, dropSilence);
+  }
+
   /** A time window, s from the event. */
   public record Window(double fromS, double toS) {}
 }

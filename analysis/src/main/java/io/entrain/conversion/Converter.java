@@ -51,7 +51,11 @@ final class Converter {
   /** Number of trials, [fold][task]. */
   private final int[][] trialsOfFold;
 
-  private Converter(Recording recording, ConversionSettings settings) {
+  /** Whether the recording is one of several sessions. */
+  private final boolean pooled;
+
+  private Converter(Recording recording, ConversionSettings settings, boolean pooled) {
+    this.pooled = pooled;
     this.recording = recording;
     this.settings = settings;
     TrialPlan all = TrialPlan.of(recording, settings);
@@ -71,7 +75,17 @@ final class Converter {
    * @throws ConfigException if the settings do not fit the recording, or nothing is left
    */
   static Conversion convert(Recording recording, ConversionSettings settings, String provenance, ProgressListener progress) {
-    return new Converter(withTrials(recording, settings), settings).convert(provenance, progress);
+    return new Converter(withTrials(recording, settings), settings, false).convert(provenance, progress);
+  }
+
+  /** Prepares the conversion of one of several sessions. */
+  static Converter ofSession(Recording recording, ConversionSettings settings) {
+    return new Converter(withTrials(recording, settings), settings, true);
+  }
+
+  /** What the trials of each task have in common. */
+  List<TaskKey> keys() {
+    return plan.keys();
   }
 
   /** A recording without trials counts as one trial. */
@@ -88,7 +102,7 @@ final class Converter {
     return recording.with(Trials.single(start, recording.lastS()));
   }
 
-  private Conversion convert(String provenance, ProgressListener progress) {
+  Conversion convert(String provenance, ProgressListener progress) {
     int units = recording.units().rows();
     UnitRates[] rates = new UnitRates[units];
     for (int unit = 0; unit < units; unit++) {
@@ -98,7 +112,7 @@ final class Converter {
     AttributeTable table = recording.units();
     table = (table.has(RATE) ? table.with("recorded_rate", table.numbers(RATE)).without(RATE) : table)
         .with(RATE, Arrays.stream(rates).mapToDouble(unit -> Math.rint(unit.meanHz * 1000) / 1000).toArray());
-    if (Arrays.stream(rates).anyMatch(unit -> unit.observed < 1)) {
+    if (pooled || Arrays.stream(rates).anyMatch(unit -> unit.observed < 1)) {
       table = table.with(
           TrialRates.OBSERVED, Arrays.stream(rates)
               .mapToDouble(unit -> Math.min(Math.rint(unit.observed * 1000), unit.observed < 1 ? 999 : 1000) / 1000).toArray());
@@ -116,7 +130,7 @@ final class Converter {
     }
     int[] kept = choice.kept();
     if (kept.length == 0) {
-      throw new ConfigException("no unit is left: " + choice.dropped().keySet() + observedWindow(rates) + foldAdvice(rates));
+      throw NothingLeft.refusal("no unit is left: " + choice.dropped().keySet() + observedWindow(rates) + foldAdvice(rates));
     }
     List<Fold> folds = new ArrayList<>();
     for (int fold = 0; plan.folds() > 1 && fold < plan.folds(); fold++) {
@@ -243,9 +257,10 @@ final class Converter {
 
   private List<Stimulation> stimulations(AttributeTable units) {
     return plan.stimulated().stream().map(task -> {
-      boolean[] stimulated = task.trials().stimulated(units);
-      BitSet neurons = new BitSet();
-      IntStream.range(0, stimulated.length).filter(unit -> stimulated[unit]).forEach(neurons::set);
+      BitSet neurons = task.trials().stimulated(units);
+      if (!pooled) {
+        task.trials().requireSome(neurons.cardinality(), units.rows());
+      }
       return new Stimulation(task.task(), task.undisturbed(), task.trials().name(), task.fromMs(), task.toMs(), neurons, true);
     }).toList();
   }
@@ -361,8 +376,10 @@ final class Converter {
         if (task >= 0) {
           observation.count(trial, unit, plan.zeroS()[trial] + timing.startS() - reach * timing.binWidthS(), counts);
           add(counts, spikes[task][plan.fold()[trial]], measured[task][plan.fold()[trial]]);
-          total += Arrays.stream(counts, reach, reach + plan.rows()).filter(count -> !Double.isNaN(count)).sum();
-          binsWithData += (int) Arrays.stream(counts, reach, reach + plan.rows()).filter(count -> !Double.isNaN(count)).count();
+          for (int bin = reach; bin < reach + plan.rows(); bin++) {
+            total += Double.isNaN(counts[bin]) ? 0 : counts[bin];
+            binsWithData += Double.isNaN(counts[bin]) ? 0 : 1;
+          }
           used++;
         }
       }

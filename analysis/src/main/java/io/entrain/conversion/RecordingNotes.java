@@ -1,7 +1,7 @@
 package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.files.JsonFields;
@@ -41,11 +41,11 @@ public final class RecordingNotes {
   public static List<String> of(ConvertedRecording converted, Path file) {
     List<String> notes = new ArrayList<>();
     if (converted.activity().isPresent()) {
-      SpikeTrains trials = SpikeTrains.read(file);
-      CouplingEstimator.whyTooCoarse(trials)
+      List<SessionTrials> sessions = SessionTrials.of(file, ConvertedRecording.session(file).orElseThrow());
+      CouplingEstimator.whyTooCoarse(sessions.getFirst().read())
           .ifPresent(reason -> notes.add("a network can learn mean responses of this recording, but not predict perturbations: " + reason));
-      double signal = VarianceShare.explainable(trials, BIN_MS).value();
-      if (signal < LEAST_SIGNAL && !differInMeanRate(converted, signal)) {
+      double signal = VarianceShare.explainable(sessions, BIN_MS).value();
+      if (signal < LEAST_SIGNAL && !differInMeanRate(converted, sessions.size(), signal)) {
         notes.add(
             String.format(
                 Locale.ROOT,
@@ -82,7 +82,7 @@ public final class RecordingNotes {
   }
 
   /** Whether the differences between the mean rates of the tasks raise the share of signal enough. The noise is taken as Poisson noise. */
-  private static boolean differInMeanRate(ConvertedRecording converted, double signal) {
+  private static boolean differInMeanRate(ConvertedRecording converted, int sessions, double signal) {
     int neurons = converted.neurons().rows();
     int tasks = converted.rates().size();
     double[] ofTrials = converted.trials().numbers(ConvertedRecording.TASK);
@@ -90,7 +90,7 @@ public final class RecordingNotes {
     double noise = 0;
     for (int task = 0; task < tasks; task++) {
       int number = task + 1;
-      double seconds = BIN_MS / 1000 * Arrays.stream(ofTrials).filter(own -> own == number).count();
+      double seconds = BIN_MS / 1000 * Arrays.stream(ofTrials).filter(own -> own == number).count() / sessions;
       float[] table = converted.rates().get(task);
       for (int i = 0; i < table.length; i++) {
         double share = (double) table[i] * neurons / table.length;

@@ -69,14 +69,21 @@ public record RecordingSource(
    */
   public static RecordingSource read(
       Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
-    return naming(path, () -> readFiles(path, trials, options, unitGiven, progress, finding -> {
+    return read(RecordingFormat.of(path), path, trials, options, unitGiven, progress);
+  }
+
+  /** The same in a given format. */
+  public static RecordingSource read(
+      RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
+    return naming(path, () -> readFiles(format, path, trials, options, unitGiven, progress, finding -> {
       throw new ConfigException(finding);
     }));
   }
 
   /** As {@link #read}, for a first look: a result that cannot be true gives a note, not an error. */
   public static RecordingSource inspect(Path path, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
-    return naming(path, () -> readFiles(path, Optional.empty(), options, unitGiven, progress, UnaryOperator.identity()));
+    RecordingFormat format = RecordingFormat.of(path);
+    return naming(path, () -> readFiles(format, path, Optional.empty(), options, unitGiven, progress, UnaryOperator.identity()));
   }
 
   /** Takes a step. If it fails because settings do not fit the recording, the message names the recording. */
@@ -90,10 +97,9 @@ public record RecordingSource(
 
   /** {@code onMisreading}: turns a sign that the files were misread into a note, or throws. */
   private static RecordingSource readFiles(
-      Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress,
+      RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress,
       UnaryOperator<String> onMisreading) {
     progress.advanced("reading", 0, 1);
-    RecordingFormat format = RecordingFormat.of(path);
     Function<Doubt.Reading, Recording> other = reading -> open(format, path, trials, reading.change().apply(options), new ReadingLog());
     ReadingLog log = new ReadingLog();
     Optional<Recording> usual = Optional.empty();
@@ -109,7 +115,7 @@ public record RecordingSource(
     }
     if (decision.flatMap(Readings.Decision::taken).isPresent()) {
       RecordingSource taken =
-          readFiles(path, trials, decision.get().taken().get().change().apply(options), unitGiven, progress, onMisreading);
+          readFiles(format, path, trials, decision.get().taken().get().change().apply(options), unitGiven, progress, onMisreading);
       List<String> notes = Stream.concat(Stream.of(decision.get().note()), taken.notes.stream()).toList();
       return new RecordingSource(path, taken.format, taken.recording, taken.files, notes, taken.parts);
     }
@@ -122,7 +128,7 @@ public record RecordingSource(
     notes.addAll(log.notes());
     PlausibilityChecks.of(recording).forEach(finding -> notes.add(finding.toString()));
     progress.advanced("reading", 1, 1);
-    return new RecordingSource(path, format.name(), recording, log.files(), notes, log.parts());
+    return new RecordingSource(path, format.nameOf(path), recording, log.files(), notes, log.parts());
   }
 
   private static Recording open(RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, ReadingLog log) {
@@ -150,7 +156,7 @@ public record RecordingSource(
   }
 
   /** Where the result comes from, as JSON: the program, all files with their digests, and all settings. */
-  private ObjectNode provenance(String program, ConversionSettings settings) {
+  ObjectNode provenance(String program, ConversionSettings settings) {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode json = mapper.createObjectNode().put("program", program).put("source", recordedName(path)).put("format", format);
     ArrayNode list = json.putArray("files");
@@ -196,25 +202,35 @@ public record RecordingSource(
     return rule.contiguous() ? TextNode.valueOf(rule.count() + " contiguous") : IntNode.valueOf(rule.count());
   }
 
+  /** Whether the units and trials have a column that divides them into sessions, which {@link SessionPool} converts. */
+  public boolean hasSessions() {
+    return !SessionRows.of(recording).isEmpty();
+  }
+
   /**
-   * Computes targets.
+   * Computes the targets of a single session.
    *
    * @param program name and version of the program, which are stored with the result
    */
   public Conversion convert(String program, ConversionSettings settings, ProgressListener progress) {
     try {
       List<String> found = new ArrayList<>();
+      SessionRows.whyUnused(recording).ifPresent(found::add);
       Recording prepared = Preparation.of(recording, settings, found::add);
       ObjectNode provenance = provenance(program, settings);
       Conversion conversion = Converter.convert(prepared, settings, provenance.toPrettyString(), progress);
       provenance.putObject(RATES_CHECKSUM).put(settings.smoothing().toString(), Sha256.fingerprint(conversion.result().rates()));
       return conversion.withProvenance(provenance.toPrettyString()).withNotes(found);
     } catch (ConfigException e) {
-      // A column that is missing may be one that could not be read.
-      boolean missing = String.valueOf(e.getMessage()).contains("column");
-      String omitted =
-          notes.stream().filter(note -> missing && ReadingLog.isOmission(note)).map(note -> ". " + note).collect(Collectors.joining());
-      throw new ConfigException(path + ": " + e.getMessage() + omitted, e);
+      throw failure("", e);
     }
+  }
+
+  /** Adds the name of the source to a refusal, and the notes that may explain it: doubts, and columns that could not be read. */
+  ConfigException failure(String place, ConfigException cause) {
+    boolean missing = cause.getMessage().contains("column");
+    String hints = notes.stream().filter(note -> note.startsWith(Readings.IN_DOUBT) || missing && ReadingLog.isOmission(note))
+        .map(note -> ". " + note).collect(Collectors.joining());
+    return new ConfigException(path + ": " + place + cause.getMessage() + hints, cause);
   }
 }

@@ -10,6 +10,9 @@ final class SpikeWindows {
   /** A time in which so many spikes would be expected has some of them. */
   private static final double MOST_MISSED = 50;
 
+  /** Spike times that were rounded leave a silence of up to this length at the ends of a window, s. */
+  private static final double RESOLUTION_S = 0.005;
+
   private final SpikeRecording recording;
   private final double[] startS;
   private final double lengthS;
@@ -64,7 +67,8 @@ final class SpikeWindows {
       }
     }
     double perSecond = Arrays.stream(counts()).asLongStream().sum() / lengthS;
-    return DoubleStream.of(earliest, lengthS - latest).map(silence -> silence * perSecond > MOST_MISSED ? silence : 0).toArray();
+    return DoubleStream.of(earliest, lengthS - latest)
+        .map(silence -> silence > RESOLUTION_S && silence * perSecond > MOST_MISSED ? silence : 0).toArray();
   }
 
   /** The spikes of a window in order of time, then neuron, as {@link TrialSpikes#pack}ed numbers. */

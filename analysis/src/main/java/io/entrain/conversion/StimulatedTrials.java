@@ -5,9 +5,11 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Trials in which some neurons were stimulated, as a user describes them.
@@ -54,25 +56,20 @@ public record StimulatedTrials(String name, String trials, String units, String 
     return all;
   }
 
-  /**
-   * The stimulated units.
-   *
-   * @param table the units that are used
-   * @throws ConfigException if there are none, or if no other unit is left
-   */
-  boolean[] stimulated(AttributeTable table) {
+  /** The stimulated ones of the units in a table. */
+  BitSet stimulated(AttributeTable table) {
     boolean[] matching =
         units.matches("[\\w.-]+(\\s*,\\s*[\\w.-]+)+|\\d+") && table.has("id") ? ofIds(table) : table.matching(option(), units);
-    int count = 0;
-    for (boolean each : matching) {
-      count += each ? 1 : 0;
-    }
-    if (count == 0 || count == matching.length) {
+    return IntStream.range(0, matching.length).filter(unit -> matching[unit]).collect(BitSet::new, BitSet::set, BitSet::or);
+  }
+
+  /** Refuses a stimulation of none of the units that are used, or of all of them. */
+  void requireSome(int stimulated, int all) {
+    if (stimulated == 0 || stimulated == all) {
       throw new ConfigException(
           "%s: units %s: holds for %s of the units that are used".formatted(
-              option(), units, count == 0 ? "none" : "all, so none is left to learn from,"));
+              option(), units, stimulated == 0 ? "none" : "all, so none is left to learn from,"));
     }
-    return matching;
   }
 
   private boolean[] ofIds(AttributeTable table) {

@@ -2,7 +2,6 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
-import io.entrain.config.expression.Condition;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -40,6 +40,7 @@ record TrialPlan(
     int[] fold,
     int folds,
     List<String> tasks,
+    List<TaskKey> keys,
     List<StimulatedTask> stimulated,
     List<String> notes) {
   private static final int MAX_ROWS = 100_000;
@@ -69,6 +70,9 @@ record TrialPlan(
       if (!Double.isFinite(zeroS[trial])) {
         choice.drop(trial, reason(table, settings.alignment(), trial));
       }
+    }
+    if (choice.count() > 0 && choice.kept().length == 0) {
+      throw NothingLeft.refusal("no trial is left: " + reasons(choice));
     }
     Window window = settings.window().orElseGet(() -> untilEnd(recording, zeroS, choice, settings.binWidthS()));
     int rows = rows(window, settings.binWidthS());
@@ -188,24 +192,17 @@ record TrialPlan(
       StimulatedGroups stimulations,
       List<String> notes) {
     AttributeTable table = recording.trials().table();
-    for (String condition : settings.conditions()) {
-      requireColumn(table, "--by", condition);
-      for (int trial = 0; trial < table.rows(); trial++) {
-        if (table.text(condition, trial).isEmpty()) {
-          choice.drop(trial, "no " + condition);
-        }
-      }
-    }
+    dropWithoutCondition(table, settings.conditions(), choice).ifPresent(notes::add);
     Optional<FoldColumn> column = Optional.ofNullable(settings.folds().column()).map(name -> new FoldColumn(table, name));
     column.ifPresent(given -> dropWithoutFold(given, choice));
     stimulations.dropUnknown(choice);
-    TreeMap<Group, List<Integer>> groups = new TreeMap<>(TrialPlan::compare);
+    TreeMap<TaskKey, List<Integer>> groups = new TreeMap<>(TaskKey::compare);
     for (int trial : choice.kept()) {
-      List<String> values = settings.conditions().stream().map(condition -> table.text(condition, trial)).toList();
-      groups.computeIfAbsent(new Group(stimulations.of(trial), values), _ -> new ArrayList<>()).add(trial);
+      List<String> values = settings.conditions().stream().map(condition -> table.textOr(condition, trial, "NaN")).toList();
+      groups.computeIfAbsent(new TaskKey(stimulations.of(trial), values), _ -> new ArrayList<>()).add(trial);
     }
     if (groups.isEmpty()) {
-      throw new ConfigException("no trial is left: " + reasons(choice));
+      throw NothingLeft.refusal("no trial is left: " + reasons(choice));
     }
     column.ifPresentOrElse(given -> dropInOneFold(groups, settings, choice, given), () -> dropRare(groups, settings, choice));
     dropWithoutUndisturbed(groups, settings, choice);
@@ -227,36 +224,36 @@ record TrialPlan(
       }
       tasks.add(group.name(settings));
     });
-    List<Group> ordered = List.copyOf(groups.keySet());
+    List<TaskKey> ordered = List.copyOf(groups.keySet());
     List<StimulatedTask> stimulated = groups.entrySet().stream().filter(entry -> entry.getKey().stimulation() >= 0).map(entry -> {
-      Group group = entry.getKey();
+      TaskKey group = entry.getKey();
       int undisturbed = ordered.indexOf(group.undisturbed());
       return stimulations.task(group.stimulation(), ordered.indexOf(group), undisturbed, entry.getValue(), window);
     }).toList();
-    return new TrialPlan(choice, window, rows, zeroS, task, fold, folds, tasks, stimulated, notes);
+    return new TrialPlan(choice, window, rows, zeroS, task, fold, folds, tasks, ordered, stimulated, notes);
   }
 
   /**
-   * Trials that become a task.
-   *
-   * @param stimulation index of the stimulation; -1: none
-   * @param values their values in the columns of the conditions
+   * Drops the trials that lack a value of a condition. If all trials do, the columns exclude each other, as the contrasts of a stimulus on
+   * the left and on the right do. An empty cell is then a value, which the returned note says.
    */
-  private record Group(int stimulation, List<String> values) {
-    Group undisturbed() {
-      return new Group(-1, values);
+  private static Optional<String> dropWithoutCondition(AttributeTable table, List<String> conditions, Choice choice) {
+    conditions.forEach(condition -> requireColumn(table, "--by", condition));
+    int[] trials = choice.kept();
+    IntFunction<List<String>> missing = trial -> conditions.stream().filter(condition -> table.text(condition, trial).isEmpty()).toList();
+    boolean exclusive = Arrays.stream(trials).mapToObj(missing).noneMatch(List::isEmpty)
+        && conditions.stream().allMatch(condition -> Arrays.stream(trials).anyMatch(trial -> !table.text(condition, trial).isEmpty()));
+    for (int trial : trials) {
+      if (missing.apply(trial).size() >= (exclusive ? conditions.size() : 1)) {
+        choice.drop(trial, "no " + missing.apply(trial).getFirst());
+      }
     }
-
-    String name(ConversionSettings settings) {
-      String condition = TrialPlan.name(settings.conditions(), values);
-      return stimulation < 0
-          ? condition
-          : condition + (condition.isEmpty() ? "" : ", ") + "stimulation=" + settings.stimulations().get(stimulation).name();
-    }
+    return Optional.of("no trial has a value in all of " + String.join(", ", conditions) + ", so an empty cell counts as the value NaN")
+        .filter(_ -> exclusive);
   }
 
   /** Drops trials with a stimulation that have nothing to be compared with. */
-  private static void dropWithoutUndisturbed(Map<Group, List<Integer>> groups, ConversionSettings settings, Choice choice) {
+  private static void dropWithoutUndisturbed(Map<TaskKey, List<Integer>> groups, ConversionSettings settings, Choice choice) {
     groups.entrySet().removeIf(group -> {
       boolean alone = group.getKey().stimulation() >= 0 && !groups.containsKey(group.getKey().undisturbed());
       if (alone) {
@@ -273,11 +270,13 @@ record TrialPlan(
   }
 
   /** Drops the trials of tasks that cannot have one in each fold. */
-  private static void dropRare(Map<Group, List<Integer>> groups, ConversionSettings settings, Choice choice) {
+  private static void dropRare(Map<TaskKey, List<Integer>> groups, ConversionSettings settings, Choice choice) {
     int folds = settings.folds().count();
     int most = groups.values().stream().mapToInt(List::size).max().orElse(0);
     if (most < folds) {
-      throw new ConfigException("--folds " + folds + ": no task has more than " + most + (most == 1 ? " trial" : " trials"));
+      throw NothingLeft.refusal(
+          "--folds " + folds + ": no task has more than " + most + (most == 1 ? " trial" : " trials")
+              + (choice.count() == 1 ? "; to divide a recording without trials, list segments of equal length in --trials" : ""));
     }
     groups.entrySet().removeIf(group -> {
       boolean rare = group.getValue().size() < folds;
@@ -299,7 +298,7 @@ record TrialPlan(
   }
 
   /** Drops the trials of tasks that lie wholly in one fold, because nothing is left to learn if that fold is held out. */
-  private static void dropInOneFold(Map<Group, List<Integer>> groups, ConversionSettings settings, Choice choice, FoldColumn column) {
+  private static void dropInOneFold(Map<TaskKey, List<Integer>> groups, ConversionSettings settings, Choice choice, FoldColumn column) {
     List<String> all = column.folds(choice.kept());
     groups.entrySet().removeIf(group -> {
       List<String> values = column.values(group.getValue().stream().mapToInt(Integer::intValue));
@@ -321,29 +320,6 @@ record TrialPlan(
     return choice.count() == 0
         ? "the recording has none"
         : SafeText.list(List.copyOf(choice.dropped().entrySet()), MAX_REASONS, entry -> entry.getValue().size() + " " + entry.getKey());
-  }
-
-  /** Undisturbed trials come first. */
-  private static int compare(Group left, Group right) {
-    int order = Integer.compare(left.stimulation(), right.stimulation());
-    return order == 0 ? compare(left.values(), right.values()) : order;
-  }
-
-  private static int compare(List<String> left, List<String> right) {
-    int order = 0;
-    for (int i = 0; i < left.size() && order == 0; i++) {
-      boolean same = Condition.number(left.get(i)) == Condition.number(right.get(i)); // 0.5 and 0.50
-      order = same ? 0 : AttributeTable.compareCells(left.get(i), right.get(i));
-    }
-    return order;
-  }
-
-  private static String name(List<String> conditions, List<String> values) {
-    List<String> parts = new ArrayList<>();
-    for (int i = 0; i < conditions.size(); i++) {
-      parts.add(conditions.get(i) + "=" + values.get(i));
-    }
-    return String.join(", ", parts);
   }
 
   /** Number of trials of a task. */

@@ -1,5 +1,7 @@
 package io.entrain.coupling;
 
+import java.util.Optional;
+
 /** Whether a recording determines couplings, and which. */
 public sealed interface CouplingEstimate {
   /** The recording determines couplings. */
@@ -11,4 +13,9 @@ public sealed interface CouplingEstimate {
    * @param reason a clause such as "it has fewer than 10 trials"
    */
   record NotDetermined(String reason) implements CouplingEstimate {}
+
+  /** The couplings, if the recording determines them. */
+  default Optional<Couplings> ifDetermined() {
+    return this instanceof Determined(Couplings couplings) ? Optional.of(couplings) : Optional.empty();
+  }
 }

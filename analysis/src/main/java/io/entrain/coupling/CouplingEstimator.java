@@ -85,6 +85,9 @@ public final class CouplingEstimator {
     if (signs.length != trials.neurons()) {
       throw new IllegalArgumentException(signs.length + " signs for " + trials.neurons() + " neurons");
     }
+    if (trials.neurons() < 2) {
+      return new NotDetermined("it has a single neuron");
+    }
     Optional<String> coarse = whyTooCoarse(trials);
     if (coarse.isPresent()) {
       return new NotDetermined(coarse.get());

@@ -1,5 +1,7 @@
 package io.entrain.coupling;
 
+import java.util.List;
+
 /**
  * How well weights predict single trials that were held out: correlation of the fluctuations of a neuron with those that follow from the
  * earlier spikes of the others, mean over neurons.
@@ -23,5 +25,13 @@ public record SingleTrialScore(double network, double chance, double couplings) 
   /** Whether the recording has determined the weights, without which they do not say what a perturbation does. */
   public boolean isDetermined() {
     return network >= NEEDED * couplings && exceedsChance();
+  }
+
+  /** The mean of the scores of several sessions. */
+  public static SingleTrialScore mean(List<SingleTrialScore> scores) {
+    return new SingleTrialScore(
+        scores.stream().mapToDouble(SingleTrialScore::network).average().orElseThrow(),
+        scores.stream().mapToDouble(SingleTrialScore::chance).average().orElseThrow(),
+        scores.stream().mapToDouble(SingleTrialScore::couplings).average().orElseThrow());
   }
 }

@@ -20,17 +20,17 @@ import java.util.stream.IntStream;
  */
 public record SynapticWeights(double tauMs, double[][] incoming) {
   /**
-   * The weights between the first neurons of a network, without those of a neuron onto itself.
+   * The weights between some neurons of a network, without those of a neuron onto itself.
    *
    * @param plastic plastic weights of this network
-   * @param neurons number of neurons that count: those that were recorded
+   * @param neurons those that were recorded together, in ascending order
    */
-  public static List<SynapticWeights> of(NetworkModel model, SynapseTable plastic, int neurons) {
+  public static List<SynapticWeights> of(NetworkModel model, SynapseTable plastic, int[] neurons) {
     List<SynapticWeights> all = new ArrayList<>();
     SynapseConstants constants = model.constants().synapses();
-    double[] tausMs = Arrays.copyOf(constants.tauPlasMs(), neurons);
-    int[] targets = CouplingEstimator.targets(neurons);
-    double[] none = new double[neurons];
+    double[] tausMs = Arrays.stream(neurons).mapToDouble(neuron -> constants.tauPlasMs()[neuron]).toArray();
+    int[] targets = CouplingEstimator.targets(neurons.length);
+    double[] none = new double[neurons.length];
     for (double tauMs : Arrays.stream(tausMs).distinct().toArray()) {
       double[][] incoming = new double[targets.length][];
       Arrays.setAll(incoming, i -> tausMs[targets[i]] == tauMs ? onto(targets[i], plastic, neurons) : none);
@@ -50,11 +50,11 @@ public record SynapticWeights(double tauMs, double[][] incoming) {
     return new SynapticWeights(tauMs, Arrays.stream(targets).mapToObj(incoming::row).toArray(double[][]::new));
   }
 
-  private static double[] onto(int neuron, SynapseTable plastic, int neurons) {
-    double[] row = new double[neurons];
-    for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
-      int source = plastic.partners()[synapse];
-      if (source < neurons && source != neuron) {
+  private static double[] onto(int target, SynapseTable plastic, int[] neurons) {
+    double[] row = new double[neurons.length];
+    for (int synapse = plastic.begin(neurons[target]); synapse < plastic.end(neurons[target]); synapse++) {
+      int source = Arrays.binarySearch(neurons, plastic.partners()[synapse]);
+      if (source >= 0 && source != target) {
         row[source] += plastic.weights().get(synapse);
       }
     }
@@ -62,13 +62,13 @@ public record SynapticWeights(double tauMs, double[][] incoming) {
   }
 
   /** The static synapses of some presynaptic neurons. */
-  private static double[][] from(IntPredicate chosen, SynapseTable fixed, int[] targets, int neurons) {
-    double[][] incoming = new double[targets.length][neurons];
-    int[] rows = IntStream.range(0, neurons).map(neuron -> Arrays.binarySearch(targets, neuron)).toArray();
-    for (int source = 0; source < neurons; source++) {
-      for (int synapse = fixed.begin(source); chosen.test(source) && synapse < fixed.end(source); synapse++) {
-        int target = fixed.partners()[synapse];
-        if (target < neurons && target != source && rows[target] >= 0) {
+  private static double[][] from(IntPredicate chosen, SynapseTable fixed, int[] targets, int[] neurons) {
+    double[][] incoming = new double[targets.length][neurons.length];
+    int[] rows = IntStream.range(0, neurons.length).map(neuron -> Arrays.binarySearch(targets, neuron)).toArray();
+    for (int source = 0; source < neurons.length; source++) {
+      for (int synapse = fixed.begin(neurons[source]); chosen.test(neurons[source]) && synapse < fixed.end(neurons[source]); synapse++) {
+        int target = Arrays.binarySearch(neurons, fixed.partners()[synapse]);
+        if (target >= 0 && target != source && rows[target] >= 0) {
           incoming[rows[target]][source] += fixed.weights().get(synapse);
         }
       }

@@ -48,6 +48,7 @@ public final class Calibration {
 
   /** Limits the time and the memory for more than the minimum: neurons times the duration of all trials, in seconds. */
   private static final double MAX_NEURON_SECONDS = 1e6;
+  private static final int MAX_BUDGET_FACTOR = 12;
 
   /** One more correction leaves little of a loss in the score up to this one, so no further pilot run follows. */
   private static final double SMALL_LOSS = 0.08;
@@ -138,12 +139,17 @@ public final class Calibration {
     return draft.config().dynamics().synapses().k() > 0;
   }
 
-  /** The number of trials of each task that follow it. */
-  public int trials() {
+  /** The factor by which a recording of this number of sessions may exceed the limits on simulated trials. Memory sets its bound. */
+  public static int budgetFactor(int sessions) {
+    return Math.min(sessions, MAX_BUDGET_FACTOR);
+  }
+
+  /** The number of trials of each task that follow a pilot run, for a recording of this number of sessions. */
+  public int trials(int sessions) {
     TimeConfig time = draft.config().time();
     BinnedTargets targets = new BinnedTargets(targetHz, transfers.length, time.learnEveryMs(), afterMs);
     double wanted = targets.totalHz() / (MEAN_RATE_NOISE * targets.varianceOverTime()) / (time.trainDurationMs() / 1000);
-    double affordable = isBalanced() ? 0 : MAX_NEURON_SECONDS / transfers.length / (time.trainTimeMs() / 1000);
+    double affordable = isBalanced() ? 0 : budgetFactor(sessions) * MAX_NEURON_SECONDS / transfers.length / (time.trainTimeMs() / 1000);
     return Math.max(MIN_TRIALS_PER_TASK, Math.clamp(Math.round(Math.min(wanted, affordable)), MIN_TRIALS, MAX_TRIALS) / targetHz.size());
   }
 

@@ -11,10 +11,15 @@ import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
+import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SharedPlasticWiring;
+import io.entrain.recording.SessionNotes;
+import io.entrain.recording.SessionPart;
+import java.nio.IntBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -42,14 +47,15 @@ public final class CouplingStart {
 
   /**
    * The time constant of the spike traces for which couplings are needed, ms; empty if a network cannot begin with couplings: its neurons
-   * do not have all others as plastic inputs, with weights that begin at 0, as {@link RecordedNetwork} chooses it, it does not keep
-   * covariances, or it bridges cues with slow synapses.
+   * cannot have all others of their session as plastic inputs, with weights that begin at 0, as {@link RecordedNetwork} chooses it, it does
+   * not keep covariances, or it bridges cues with slow synapses.
+   *
+   * @param simultaneous the number of neurons in the largest session
    */
-  public static OptionalDouble tauMs(ExperimentConfig config) {
+  public static OptionalDouble tauMs(ExperimentConfig config, int simultaneous) {
     CellConfig cell = config.dynamics().cell();
     boolean possible =
-        hasAllInputs(config)
-            && config.dynamics().synapses().k() == 0
+        hasAllInputs(config, simultaneous) && config.dynamics().synapses().k() == 0
             && cell instanceof LifConfig
             && config.numerics().covariance() instanceof CovarianceConfig.Stored
             && !config.dynamics().learning().bounds().exist();
@@ -59,12 +65,12 @@ public final class CouplingStart {
             : OptionalDouble.empty();
   }
 
-  /** Whether every neuron has all neurons as inputs, with initial weights that couplings may replace. */
-  private static boolean hasAllInputs(ExperimentConfig config) {
+  /** Whether every neuron can have a whole session as inputs, with initial weights that couplings may replace. */
+  private static boolean hasAllInputs(ExperimentConfig config, int simultaneous) {
     PluginConfig wiring = config.generators().plasticWiring();
     return wiring.plugin().equals(SharedPlasticWiring.class.getName())
-        && wiring.number("Lexc") == config.population().excitatory()
-        && wiring.number("Linh") == config.population().inhibitory()
+        && wiring.number("Lexc") >= Math.min(simultaneous, config.population().excitatory())
+        && wiring.number("Linh") >= Math.min(simultaneous, config.population().inhibitory())
         && Stream.of("wpee", "wpie", "wpei", "wpii").allMatch(weight -> wiring.number(weight) == 0);
   }
 
@@ -76,8 +82,49 @@ public final class CouplingStart {
    * @param warnings receives a sentence if couplings are weakened
    */
   public static InitialCouplings of(
-      Couplings couplings, ExperimentConfig config, int loops, List<BitSet> groups, Consumer<String> warnings) {
-    SparseMatrix weights = CouplingWeights.of(couplings, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), warnings);
+      SessionCouplings couplings, ExperimentConfig config, int loops, List<BitSet> groups, Consumer<String> warnings) {
+    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    List<Block> blocks = SessionPart.map(couplings.parts(), part -> {
+      int[] neurons = part.session().neurons();
+      List<BitSet> held = groups.stream().map(group -> bits(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i]))))
+          .filter(group -> !group.isEmpty()).toList();
+      RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
+      return part.couplings().map(found -> block(found, own, config, loops, held)).orElseGet(() -> uncoupled(neurons.length, config));
+    });
+    SparseMatrix weights = SparseMatrix.zeros(new int[transfers.length][0]);
+    SparseMatrix penalty = SparseMatrix.zeros(new int[transfers.length][0]);
+    SessionNotes notes = new SessionNotes();
+    for (int i = 0; i < blocks.size(); i++) {
+      SessionPart session = couplings.parts().get(i).session();
+      SparseMatrix own = blocks.get(i).penalty.elements();
+      weights.setBlock(session.neurons(), blocks.get(i).weights);
+      penalty.setBlock(session.neurons(), blocks.size() == 1 ? own : own.upperTriangle());
+      blocks.get(i).warnings.forEach(warning -> notes.add(session.name(), warning));
+    }
+    notes.lines().forEach(warnings);
+    Map<IntBuffer, BitSet> shared = new HashMap<>();
+    List<BitSet> inputs =
+        Arrays.stream(weights.columns()).map(row -> shared.computeIfAbsent(IntBuffer.wrap(row), _ -> bits(Arrays.stream(row)))).toList();
+    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
+  }
+
+  private static BitSet bits(IntStream indices) {
+    return indices.collect(BitSet::new, BitSet::set, BitSet::or);
+  }
+
+  /** The synapses within a session. The stored elements of {@code weights} are the plastic inputs. */
+  private record Block(SparseMatrix weights, ChangePenalty penalty, List<String> warnings) {}
+
+  /** A session without couplings needs recurrent synapses only if they must keep the time. */
+  private static Block uncoupled(int neurons, ExperimentConfig config) {
+    int[][] none = new int[neurons][0];
+    int[][] inputs = RecordedNetwork.isToldTheTask(config) ? none : SparseMatrix.densePattern(neurons);
+    return new Block(SparseMatrix.zeros(inputs), new ChangePenalty(SparseMatrix.zeros(none)), List.of());
+  }
+
+  private static Block block(Couplings couplings, RicciardiTransfer[] transfers, ExperimentConfig config, int loops, List<BitSet> groups) {
+    List<String> warnings = new ArrayList<>();
+    SparseMatrix weights = CouplingWeights.of(couplings, transfers, warnings::add);
     List<BitSet> inputs =
         RecordedNetwork.isToldTheTask(config)
             ? InputGroups.of(weights, config.population().feedForward())
@@ -91,8 +138,7 @@ public final class CouplingStart {
     }
     double updates = (double) loops * config.time().targetRows();
     SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
-    return new InitialCouplings(
-        initial, penalty(covariance, held, STRENGTH * updates), excitatory(couplings, config.population().excitatory()), inputs);
+    return new Block(initial, penalty(covariance, held, STRENGTH * updates), warnings);
   }
 
   /** The mean spike traces of a group, 1/ms, and 0 for the other neurons. */
@@ -129,9 +175,9 @@ public final class CouplingStart {
    * The neurons that are called excitatory: so many with the highest sign, and among those with the same sign, the highest sum of
    * couplings.
    */
-  private static BitSet excitatory(Couplings couplings, int count) {
+  private static BitSet excitatory(SessionCouplings couplings, int count) {
     int neurons = couplings.signs().length;
-    double[] sums = couplings.incoming().columnSums();
+    double[] sums = couplings.outgoingSums();
     BitSet excitatory = new BitSet();
     IntStream.range(0, neurons)
         .boxed()

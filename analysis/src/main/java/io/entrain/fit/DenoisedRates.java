@@ -1,6 +1,5 @@
 package io.entrain.fit;
 
-import io.entrain.comparison.Baseline;
 import io.entrain.comparison.LearnedRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.Precision;
@@ -10,6 +9,7 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * The best estimate of the rates in some trials that needs no network. A fit learns it, and is judged against it: it is the denoised
  * baseline. It is computed when it is first needed. Thread-safe.
  */
-public final class DenoisedRates {
-  private final SpikeTrains trials;
+final class DenoisedRates {
+  private final Supplier<SpikeTrains> reader;
   private final int rows;
   private final double rowMs;
   private @Nullable ResponseEstimate filtered;
   private Denoiser.@Nullable Result denoised;
 
-  /** {@code trials}: at least two of each task, none with a stimulation. */
-  DenoisedRates(SpikeTrains trials, int rows, double rowMs) {
-    this.trials = trials;
+  /** {@code reader}: returns at least two trials of each task, none with a stimulation. */
+  DenoisedRates(Supplier<SpikeTrains> reader, int rows, double rowMs) {
+    this.reader = reader;
     this.rows = rows;
     this.rowMs = rowMs;
   }
@@ -34,13 +34,14 @@ public final class DenoisedRates {
   /** The estimate of the Wiener filter alone, which takes far less time. */
   synchronized ResponseEstimate filtered() {
     if (filtered == null) {
-      filtered = new ResponseEstimate(trials, rows, rowMs);
+      filtered = new ResponseEstimate(reader.get(), rows, rowMs);
     }
     return filtered;
   }
 
   private synchronized Denoiser.Result denoised() {
     if (denoised == null) {
+      SpikeTrains trials = reader.get();
       denoised = Denoiser.denoise(
           trials, rows, rowMs, some -> ResponseEstimate.inRows(new ResponseEstimate(some, rows, rowMs).rates(0), trials.neurons()));
     }
@@ -52,16 +53,16 @@ public final class DenoisedRates {
   }
 
   /** Which estimates the cross-validation has chosen. */
-  public String method() {
+  String method() {
     return denoised().method();
   }
 
   /** The rates as a prediction for other trials, in the bins in which a network is compared with a recording. */
-  public Baseline baseline(SpikeTrains model, SpikeTrains recorded, double binMs) {
+  LearnedRates baseline(SpikeTrains model, SpikeTrains recorded, double binMs) {
     RealArray[] all =
         Arrays.stream(denoised().ratesHz()).map(row -> RealArray.copyOf(Precision.FLOAT64, row, row.length)).toArray(RealArray[]::new);
-    List<NeuronTable> tables = IntStream.range(0, trials.tasks())
-        .mapToObj(task -> new NeuronTable(new NeuronRange(0, trials.neurons()), Arrays.copyOfRange(all, task * rows, (task + 1) * rows)))
+    List<NeuronTable> tables = IntStream.range(0, all.length / rows)
+        .mapToObj(task -> new NeuronTable(new NeuronRange(0, all[0].length()), Arrays.copyOfRange(all, task * rows, (task + 1) * rows)))
         .toList();
     return LearnedRates.of(tables, rowMs, 0, model, recorded, binMs);
   }

@@ -74,6 +74,12 @@ final class EarlyDifference {
     return untilMs >= SHORTEST_MS && spikes.neurons() > 0 && new EarlyDifference(spikes, untilMs).isNoChance();
   }
 
+  /** Whether the tasks differ in more of the independent populations than chance explains, by three standard deviations. */
+  static boolean existsOverall(List<Boolean> inPopulations) {
+    double byChance = inPopulations.size() * (MOST_BY_CHANCE + 1.0) / (DIVISIONS + 1);
+    return Collections.frequency(inPopulations, true) > byChance + 3 * Math.sqrt(byChance);
+  }
+
   private boolean isNoChance() {
     double measured = betweenTasks();
     Random random = new Random(1);

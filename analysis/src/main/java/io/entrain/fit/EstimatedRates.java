@@ -3,13 +3,17 @@ package io.entrain.fit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.comparison.Baseline;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialEvents.Event;
@@ -24,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +51,10 @@ public final class EstimatedRates implements RatesToLearn {
 
   private final Path recording;
   private final Session session;
-  /** The trials to be learned, if there are enough for an estimate. */
-  private final Optional<SpikeTrains> trials;
-
-  /** The estimates from these trials, by their number of rows. All variants of this object share them. */
-  private final Map<Integer, DenoisedRates> estimates;
+  /** The sessions; none if the file has no single trials. */
+  private final List<SessionTrials> sessions;
+  /** Their trials to be learned; none if there are too few for an estimate. All variants of this object share them. */
+  private final List<PseudoPopulation> populations;
 
   private @Nullable List<float[]> tablesHz;
 
@@ -60,23 +64,46 @@ public final class EstimatedRates implements RatesToLearn {
   private final Map<Double, Boolean> differences = new ConcurrentHashMap<>();
 
   private EstimatedRates(
-      Path recording, Session session, SessionEvents events, Optional<SpikeTrains> trials, Map<Integer, DenoisedRates> estimates) {
+      Path recording, Session session, SessionEvents events, List<SessionTrials> sessions, List<PseudoPopulation> populations) {
     this.recording = recording;
     this.session = session;
     this.events = events;
-    this.trials = trials;
-    this.estimates = estimates;
+    this.sessions = sessions;
+    this.populations = populations;
   }
 
-  /** The estimate for the tasks without a stimulation; empty if the rates are those of the file. */
-  public Optional<DenoisedRates> denoised() {
-    return trials.map(
-        spikes -> estimates.computeIfAbsent(
-            rows(), rows -> new DenoisedRates(spikes.select(trial -> trial.task() < session.undisturbedTasks()), rows, rowMs())));
+  /** Computes the estimate now, and returns which methods cross-validation has chosen; empty if the rates are those of the file. */
+  public Optional<String> denoise(ProgressListener progress) {
+    List<String> methods = SessionPart.map(
+        populations, each -> each.denoised(session).method(),
+        done -> progress.advanced("estimating the recorded rates", done, populations.size()));
+    return methods.stream().findFirst().map(first -> methods.size() == 1 ? first : "an estimate for each session, such as " + first);
+  }
+
+  /** The denoised baseline of a session, in the bins in which it is compared with a network; empty if the rates are those of the file. */
+  public Optional<Baseline> baseline(SessionPart part, SpikeTrains model, SpikeTrains recorded, double binMs) {
+    return populations.stream().flatMap(
+        each -> each.columnsOf(part).stream()
+            .map(columns -> each.denoised(session).baseline(model, recorded, binMs).select(columns, part::ownTask)))
+        .findFirst();
   }
 
   private Optional<List<float[]>> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {
-    return denoised().map(rates -> new FittedResponses(trials.orElseThrow(), session, estimate.apply(rates)).ratesHz(afterMs));
+    if (populations.isEmpty()) {
+      return Optional.empty();
+    }
+    List<List<float[]>> own = SessionPart.map(
+        populations,
+        each -> new FittedResponses(() -> each.trials(tasks()), each.part().alone(session), estimate.apply(each.denoised(session)))
+            .ratesHz(afterMs));
+    return Optional.of(IntStream.range(0, tasks()).mapToObj(task -> {
+      float[] table = new float[rows() * neurons()];
+      for (int i = 0; i < own.size(); i++) {
+        SessionPart part = populations.get(i).part();
+        part.copy(part.ratesOrImputed(session, task, own.get(i)::get), table);
+      }
+      return table;
+    }).toList());
   }
 
   /** The same without the trials in which neurons were stimulated. */
@@ -88,7 +115,7 @@ public final class EstimatedRates implements RatesToLearn {
         : new EstimatedRates(
             recording,
             new Session(session.neurons(), session.trials(), session.tasks().subList(0, tasks), session.timing(), session.provenance()),
-            events.ofTasks(tasks), trials.map(spikes -> spikes.select(trial -> trial.task() < tasks)), estimates);
+            events.ofTasks(tasks), sessions, populations);
   }
 
   /**
@@ -113,7 +140,7 @@ public final class EstimatedRates implements RatesToLearn {
     return new EstimatedRates(
         recording,
         new Session(session.neurons(), session.trials(), session.tasks(), session.timing(), stimulations, session.provenance()), events,
-        trials, estimates);
+        sessions, populations);
   }
 
   /**
@@ -121,20 +148,12 @@ public final class EstimatedRates implements RatesToLearn {
    * or are as short as the simulation can use.
    */
   public EstimatedRates resolved() {
-    EstimatedRates rates = this;
-    while (rates.needsShorterRows()) {
-      Optional<EstimatedRates> finer = rates.withRowsOf(rates.rowMs() / 2);
-      if (finer.isEmpty()) {
-        break;
-      }
-      rates = finer.get();
-    }
-    return rates;
+    return withRowsOf(rowMs() / 2).filter(_ -> needsShorterRows()).map(EstimatedRates::resolved).orElse(this);
   }
 
   private boolean needsShorterRows() {
-    return denoised()
-        .filter(rates -> new RateTables(neurons(), rows(), rowMs(), rates.filtered().rates(0)).timescaleMs() < LEAST_ROWS * rowMs())
+    return undisturbed().ratesHz(DenoisedRates::filtered, 0)
+        .filter(tables -> new RateTables(neurons(), rows(), rowMs(), tables).timescaleMs() < LEAST_ROWS * rowMs())
         .isPresent();
   }
 
@@ -150,8 +169,8 @@ public final class EstimatedRates implements RatesToLearn {
     if (Math.abs(parts - 1) < 1e-6) {
       return Optional.of(this);
     }
-    boolean possible = trials.isPresent() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
-        && (!trials.get().binned() || isWhole(lengthMs / trials.get().binMs()))
+    boolean possible = !populations.isEmpty() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
+        && populations.stream().allMatch(each -> each.binMs() == 0 || isWhole(lengthMs / each.binMs()))
         && isWhole(lengthMs / STEP_MS) && timing.rows() * parts <= ResponseEstimate.MOST_FREQUENCIES;
     if (!possible) {
       return Optional.empty();
@@ -161,7 +180,7 @@ public final class EstimatedRates implements RatesToLearn {
     return Optional.of(
         new EstimatedRates(
             recording, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
-            trials, estimates));
+            sessions, populations));
   }
 
   /** The provenance with a kernel that is shorter by this factor, so that figures show what the shorter rows do. */
@@ -230,29 +249,45 @@ public final class EstimatedRates implements RatesToLearn {
 
   private static IntFunction<EstimatedRates> read(Path recording) {
     Session session = ConvertedRecording.session(recording).orElseThrow();
-    Optional<SpikeTrains> all = ConvertedRecording.hasTrials(recording) ? Optional.of(SpikeTrains.read(recording)) : Optional.empty();
-    return fold -> new EstimatedRates(
-        recording, session, SessionEvents.find(recording, session, all, fold), all.flatMap(trials -> fitted(trials, session, fold)),
-        new ConcurrentHashMap<>());
+    if (!ConvertedRecording.hasTrials(recording)) {
+      return _ -> new EstimatedRates(recording, session, SessionEvents.withoutTrials(recording, session), List.of(), List.of());
+    }
+    List<SessionTrials> sessions = SessionTrials.of(recording, session);
+    return fold -> survey(recording, session, sessions, fold);
+  }
+
+  /** Looks at the trials of each session, for their events and for whether they suffice. */
+  private static EstimatedRates survey(Path recording, Session session, List<SessionTrials> sessions, int heldOutFold) {
+    record Found(SessionEvents events, PseudoPopulation.Member member, boolean sufficient) {}
+
+    List<Found> found = SessionPart.map(sessions, each -> {
+      Session alone = each.part().alone(session);
+      SpikeTrains trials = each.read().withTasks(each.part()::ownTask);
+      return new Found(
+          SessionEvents.find(recording, alone, trials, heldOutFold), new PseudoPopulation.Member(each, trials.binMs()),
+          suffice(trials, alone, heldOutFold));
+    });
+    List<PseudoPopulation> populations = found.stream().allMatch(Found::sufficient)
+        ? PseudoPopulation.of(found.stream().map(Found::member).toList(), heldOutFold)
+        : List.of();
+    SessionEvents events = SessionEvents.join(recording, session, found.stream().map(Found::events).toList());
+    return new EstimatedRates(recording, session, events, sessions, populations);
   }
 
   /** The same with the events of these columns of the table of trials. */
   public EstimatedRates withEvents(List<String> columns) {
-    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), trials, estimates);
+    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), sessions, populations);
   }
 
-  private static Optional<SpikeTrains> fitted(SpikeTrains all, Session session, int heldOutFold) {
+  private static boolean suffice(SpikeTrains all, Session session, int heldOutFold) {
     SpikeTrains fitted = all.select(trial -> trial.fold() != heldOutFold - 1);
     Map<Integer, Long> counts = fitted.trials().stream().collect(Collectors.groupingBy(Trial::task, Collectors.counting()));
-    if (counts.size() < session.tasks().size() || counts.values().stream().anyMatch(count -> count < 2)) {
-      return Optional.empty();
-    }
-    return Optional.of(fitted);
+    return counts.size() >= session.tasks().size() && counts.values().stream().allMatch(count -> count >= 2);
   }
 
-  /** The trials to be learned; empty if the rates are those of the file. */
-  public Optional<SpikeTrains> trials() {
-    return trials;
+  /** The sessions with all of their trials; none if the file has no single trials. */
+  public List<SessionTrials> sessions() {
+    return sessions;
   }
 
   Path recording() {
@@ -292,7 +327,9 @@ public final class EstimatedRates implements RatesToLearn {
 
   @Override
   public boolean differBetweenTasks(double untilMs) {
-    return trials.isPresent() && differences.computeIfAbsent(untilMs, time -> EarlyDifference.exists(trials.get(), time));
+    return differences.computeIfAbsent(
+        untilMs,
+        time -> EarlyDifference.existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(each.trials(tasks()), time))));
   }
 
   /** The rates that figures show. */
@@ -333,7 +370,7 @@ public final class EstimatedRates implements RatesToLearn {
             session.neurons(), session.trials(), session.tasks(), session.timing(), shownHz(), List.of(),
             Optional.empty(), session.stimulations(), provenance())
             .write(target, ratesHz));
-    return trials.isPresent();
+    return !populations.isEmpty();
   }
 
   /** Whether a file that {@link #write} wrote has these rates, bit for bit. Before 0.6.0, they were those of the Wiener filter alone. */
@@ -345,6 +382,6 @@ public final class EstimatedRates implements RatesToLearn {
 
   /** Time of the rates to be learned after the centres of their rows, ms. */
   public double afterMs() {
-    return trials.isPresent() ? rowMs() / 2 + RESPONSE_DELAY_MS : 0;
+    return populations.isEmpty() ? 0 : rowMs() / 2 + RESPONSE_DELAY_MS;
   }
 }

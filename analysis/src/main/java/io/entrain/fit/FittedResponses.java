@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -26,15 +27,16 @@ final class FittedResponses {
   private record Changed(List<Stimulation> tasks, ResponseEstimate changes) {}
 
   /**
-   * @param trials trials of all tasks; at least two of each
+   * @param reader returns the trials of all tasks, at least two of each; it is called only if there are stimulations
    * @param undisturbed the estimate for the tasks without a stimulation
    */
-  FittedResponses(SpikeTrains trials, Session session, ResponseEstimate undisturbed) {
+  FittedResponses(Supplier<SpikeTrains> reader, Session session, ResponseEstimate undisturbed) {
     this.session = session;
     this.undisturbed = undisturbed;
     rowMs = 1000 * session.timing().binWidthS();
-    List<float[]> rates = undisturbed.rates(0);
     byName().values().forEach(own -> {
+      List<float[]> rates = undisturbed.rates(0);
+      SpikeTrains trials = reader.get();
       List<Integer> tasks = own.stream().map(Stimulation::task).toList();
       List<Trial> ofTasks = trials.trials().stream().filter(trial -> tasks.contains(trial.task()))
           .map(trial -> trial.ofTask(tasks.indexOf(trial.task()))).toList();

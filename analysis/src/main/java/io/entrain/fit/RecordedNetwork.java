@@ -8,7 +8,6 @@ import io.entrain.config.PluginConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
-import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.input.EventResponses;
@@ -107,20 +106,23 @@ public final class RecordedNetwork {
   private final double timescaleMs;
   private final double decayMs;
   private final int excitatory;
+  /** The largest number of neurons from which one may have inputs. */
+  private final int sources;
   private final int maxInputs;
   private final double penaltyFactor;
 
-  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<Couplings> couplings, OptionalInt known, double cueDecayMs) {
+  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt known, double cueDecayMs) {
     if (rates.neurons() < 2) {
       throw new ConfigException("the recording has a single neuron: a network needs at least two");
     }
     this.rates = rates;
     timescaleMs = Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
-    decayMs = couplings.map(Couplings::tauMs).orElse(inputs == Inputs.CUES ? cueDecayMs : Math.min(2 * timescaleMs, LONGEST_MS));
+    decayMs = couplings.map(SessionCouplings::tauMs).orElse(inputs == Inputs.CUES ? cueDecayMs : Math.min(2 * timescaleMs, LONGEST_MS));
     excitatory =
         couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
-    maxInputs = couplings.isPresent() || rates.neurons() <= MAX_FULLY_CONNECTED ? rates.neurons() : MAX_INPUTS;
+    sources = couplings.map(SessionCouplings::simultaneous).orElse(rates.neurons());
+    maxInputs = couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
     penaltyFactor = switch (inputs) {
       case TILED -> couplings.isPresent() ? COUPLED_FACTOR : RECURRENT_FACTOR;
       case CUES -> couplings.isPresent() ? RECURRENT_FACTOR : CUE_FACTOR;
@@ -139,12 +141,12 @@ public final class RecordedNetwork {
    * @param couplings those with which it begins; empty: the recording does not determine them
    * @param excitatory number of excitatory neurons; empty: not known
    */
-  public static String parameters(RatesToLearn all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory) {
+  public static String parameters(RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory) {
     return parameters(all, inputs, couplings, excitatory, CUE_DECAYS_MS.getFirst());
   }
 
   private static String parameters(
-      RatesToLearn all, Inputs inputs, Optional<Couplings> couplings, OptionalInt excitatory, double cueDecayMs) {
+      RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, double cueDecayMs) {
     RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
     RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory, cueDecayMs);
@@ -177,7 +179,8 @@ public final class RecordedNetwork {
     values.put("frominhibitory", String.valueOf(fromInhibitory));
     values.put("group", String.valueOf(neurons));
     values.put("decay", ms(decayMs));
-    values.put("penalty", rounded(penaltyFactor * (fromExcitatory + fromInhibitory) * mean(ratesHz, rate -> power(rate, decayMs)), 1));
+    int inputs = Math.min(sources, fromExcitatory + fromInhibitory);
+    values.put("penalty", rounded(penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
     values.put("external", rounded(externalInput(ratesHz, config), 2));

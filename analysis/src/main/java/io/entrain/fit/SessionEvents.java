@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,28 +39,48 @@ record SessionEvents(List<Event> events, List<String> conditions, Optional<Strin
   /**
    * Finds the events: columns of the table of trials with times in the window that the neurons respond to, or that are certain.
    *
-   * @param spikes all trials that are used; empty if they are not known
+   * @param spikes all trials that are used
    * @param heldOutFold the fold whose spikes must not decide what is an event, from 1; 0: none
    */
-  static SessionEvents find(Path recording, Session session, Optional<SpikeTrains> spikes, int heldOutFold) {
-    if (spikes.isEmpty()) {
-      return new SessionEvents(TrialEvents.of(recording, session), List.of(), Optional.empty(), List.of());
-    }
+  static SessionEvents find(Path recording, Session session, SpikeTrains spikes, int heldOutFold) {
     List<String> conditions = new ArrayList<>();
     Map<String, Double> gains = new HashMap<>();
     List<String> varying = new ArrayList<>();
     List<Event> events = TrialEvents.of(recording, session, candidate -> {
-      boolean event = candidate.certain().orElseGet(() -> FollowingResponse.exists(spikes.get(), candidate.timesMs(), heldOutFold));
+      boolean event = candidate.certain().orElseGet(() -> FollowingResponse.exists(spikes, candidate.timesMs(), heldOutFold));
       if (!event) {
         conditions.add(candidate.column());
       } else {
-        BetterAlignment.gain(spikes.get(), candidate.timesMs()).ifPresent(gain -> gains.put(candidate.column(), gain));
-        spread(session, candidate.column(), candidate.timesMs(), spikes.get()).ifPresent(varying::add);
+        BetterAlignment.gain(spikes, candidate.timesMs()).ifPresent(gain -> gains.put(candidate.column(), gain));
+        spread(session, candidate.column(), candidate.timesMs(), spikes).ifPresent(varying::add);
       }
       return event;
     });
     String aligned = TrialEvents.describe(recording, session).event();
     return new SessionEvents(events, List.copyOf(conditions), alignment(gains, aligned), List.copyOf(varying));
+  }
+
+  /** The events of a recording that has mean rates only. */
+  static SessionEvents withoutTrials(Path recording, Session session) {
+    return new SessionEvents(TrialEvents.of(recording, session), List.of(), Optional.empty(), List.of());
+  }
+
+  /** The events of a whole recording, from those of its sessions. Where these disagree, the majority decides. */
+  static SessionEvents join(Path recording, Session session, List<SessionEvents> parts) {
+    if (parts.size() == 1) {
+      return parts.getFirst();
+    }
+    List<String> conditions = parts.stream().flatMap(part -> part.conditions.stream()).distinct()
+        .filter(column -> ofMajority(parts, part -> part.conditions.contains(column)).isPresent()).toList();
+    return new SessionEvents(
+        TrialEvents.of(recording, session, candidate -> !conditions.contains(candidate.column())), conditions,
+        ofMajority(parts, part -> part.alignment.isPresent()).flatMap(SessionEvents::alignment),
+        ofMajority(parts, part -> !part.varying.isEmpty()).map(SessionEvents::varying).orElse(List.of()));
+  }
+
+  /** The first session that passes a test, if at least half of them do. */
+  private static Optional<SessionEvents> ofMajority(List<SessionEvents> parts, Predicate<SessionEvents> test) {
+    return parts.stream().filter(test).findFirst().filter(_ -> 2 * parts.stream().filter(test).count() >= parts.size());
   }
 
   /** Says that an event comes at different times in trials of the same task, so that the mean response to it is that of no trial. */

@@ -21,6 +21,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -40,6 +41,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -123,15 +125,22 @@ public final class ReportData {
     results.test().filter(result -> admit(result, json)).ifPresent(_ -> json.set("test", test(directory)));
     results.comparison().filter(result -> admit(result, json)).ifPresent(result -> {
       json.set("comparison", table(AttributeCsv.read(directory.resolve(result.file()))));
+      for (String groups : List.of("areas", "sessions")) {
+        Path file = directory.resolve("comparison-" + groups + ".csv");
+        if (Files.exists(file)) {
+          json.set(groups, table(AttributeCsv.read(file)));
+        }
+      }
       if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {
         json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));
         json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
       }
     });
     results.fit().filter(result -> admit(result, json)).ifPresent(result -> json.set("fit", fit(directory.resolve(result.file()))));
+    Supplier<UnitNames> units = new Lazy<>(() -> UnitNames.in(directory));
     results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
         .forEach(
-            result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()), UnitNames.in(directory))));
+            result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()), units.get())));
   }
 
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */

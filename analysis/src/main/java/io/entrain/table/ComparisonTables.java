@@ -8,11 +8,13 @@ import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.StimulationEffect.Change;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.files.Directories;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.TestResults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The comparison of a network with a recording as CSV files. */
 public final class ComparisonTables {
@@ -20,8 +22,8 @@ public final class ComparisonTables {
 
   /**
    * Writes {@code comparison.csv}, with one row per neuron, and {@code comparison-variance.csv}, with the shares of variance in percent. If
-   * several areas are known, their shares are in {@code comparison-areas.csv}. What stimulations change is in {@code
-   * comparison-stimulations.csv}, and for single neurons in {@code comparison-changes.csv}.
+   * several areas or sessions are known, their shares are in {@code comparison-areas.csv} and {@code comparison-sessions.csv}. What
+   * stimulations change is in {@code comparison-stimulations.csv}, and for single neurons in {@code comparison-changes.csv}.
    *
    * @return the files written
    */
@@ -29,9 +31,8 @@ public final class ComparisonTables {
     List<Path> files = new ArrayList<>();
     files.add(neurons(results).write(directory.resolve("comparison.csv")));
     files.add(variance(results.shares()).write(directory.resolve("comparison-variance.csv")));
-    if (!results.areas().isEmpty()) {
-      files.add(variance(results.areas()).write(directory.resolve("comparison-areas.csv")));
-    }
+    groups(results.areas(), directory.resolve("comparison-areas.csv")).ifPresent(files::add);
+    groups(results.sessions(), directory.resolve("comparison-sessions.csv")).ifPresent(files::add);
     if (!results.stimulations().isEmpty()) {
       files.add(stimulations(results.stimulations()).write(directory.resolve("comparison-stimulations.csv")));
       files.add(changes(results.stimulations(), results.neurons()).write(directory.resolve("comparison-changes.csv")));
@@ -39,16 +40,26 @@ public final class ComparisonTables {
     return files;
   }
 
+  /** Without groups, the table of an earlier comparison must not remain. */
+  private static Optional<Path> groups(List<VarianceShare> shares, Path file) {
+    if (shares.isEmpty()) {
+      Directories.remove(file);
+      return Optional.empty();
+    }
+    return Optional.of(variance(shares).write(file));
+  }
+
   private static CsvTable variance(List<VarianceShare> shares) {
     CsvTable table = new CsvTable(
         "trials", "neurons", "explainable", "explainable_error", "explained", "explained_error", "group", "psth_explained",
-        "psth_explained_error", "denoised_explained", "denoised_explained_error");
+        "psth_explained_error", "denoised_explained", "denoised_explained_error", "name");
     for (VarianceShare share : shares) {
       table.add(
           share.trialCount(), share.neuronCount(), 100 * share.explainable().value(), 100 * share.explainable().error(),
           100 * share.explained().value(), 100 * share.explained().error(),
           share.trials() + " trials, " + share.neurons() + " neurons", 100 * share.explainedByMean().value(),
-          100 * share.explainedByMean().error(), 100 * share.explainedByDenoised().value(), 100 * share.explainedByDenoised().error());
+          100 * share.explainedByMean().error(), 100 * share.explainedByDenoised().value(), 100 * share.explainedByDenoised().error(),
+          share.neurons());
     }
     return table;
   }
@@ -62,12 +73,13 @@ public final class ComparisonTables {
             "bits_per_spike", "explained", "excitation", "inhibition", "id", "area", "psth_explained", "scored_trials");
     SpikeStatistics model = comparison.model();
     SpikeStatistics recorded = comparison.recorded();
+    double[] explained = comparison.explained();
     double[] byMean = comparison.variances().sharesOfMean();
     for (int neuron = 0; neuron < comparison.correlation().length; neuron++) {
       table.add(
           neuron + 1, model.ratesHz()[neuron], recorded.ratesHz()[neuron], model.intervalCv()[neuron], recorded.intervalCv()[neuron],
           model.fano()[neuron], recorded.fano()[neuron], comparison.correlation()[neuron], comparison.ceiling()[neuron],
-          comparison.bitsPerSpike()[neuron], comparison.explained()[neuron], balance.excitation()[neuron], balance.inhibition()[neuron],
+          comparison.bitsPerSpike()[neuron], explained[neuron], balance.excitation()[neuron], balance.inhibition()[neuron],
           results.neurons().textOr(TestResults.ID, neuron, ""), results.neurons().textOr(TestResults.AREA, neuron, ""), byMean[neuron],
           results.scoredTrials());
     }

@@ -10,6 +10,7 @@ import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -46,6 +47,21 @@ public final class EffectChecks {
   /** The verdicts if the same reason applies to all groups. */
   public static List<EffectVerdict> forAll(PerturbationResults results, Reason reason) {
     return results.groups().stream().map(group -> EffectVerdict.of(group, reason, 0)).toList();
+  }
+
+  /**
+   * The verdicts for a network of several sessions. None is supported. A perturbation can show its effect only in the sessions that have
+   * perturbed neurons, so a group is doubted unless most of it was recorded in these.
+   */
+  public static List<EffectVerdict> ofPooled(PerturbationResults results, List<SessionPart> sessions, Optional<Reason> doubt) {
+    int[] sessionOf = new int[sessions.stream().mapToInt(session -> session.neurons().length).sum()];
+    IntStream.range(0, sessions.size()).forEach(i -> Arrays.stream(sessions.get(i).neurons()).forEach(neuron -> sessionOf[neuron] = i));
+    return results.groups().stream().map(group -> {
+      BitSet reached = Arrays.stream(perturbed(results, group)).map(i -> sessionOf[i]).collect(BitSet::new, BitSet::set, BitSet::or);
+      long together = Arrays.stream(group.neurons()).filter(neuron -> reached.isEmpty() || reached.get(sessionOf[neuron])).count();
+      boolean apart = together < MIN_OBSERVED_TOGETHER * group.neurons().length;
+      return EffectVerdict.of(group, apart ? Reason.NOT_RECORDED_TOGETHER : doubt.orElse(Reason.POOLED_SESSIONS), 0);
+    }).toList();
   }
 
   /** Why no recording can support this kind of perturbation; empty if one can. */
@@ -130,7 +146,8 @@ public final class EffectChecks {
 
   /** The neurons that are silenced or driven, or whose synapses onto a group are cut. */
   private static int[] perturbed(PerturbationResults results, GroupEffect group) {
-    IntStream cut = IntStream.range(0, results.ratesHz().length).filter(neuron -> group.cutFraction().applyAsDouble(neuron) > 0);
+    int neurons = results.tasks().getFirst().ratesHz()[0].length;
+    IntStream cut = IntStream.range(0, neurons).filter(neuron -> group.cutFraction().applyAsDouble(neuron) > 0);
     return IntStream.concat(Arrays.stream(results.perturbed().neurons()), cut).toArray();
   }
 

@@ -37,7 +37,9 @@ public enum Reason {
   /** The effect has passed the checks, but they have not been validated for this kind of question. */
   NOT_VALIDATED(Verdict.UNCHECKED, "this kind of question is not validated"),
   /** The network has learned no recording, so its effects are no predictions. */
-  NO_RECORDING(Verdict.UNCHECKED, "no recording was learned");
+  NO_RECORDING(Verdict.UNCHECKED, "no recording was learned"),
+  /** The network has learned several sessions, and the checks are validated for one. */
+  POOLED_SESSIONS(Verdict.UNCHECKED, "the checks need a fit of one session");
 
   private final Verdict verdict;
   private final String text;

@@ -25,6 +25,8 @@ const Page = () => {
     test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
     test?.trajectories && ["trajectories", "Trajectories", html`<${Trajectories} />`],
     test?.weights && ["weights", "Weights", html`<${Weights} />`],
+    data.sessions && ["sessions", "Sessions", html`<${GroupScores} id="sessions" kind="session" />`],
+    data.sessions && data.areas && ["areas", "Areas", html`<${GroupScores} id="areas" kind="area" />`],
   ];
   const population = test?.population && ["population", "Population", html`<${Population} />`];
   // If there is a recording to compare with, the fit to the training targets is only a diagnostic.

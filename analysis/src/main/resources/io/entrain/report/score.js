@@ -60,6 +60,20 @@ const Score = () => {
   </section>`;
 };
 
+/** The scores of each area, or of each session. */
+const GroupScores = ({ id, kind }) => {
+  const table = data[id];
+  const share = (column, row) => !table[column]?.[row] || Number(table[column + "_error"][row]) >= MOST_ERROR ? "–"
+    : withError(table[column][row], table[column + "_error"][row]);
+  return html`<section id=${id}><h2>Scores by ${kind}</h2>
+    <p class="soft">Noise-corrected R² ± standard error, in the same trials as the score of the network. A dash means that it is not known,
+      or too uncertain.</p>
+    <${Table} columns=${[{ name: kind, wide: true }, ...["neurons", "network", "denoised baseline", "PSTH baseline"].map(name => ({ name, number: true }))]}
+      rows=${table.name.map((name, row) =>
+        [name, table.neurons[row], ...["explained", "denoised_explained", "psth_explained"].map(column => share(column, row))])} />
+  </section>`;
+};
+
 /** How well the network follows the currents that it was trained on. */
 const TrainingScore = () => {
   const { test, curve, comparison } = data;

@@ -84,7 +84,7 @@ class ComparisonIT {
     SpikeTrains model = poisson(0, 1, 0.8);
     double[] errors =
         IntStream.rangeClosed(1, 30)
-            .mapToObj(seed -> VarianceShare.of(model, poisson(seed, 8, 0.8), BIN_MS, 0, List.of(), Baselines.NONE).getFirst())
+            .mapToObj(seed -> ComparedResponses.of(model, poisson(seed, 8, 0.8), BIN_MS, 0, Baselines.NONE).shares(List.of()).getFirst())
             .mapToDouble(share -> (share.explainable().value() - trueShare(8)) / share.explainable().error()).toArray();
     assertThat(Math.sqrt(Arrays.stream(errors).map(error -> error * error).average().orElseThrow())).isBetween(0.6, 1.5);
     assertThat(Math.abs(Arrays.stream(errors).average().orElseThrow())).isLessThan(0.6);
@@ -93,14 +93,14 @@ class ComparisonIT {
   @Test
   void shouldCompareFittedAndHeldOutTrialsAndNeurons() {
     List<String> roles = IntStream.range(0, NEURONS).mapToObj(neuron -> neuron % 10 == 9 ? "held out" : "trained").toList();
-    List<VarianceShare> shares = VarianceShare.of(poisson(1, 400, 0.8), poisson(2, 40, 0.8), BIN_MS, 3, roles, Baselines.NONE);
+    List<VarianceShare> shares = ComparedResponses.of(poisson(1, 400, 0.8), poisson(2, 40, 0.8), BIN_MS, 3, Baselines.NONE).shares(roles);
     assertThat(shares).extracting(share -> share.trials() + ", " + share.neurons())
         .containsExactly("fitted, trained", "fitted, held out", "held out, trained", "held out, held out");
     assertThat(shares).extracting(VarianceShare::trialCount).containsExactly(30, 30, 10, 10);
     assertThat(shares).extracting(VarianceShare::neuronCount).containsExactly(180, 20, 180, 20);
     assertThat(shares).allSatisfy(share -> assertThat(share.explained().value()).isCloseTo(1, Offset.offset(0.06)));
     assertThat(shares.get(0).explainable().value()).isGreaterThan(shares.get(2).explainable().value() + 0.1);
-    assertThatThrownBy(() -> VarianceShare.of(poisson(1, 4, 0), poisson(2, 8, 0), BIN_MS, 5, List.of(), Baselines.NONE))
+    assertThatThrownBy(() -> ComparedResponses.of(poisson(1, 4, 0), poisson(2, 8, 0), BIN_MS, 5, Baselines.NONE).shares(List.of()))
         .hasMessage("--fold 5: the recording has 4 folds");
   }
 
@@ -123,7 +123,8 @@ class ComparisonIT {
   }
 
   private static VarianceShare.Share explained(Rates model, int trials) {
-    return VarianceShare.of(poisson(1, trials, model), poisson(2, 60, 0.8), BIN_MS, 0, List.of(), Baselines.NONE).getFirst().explained();
+    return ComparedResponses.of(poisson(1, trials, model), poisson(2, 60, 0.8), BIN_MS, 0, Baselines.NONE).shares(List.of()).getFirst()
+        .explained();
   }
 
   @ParameterizedTest
@@ -170,7 +171,7 @@ class ComparisonIT {
             .mapToObj(trial -> poisson(trial, 1, (neuron, bin) -> gain(neuron, trial, trials) * expected(neuron, bin, 0.8)))
             .map(one -> one.trials().getFirst()).toList();
     SpikeTrains recorded = new SpikeTrains(NEURONS, BINS * BIN_MS, session);
-    VarianceShare share = VarianceShare.of(poisson(100, 100, 0.8), recorded, BIN_MS, 0, List.of(), Baselines.NONE).getFirst();
+    VarianceShare share = ComparedResponses.of(poisson(100, 100, 0.8), recorded, BIN_MS, 0, Baselines.NONE).shares(List.of()).getFirst();
     assertThat(share.explained().value()).isCloseTo(1, Offset.offset(0.05));
   }
 
@@ -181,12 +182,15 @@ class ComparisonIT {
 
   @Test
   void shouldFindNothingInANetworkWhoseRatesAreConstant() {
-    VarianceShare share = VarianceShare.of(poisson(1, 100, 0), poisson(2, 20, 0.8), BIN_MS, 0, List.of(), Baselines.NONE).getFirst();
+    VarianceShare share =
+        ComparedResponses.of(poisson(1, 100, 0), poisson(2, 20, 0.8), BIN_MS, 0, Baselines.NONE).shares(List.of()).getFirst();
     assertThat(share.explained().value()).isCloseTo(0, Offset.offset(0.02));
-    Comparison comparison = Comparison.of(poisson(1, 100, 0), poisson(2, 20, 0.8), BIN_MS, 0, Baselines.NONE);
+    Comparison comparison = ComparedResponses.of(poisson(1, 100, 0), poisson(2, 20, 0.8), BIN_MS, 0, Baselines.NONE).comparison();
     assertThat(Arrays.stream(comparison.bitsPerSpike()).average().orElseThrow()).isNegative();
     assertThat(
-        Arrays.stream(Comparison.of(poisson(3, 100, 0.8), poisson(2, 20, 0.8), BIN_MS, 0, Baselines.NONE).bitsPerSpike()).average()
+        Arrays
+            .stream(ComparedResponses.of(poisson(3, 100, 0.8), poisson(2, 20, 0.8), BIN_MS, 0, Baselines.NONE).comparison().bitsPerSpike())
+            .average()
             .orElseThrow())
         .isGreaterThan(0.1);
   }
@@ -194,7 +198,8 @@ class ComparisonIT {
   @Test
   void shouldStateTheExplainedVarianceOfEachNeuronInHeldOutTrials() {
     Rates firstHalfOnly = (neuron, bin) -> expected(neuron, bin, neuron < NEURONS / 2 ? 0.8 : 0);
-    double[] explained = Comparison.of(poisson(1, 100, firstHalfOnly), poisson(2, 400, 0.8), BIN_MS, 2, Baselines.NONE).explained();
+    double[] explained =
+        ComparedResponses.of(poisson(1, 100, firstHalfOnly), poisson(2, 400, 0.8), BIN_MS, 2, Baselines.NONE).comparison().explained();
     assertThat(Arrays.stream(explained, 0, NEURONS / 2).average().orElseThrow()).isCloseTo(1, Offset.offset(0.05));
     assertThat(Arrays.stream(explained, NEURONS / 2, NEURONS).average().orElseThrow()).isCloseTo(0, Offset.offset(0.05));
   }
@@ -203,8 +208,8 @@ class ComparisonIT {
   void shouldScoreEachNeuronInHeldOutTrialsOnly() {
     SpikeTrains model = poisson(1, 20, 0.8);
     SpikeTrains recorded = poisson(2, 20, 0.8);
-    Comparison comparison = Comparison.of(model, recorded, BIN_MS, 2, Baselines.NONE);
-    Comparison heldOut = Comparison.of(model, recorded.ofFold(2), BIN_MS, 0, Baselines.NONE);
+    Comparison comparison = ComparedResponses.of(model, recorded, BIN_MS, 2, Baselines.NONE).comparison();
+    Comparison heldOut = ComparedResponses.of(model, recorded.ofFold(2), BIN_MS, 0, Baselines.NONE).comparison();
     assertThat(comparison.correlation()).containsExactly(heldOut.correlation());
     assertThat(comparison.ceiling()).containsExactly(heldOut.ceiling());
     assertThat(comparison.bitsPerSpike()).containsExactly(heldOut.bitsPerSpike());
@@ -242,7 +247,8 @@ class ComparisonIT {
 
   private static VarianceShare heldOut(Rates model, SpikeTrains recorded) {
     SpikeTrains network = poisson(1, 100, model);
-    return VarianceShare.of(network, recorded, BIN_MS, 2, List.of(), Baselines.of(MeanOfOtherTrials.of(network, recorded, BIN_MS, 2)))
+    return ComparedResponses.of(network, recorded, BIN_MS, 2, Baselines.of(MeanOfOtherTrials.of(network, recorded, BIN_MS, 2)))
+        .shares(List.of())
         .getLast();
   }
 
@@ -257,7 +263,7 @@ class ComparisonIT {
     assertThat(heldOut((neuron, bin) -> expected(neuron, bin, 0.8), many).explainedByMean().value()).isEqualTo(ofMany);
     assertThat(heldOut(constant, few).explainedByMean().value()).isBetween(0.3, 0.9);
     assertThat(
-        VarianceShare.of(many, many, BIN_MS, 2, List.of(), Baselines.of(MeanOfOtherTrials.of(many, many, BIN_MS, 2))).getFirst()
+        ComparedResponses.of(many, many, BIN_MS, 2, Baselines.of(MeanOfOtherTrials.of(many, many, BIN_MS, 2))).shares(List.of()).getFirst()
             .explainedByMean())
         .as("of the fitted trials themselves").extracting(VarianceShare.Share::isKnown).isEqualTo(false);
   }
@@ -266,7 +272,8 @@ class ComparisonIT {
   void shouldStateWhatTheNetworkMissesAgainstTheMean() {
     SpikeTrains recorded = poisson(2, 400, 0.8);
     SpikeTrains network = poisson(1, 100, 0);
-    Comparison comparison = Comparison.of(network, recorded, BIN_MS, 2, Baselines.of(MeanOfOtherTrials.of(network, recorded, BIN_MS, 2)));
+    Comparison comparison =
+        ComparedResponses.of(network, recorded, BIN_MS, 2, Baselines.of(MeanOfOtherTrials.of(network, recorded, BIN_MS, 2))).comparison();
     assertThat(comparison.variances().missing().value()).isCloseTo(1, Offset.offset(0.06));
     assertThat(comparison.spread()).isLessThan(0.05);
   }
@@ -288,17 +295,18 @@ class ComparisonIT {
   @Test
   void shouldCompareWithActivityThatWasRecordedInBins() {
     SpikeTrains recorded = poisson(2, 40, 0.8);
-    VarianceShare ofSpikes = VarianceShare.of(poisson(1, 100, 0.8), recorded, BIN_MS, 0, List.of(), Baselines.NONE).getFirst();
-    VarianceShare ofBins = VarianceShare.of(poisson(1, 100, 0.8), binned(recorded), BIN_MS, 0, List.of(), Baselines.NONE).getFirst();
+    VarianceShare ofSpikes = ComparedResponses.of(poisson(1, 100, 0.8), recorded, BIN_MS, 0, Baselines.NONE).shares(List.of()).getFirst();
+    VarianceShare ofBins =
+        ComparedResponses.of(poisson(1, 100, 0.8), binned(recorded), BIN_MS, 0, Baselines.NONE).shares(List.of()).getFirst();
     assertThat(ofBins.explained().value()).isCloseTo(ofSpikes.explained().value(), Offset.offset(0.1));
-    Comparison comparison = Comparison.of(poisson(1, 100, 0.8), binned(recorded), BIN_MS, 0, Baselines.NONE);
+    Comparison comparison = ComparedResponses.of(poisson(1, 100, 0.8), binned(recorded), BIN_MS, 0, Baselines.NONE).comparison();
     assertThat(comparison.bitsPerSpike()).containsOnly(Double.NaN);
     assertThat(comparison.recorded().ratesHz()).containsExactly(SpikeStatistics.of(recorded).ratesHz(), Offset.offset(1e-9));
   }
 
   @Test
   void shouldNotSayWhatIsExplainedOfASingleTrial() {
-    Comparison comparison = Comparison.of(poisson(1, 2, 0), poisson(2, 1, 0), BIN_MS, 0, Baselines.NONE);
+    Comparison comparison = ComparedResponses.of(poisson(1, 2, 0), poisson(2, 1, 0), BIN_MS, 0, Baselines.NONE).comparison();
     assertThat(comparison.explained()).containsOnly(Double.NaN);
     assertThat(comparison.ceiling()).containsOnly(Double.NaN);
     assertThat(comparison.correlation()).doesNotContain(Double.NaN);

@@ -12,9 +12,11 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.SparseMatrix;
+import io.entrain.recording.SessionPart;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Four neurons: 1 and 3 excite, 2 inhibits, and the sign of 0 is not known. */
@@ -36,6 +38,11 @@ class CouplingStartTest {
         new double[] {1, 1, 1, 0}, _ -> covariance, 0.01, 0.001);
   }
 
+  static SessionCouplings oneSession(Couplings couplings) {
+    SessionPart whole = SessionPart.whole(couplings.signs().length, 1, 1);
+    return new SessionCouplings(List.of(new SessionCouplings.Part(whole, Optional.of(couplings))), couplings.signs());
+  }
+
   private static ExperimentConfig config(String parameters) {
     return ConfigLoader.parse(parameters, Path.of("")).experiment();
   }
@@ -46,7 +53,7 @@ class CouplingStartTest {
   @Test
   void shouldEndAtTheCouplingsWhenAllUpdatesHavePulledAtTheWeights() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings start = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
+    InitialCouplings start = CouplingStart.of(oneSession(COUPLINGS), config, 30, List.of(), _ -> {});
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
@@ -58,42 +65,61 @@ class CouplingStartTest {
   void shouldStoreHalfOfTheElementsOfASparsePenalty() {
     int[][] pairs = {{0}, {1, 2}, {1, 2}, {3}};
     List<BitSet> held = List.of(BitSet.valueOf(new long[] {0b0110}));
-    ChangePenalty dense = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, held, _ -> {}).penalty();
+    ChangePenalty dense = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), 30, held, _ -> {}).penalty();
     ChangePenalty sparse =
-        CouplingStart.of(couplings(SparseMatrix.dense(COVARIANCE).select(pairs)), config(ALL_INPUTS), 30, held, _ -> {}).penalty();
+        CouplingStart.of(oneSession(couplings(SparseMatrix.dense(COVARIANCE).select(pairs))), config(ALL_INPUTS), 30, held, _ -> {})
+            .penalty();
     assertThat(sparse.elements().stored()).isEqualTo(5);
     assertThat(sparse.matrix()).isDeepEqualTo(dense.matrix());
   }
 
   @Test
   void shouldCallThoseExcitatoryThatExciteMost() {
-    BitSet excitatory = CouplingStart.of(COUPLINGS, config(ALL_INPUTS), 30, List.of(), _ -> {}).excitatory();
+    BitSet excitatory = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), 30, List.of(), _ -> {}).excitatory();
     assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
     BitSet two =
-        CouplingStart.of(COUPLINGS, config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of(), _ -> {})
+        CouplingStart.of(
+            oneSession(COUPLINGS), config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of(), _ -> {})
             .excitatory();
     assertThat(two.stream().toArray()).containsExactly(1, 3);
   }
 
   @Test
   void shouldNeedANetworkWhoseNeuronsHaveAllOthersAsInputs() {
-    assertThat(CouplingStart.tauMs(config(ALL_INPUTS))).hasValue(40);
-    assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("Lexc = 3", "Lexc = 2")))).isEmpty();
-    assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("wpie = 0", "wpie = 1")))).isEmpty();
-    assertThat(CouplingStart.tauMs(config(ALL_INPUTS + "PCompute = small"))).isEmpty();
-    assertThat(CouplingStart.tauMs(config("seed = 1"))).isEmpty();
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS), 4)).hasValue(40);
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("Lexc = 3", "Lexc = 2")), 4)).isEmpty();
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS.replace("wpie = 0", "wpie = 1")), 4)).isEmpty();
+    assertThat(CouplingStart.tauMs(config(ALL_INPUTS + "PCompute = small"), 4)).isEmpty();
+    assertThat(CouplingStart.tauMs(config("seed = 1"), 4)).isEmpty();
   }
 
   /** All neurons fire at 10 Hz, so the mean current from a group is proportional to the sum of its weights. */
   @Test
   void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings free = CouplingStart.of(COUPLINGS, config, 30, List.of(), _ -> {});
-    InitialCouplings held = CouplingStart.of(COUPLINGS, config, 30, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, 30, List.of(), _ -> {});
+    InitialCouplings held = CouplingStart.of(oneSession(COUPLINGS), config, 30, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
     double[] estimated =
         CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {}).row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
+  }
+
+  /** The neurons of two sessions alternate, and only the second session has couplings. */
+  @Test
+  void shouldGiveASessionTheSynapsesThatItHasAloneAndNoOthers() {
+    int[] odd = {1, 3, 5, 7};
+    List<SessionCouplings.Part> parts = List.of(
+        new SessionCouplings.Part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty()),
+        new SessionCouplings.Part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS)));
+    ExperimentConfig config = config(ALL_INPUTS.replace("Ncells = 4, Ne = 3", "Ncells = 8, Ne = 7").replace("Lexc = 3", "Lexc = 4"));
+    InitialCouplings pooled = CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, 30, List.of(), _ -> {});
+    InitialCouplings alone = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), 30, List.of(), _ -> {});
+    assertThat(CouplingStart.tauMs(config, 4)).hasValue(40);
+    assertThat(pooled.incoming().get(3, odd)).containsExactly(alone.weights()[1]);
+    assertThat(pooled.inputs().get(3).stream().toArray()).containsExactly(odd);
+    assertThat(pooled.penalty().between(5, 3)).isEqualTo(alone.penalty().between(2, 1)).isPositive();
+    assertThat(pooled.excitatory().nextClearBit(0)).isEqualTo(5);
   }
 }

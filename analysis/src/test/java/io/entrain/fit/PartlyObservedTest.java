@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.Baselines;
-import io.entrain.comparison.Comparison;
+import io.entrain.comparison.ComparedResponses;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
@@ -127,11 +127,11 @@ class PartlyObservedTest {
     for (SpikeTrains partly : List.of(SpikeTrains.read(pooled), cutShort(truth))) {
       SpikeTrains odd = partly.select(trial -> trial.fold() % 2 == 1);
 
-      VarianceShare share = VarianceShare.of(even, odd, 50, 0, List.of(), Baselines.NONE).getFirst();
+      VarianceShare share = ComparedResponses.of(even, odd, 50, 0, Baselines.NONE).shares(List.of()).getFirst();
 
       assertThat(share.explained().value()).as("other trials of the same neurons explain all").isCloseTo(1, within(0.05));
     }
-    SpikeStatistics statistics = Comparison.of(truth, SpikeTrains.read(pooled), 50, 0, Baselines.NONE).recorded();
+    SpikeStatistics statistics = ComparedResponses.of(truth, SpikeTrains.read(pooled), 50, 0, Baselines.NONE).comparison().recorded();
     assertThat(statistics.ratesHz())
         .containsExactly(IntStream.range(0, NEURONS).mapToDouble(PartlyObservedTest::meanHz).toArray(), within(1.5));
     assertThat(statistics.fano()[0]).isCloseTo(1, within(0.25));

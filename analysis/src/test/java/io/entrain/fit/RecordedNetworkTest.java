@@ -81,7 +81,7 @@ class RecordedNetworkTest {
     float[] table = new float[100 * 2];
     Arrays.fill(table, 5);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
-    Optional<Couplings> couplings =
+    Optional<SessionCouplings> couplings =
         Optional.of(couplings(1, -1));
     assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0003 ");
     assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
@@ -91,7 +91,7 @@ class RecordedNetworkTest {
   private static String parametersOfSine(double amplitudeHz, boolean coupled) {
     float[] table = new float[100 * 2];
     IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
-    Couplings couplings = couplings(1, -1);
+    SessionCouplings couplings = couplings(1, -1);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty());
   }
@@ -130,10 +130,10 @@ class RecordedNetworkTest {
     int many = 2600;
     float[] table = new float[2 * many];
     Arrays.fill(table, 5);
-    Couplings couplings = couplings(new int[many]);
+    SessionCouplings couplings = couplings(new int[many]);
     RateTables rates = new RateTables(many, 2, 20, List.of(table));
     String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty());
-    assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters))).hasValue(40);
+    assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters), many)).hasValue(40);
   }
 
   @Test
@@ -234,8 +234,9 @@ class RecordedNetworkTest {
   }
 
   /** Only the time constant and the signs of couplings matter for parameters. */
-  private static Couplings couplings(int... signs) {
+  private static SessionCouplings couplings(int... signs) {
     SparseMatrix none = SparseMatrix.zeros(new int[signs.length][0]);
-    return new Couplings(40, none, signs, true, new double[signs.length], none, new double[signs.length], _ -> none, 0.01, 0.001);
+    return CouplingStartTest.oneSession(
+        new Couplings(40, none, signs, true, new double[signs.length], none, new double[signs.length], _ -> none, 0.01, 0.001));
   }
 }

@@ -19,6 +19,8 @@ import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.SessionPart;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
@@ -152,11 +154,13 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     if (!training.complete()) {
       throw new CancellationException("cancelled during this step: " + Reporter.PILOT_RUN);
     }
+    int sessions = ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(all -> SessionPart.of(all).size())
+        .orElse(1);
     return calibration.errors(
         HardwareChoice.run(
             training.backend(),
             backend -> PilotRun.simulate(
-                context.experiment(ExperimentDirectory.open(pilot), backend), round.stream(), calibration.trials(),
+                context.experiment(ExperimentDirectory.open(pilot), backend), round.stream(), calibration.trials(sessions),
                 context.parallelism(), reporter),
             reporter));
   }

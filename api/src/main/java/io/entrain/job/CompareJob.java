@@ -1,13 +1,17 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.Baseline;
 import io.entrain.comparison.Baselines;
 import io.entrain.comparison.ComparedRates;
+import io.entrain.comparison.ComparedResponses;
+import io.entrain.comparison.ComparedSessions;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.LearnedRates;
 import io.entrain.comparison.MeanOfOtherTrials;
 import io.entrain.comparison.MeanRates;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
@@ -15,7 +19,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
@@ -23,7 +26,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
-import io.entrain.fit.DenoisedRates;
+import io.entrain.fit.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
@@ -51,6 +54,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -121,23 +125,24 @@ public final class CompareJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    return run(request, context, Optional.empty(), fold -> new Estimates(request.recording(), fold));
+    return run(request, context, fold -> new Estimates(request.recording(), fold));
   }
 
-  /** {@code couplings}: those of the folds that are not held out, if they are estimated already. */
-  static Result run(Request request, JobContext context, Optional<CouplingEstimate> couplings, IntFunction<Estimates> estimates) {
+  /** {@code estimates}: those for a held-out fold, which may be computed already. */
+  static Result run(Request request, JobContext context, IntFunction<Estimates> estimates) {
     return context.run(reporter -> {
       CompareJob job = new CompareJob(request, reporter);
       reporter.advanced("comparing with the recording", 0, 1);
-      return request.perturbation() == null ? job.compareTest(couplings, estimates) : job.comparePerturbation(request.perturbation());
+      return request.perturbation() == null ? job.compareTest(estimates) : job.comparePerturbation(request.perturbation());
     });
   }
 
-  private Result compareTest(Optional<CouplingEstimate> couplings, IntFunction<Estimates> estimates) {
+  private Result compareTest(IntFunction<Estimates> ofFold) {
     Path spikes = spikesOfTest(directory, reporter);
     SpikeTrains allModel = read(spikes);
-    SpikeTrains allRecorded = RecordingValidator.read(recording);
-    RecordingValidator.requireCompatible(directory, recording, allModel, allRecorded, Objects.requireNonNullElse(request.fold(), 0))
+    List<SessionTrials> sessions = RecordingValidator.read(recording);
+    SpikeTrains first = sessions.getFirst().read();
+    RecordingValidator.requireCompatible(directory, recording, allModel, first, Objects.requireNonNullElse(request.fold(), 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
     if (PartlyObserved.lacksTimes(recording)) {
       reporter.warn(
@@ -146,40 +151,44 @@ public final class CompareJob {
               + "their rates are too low. Convert it again, and fit in a new directory.");
     }
     Provenance provenance = ProvenanceFile.read(directory);
-    int fold = request.fold() == null ? defaultFold(provenance, allRecorded) : request.fold();
+    int fold = request.fold() == null ? defaultFold(provenance, first) : request.fold();
     boolean heldOut = fold > 0 && isHeldOut(provenance, fold);
+    int heldOutFold = heldOut ? fold : 0;
+    boolean unverified = fold > 0 && !heldOut;
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     int controlTasks = allModel.tasks() - stimulations.size();
-    SpikeTrains model = allModel.select(trial -> trial.task() < controlTasks);
-    SpikeTrains recorded = allRecorded.select(trial -> trial.task() < controlTasks);
-    boolean unverified = fold > 0 && !heldOut;
-    Optional<DenoisedRates> denoised = RecordingValidator.session(recording)
-        .filter(session -> fold > 0 && session.undisturbedTasks() >= recorded.tasks())
-        .flatMap(_ -> estimates.apply(fold).rates().resolved().denoised());
-    Baselines baselines = new Baselines(
-        MeanOfOtherTrials.of(model, recorded, binMs, fold).orElse(null),
-        denoised.map(rates -> rates.baseline(model, recorded, binMs)).orElse(null));
-    ComparisonResults results = compare(
-        spikes, model, recorded, fold, baselines,
-        unverified ? "PSTH of the other folds" : "PSTH of the training trials",
-        StimulationEffect.of(allModel, allRecorded, fold, embedded.isPresent() ? List.of() : stimulations),
+    Estimates estimates = ofFold.apply(fold);
+    Optional<EstimatedRates> denoised = RecordingValidator.session(recording)
+        .filter(session -> fold > 0 && session.undisturbedTasks() >= Math.min(controlTasks, session.tasks().size()))
+        .map(_ -> estimates.rates().resolved());
+    Optional<String> denoising = denoised.flatMap(rates -> rates.denoise(reporter));
+    ComparedSessions compared = new ComparedSessions(allModel, sessions, reporter);
+    List<ComparedResponses> responses = compared.map((part, simulated, trials) -> {
+      SpikeTrains model = simulated.select(trial -> trial.task() < controlTasks);
+      SpikeTrains recorded = trials.select(trial -> trial.task() < controlTasks);
+      Baselines baselines = new Baselines(
+          MeanOfOtherTrials.of(model, recorded, binMs, fold).orElse(null),
+          denoised.flatMap(rates -> rates.baseline(part, model, recorded, binMs)).orElse(null));
+      return ComparedResponses.of(model, recorded, binMs, fold, baselines);
+    });
+    ComparisonResults results = results(
+        spikes, compared, responses, unverified ? "PSTH of the other folds" : "PSTH of the training trials",
+        compared.effects(fold, embedded.isPresent() ? List.of() : stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
-    wrongRates(MeanRates.of(model, recorded, binMs), new UnitNames(results.neurons())).ifPresent(reporter::warn);
     ResultInputs inputs = inputs(spikes, fold);
-    int heldOutFold = heldOut ? fold : 0;
     Path folder = folder(provenance, inputs);
     Optional<SingleTrialScore> singleTrials = embedded.isPresent() || !folder.equals(directory)
         ? Optional.empty()
-        : new SingleTrialCheck(directory, recording, allRecorded, heldOutFold, inputs, results.score().isPoor(), couplings).run(reporter);
+        : new SingleTrialCheck(directory, estimates, sessions, heldOutFold, inputs, results.score().isPoor()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).filter(_ -> embedded.isEmpty()).ifPresent(trials -> {
       ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
       ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.smoothing());
-      files.add(ComparedRates.of(allModel, allRecorded, heldOutFold, bins).write(folder, config.digest(), inputs.weights()));
+      files.add(compared.rates(heldOutFold, bins).write(folder, config.digest(), inputs.weights()));
     });
     files.add(inputs.writeForComparison(folder));
     return new Result(
-        results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoised.map(DenoisedRates::method), Optional.empty(), folder,
+        results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoising, Optional.empty(), folder,
         files, reporter.warnings());
   }
 
@@ -241,13 +250,17 @@ public final class CompareJob {
     double fromMs = expected.fromMs();
     boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
     SpikeTrains allModel = read(spikes);
-    SpikeTrains model = (mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs);
-    SpikeTrains recorded =
-        RecordingValidator.ofPerturbation(directory, recording, allModel, RecordingValidator.read(recording), mixed).from(fromMs);
-    Optional<LearnedRates> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty() && embedded.isEmpty())
-        .map(tasks -> LearnedRates.of(tasks, expected.rowMs(), fromMs, model, recorded, binMs));
-    ComparisonResults results = compare(
-        spikes, model, recorded, 0, Baselines.of(baseline),
+    List<SessionTrials> sessions = RecordingValidator.read(recording);
+    IntUnaryOperator taskOf = RecordingValidator.ofPerturbation(directory, recording, allModel, sessions.getFirst().read(), mixed);
+    ComparedSessions compared = new ComparedSessions((mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs), sessions, reporter);
+    List<ComparedResponses> responses = compared.map((part, model, trials) -> {
+      SpikeTrains recorded = trials.withTasks(taskOf).from(fromMs);
+      Optional<Baseline> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty() && embedded.isEmpty())
+          .map(tasks -> LearnedRates.of(tasks, expected.rowMs(), fromMs, model, recorded, binMs).select(part.neurons(), task -> task));
+      return ComparedResponses.of(model, recorded, binMs, 0, Baselines.of(baseline));
+    });
+    ComparisonResults results = results(
+        spikes, compared, responses,
         choice.change() instanceof InputChange ? "learned responses, changed alike" : "learned responses",
         List.of(), UnaryOperator.identity());
     String start = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES))
@@ -279,28 +292,24 @@ public final class CompareJob {
   }
 
   /** {@code naming}: gives the trials of each share their final name. */
-  private ComparisonResults compare(
+  private ComparisonResults results(
       Path spikes,
-      SpikeTrains model,
-      SpikeTrains recorded,
-      int fold,
-      Baselines baselines,
+      ComparedSessions compared,
+      List<ComparedResponses> ofSessions,
       String baselineName,
       List<StimulationEffect> stimulations,
       UnaryOperator<VarianceShare> naming) {
-    Comparison comparison = Comparison.of(model, recorded, binMs, fold, baselines);
-    variability(comparison).ifPresent(reporter::warn);
-    AttributeTable neurons = NeuronAttributes.ofRecorded(directory, model.neurons());
-    List<VarianceShare> shares = VarianceShare.of(model, recorded, binMs, fold, NeuronAttributes.roles(neurons), baselines);
+    ComparedResponses responses = compared.join(ofSessions);
+    variability(responses.comparison()).ifPresent(reporter::warn);
+    AttributeTable neurons = NeuronAttributes.ofRecorded(directory, compared.networkNeurons());
+    wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation() == null).ifPresent(reporter::warn);
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
-    List<VarianceShare> areaShares =
-        areas.stream().distinct().count() < 2 ? List.of() : VarianceShare.of(model, recorded, binMs, fold, areas, baselines);
+    List<VarianceShare> areaShares = areas.stream().distinct().count() < 2 ? List.of() : responses.scoredShares(areas);
     try (Hdf5File file = Hdf5File.open(spikes)) {
       return new ComparisonResults(
-          comparison, shares.stream().map(naming).toList(),
-          areaShares.stream().skip(fold == 0 ? 0 : areaShares.size() / 2).map(naming).toList().reversed(),
-          InputBalance
-              .mean(InputBalance.read(file).stream().map(all -> embedded.map(all::ofNeurons).orElse(all)).toList(), model.neurons()),
+          responses.comparison(), responses.shares(NeuronAttributes.roles(neurons)).stream().map(naming).toList(),
+          areaShares.stream().map(naming).toList(), compared.shares(ofSessions).stream().map(naming).toList(),
+          InputBalance.mean(InputBalance.read(file).stream().map(all -> embedded.map(all::ofNeurons).orElse(all)).toList(), neurons.rows()),
           neurons, stimulations, baselineName);
     }
   }

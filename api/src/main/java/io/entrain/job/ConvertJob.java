@@ -8,11 +8,17 @@ import io.entrain.conversion.FoldRule;
 import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
+import io.entrain.conversion.SessionPool;
+import io.entrain.conversion.SessionSource;
 import io.entrain.conversion.StimulatedTrials;
+import io.entrain.experiment.ProgressListener;
+import io.entrain.files.SpillFile;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.SmoothingKernel.Shape;
 import io.entrain.provenance.Release;
 import io.entrain.session.format.ReadingOptions;
+import io.entrain.session.format.RecordingFormat;
+import io.entrain.session.format.SessionFiles;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts a recording into trials, and writes their spikes and mean rates to a file that networks can learn. */
+/** Cuts recordings into trials, and writes their spikes and mean rates to a file that networks can learn. */
 public final class ConvertJob {
   public static final String DEFAULT_ALIGNMENT = "start_time";
   public static final int DEFAULT_BIN_MS = 20;
@@ -48,7 +54,7 @@ public final class ConvertJob {
    * @param smooth the kernel: {@code gauss:SD} or only the SD, {@code box:WIDTH}, {@code exp:TAU} or {@code none}
    */
   public record Request(
-      Path source,
+      ConvertSources sources,
       @Nullable Path target,
       ReadingHints reading,
       @Nullable String trials,
@@ -70,7 +76,7 @@ public final class ConvertJob {
   /**
    * What was kept and dropped.
    *
-   * @param format name of the format of the source
+   * @param format name of the format of the first source
    * @param file the file that was written
    */
   public record Result(String format, Conversion conversion, Optional<Path> file, List<Warning> warnings) {}
@@ -87,11 +93,30 @@ public final class ConvertJob {
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
         request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence(),
         request.reading().dropSilence());
-    RecordingSource recording = read(request, reporter);
-    Conversion conversion = recording.convert(Release.signature(), settings, reporter);
+    List<SessionSource> sessions = request.sources().sessions(request.trials(), request.target());
+    if (sessions.size() > 1) {
+      List<SessionPool.Input> inputs =
+          sessions.stream().map(session -> new SessionPool.Input(session.name(), () -> read(request, session, (_, _, _) -> {}))).toList();
+      return pool(request, new SessionFiles(sessions.getFirst().sources()).name(), inputs, settings, reporter);
+    }
+    RecordingSource recording = read(request, sessions.getFirst(), reporter);
+    return recording.hasSessions()
+        ? pool(request, recording.format(), List.of(new SessionPool.Input("", () -> recording)), settings, reporter)
+        : write(request, recording.format(), recording.convert(Release.signature(), settings, reporter), recording.notes(), reporter);
+  }
+
+  private static Result pool(
+      Request request, String format, List<SessionPool.Input> inputs, ConversionSettings settings, Reporter reporter) {
+    Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
+    try (SpillFile spill = new SpillFile(beside)) {
+      return write(request, format, new SessionPool(Release.signature(), settings, spill, reporter).convert(inputs), List.of(), reporter);
+    }
+  }
+
+  private static Result write(Request request, String format, Conversion conversion, List<String> readingNotes, Reporter reporter) {
     Consumer<String> note = text -> reporter.warn(warning(text));
     conversion.omissions().forEach(note);
-    recording.notes().forEach(note);
+    readingNotes.forEach(note);
     conversion.notes().forEach(note);
     Path target = request.target();
     if (target != null) {
@@ -99,7 +124,7 @@ public final class ConvertJob {
       conversion.result().write(target);
       RecordingNotes.of(conversion.result(), target).forEach(note);
     }
-    return new Result(recording.format(), conversion, Optional.ofNullable(target), reporter.warnings());
+    return new Result(format, conversion, Optional.ofNullable(target), reporter.warnings());
   }
 
   /** A note on a recording as a warning. */
@@ -107,14 +132,16 @@ public final class ConvertJob {
     return new Warning(note.startsWith(Readings.IN_DOUBT) ? Warning.Kind.AMBIGUOUS_RECORDING : Warning.Kind.RECORDING, note);
   }
 
-  private static RecordingSource read(Request request, Reporter reporter) {
-    String trials = Objects.requireNonNullElse(request.trials(), "");
+  private static RecordingSource read(Request request, SessionSource session, ProgressListener progress) {
+    String trials = Objects.requireNonNullElse(session.trials(), "");
     int colon = new File(trials).exists() ? -1 : trials.lastIndexOf(":/");
     boolean namesTable = colon > 1; // not that of C:/data
     Optional<Path> file = Optional.of(namesTable ? trials.substring(0, colon) : trials).filter(name -> !name.isEmpty()).map(Path::of);
     ReadingHints hints = request.reading();
     ReadingOptions options = hints.resolve(namesTable ? Optional.of(trials.substring(colon + 1)) : Optional.empty());
-    return RecordingSource.read(request.source(), file, options, hints.givesUnit(), reporter);
+    Path first = session.sources().getFirst().path();
+    RecordingFormat format = request.sources().isSingle() ? RecordingFormat.of(first) : new SessionFiles(session.sources());
+    return RecordingSource.read(format, first, file, options, hints.givesUnit(), progress);
   }
 
   private static Window window(String text) {

@@ -1,7 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.files.SafeText;
 import io.entrain.fit.CouplingStart;
@@ -11,6 +11,7 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.provenance.Provenance;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
 import io.entrain.verdict.EffectChecks;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
@@ -18,7 +19,6 @@ import io.entrain.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class EffectReview {
   /** Time constant of the linear model for networks that do not begin with couplings. */
   private static final double DEFAULT_TAU_MS = 40;
+  private static final int MAX_NAMED = 15;
 
   private final Path directory;
   private final ExperimentConfig config;
@@ -66,6 +67,10 @@ final class EffectReview {
     if (forAll.isPresent()) {
       return EffectChecks.forAll(results, doubt.orElse(forAll.get()));
     }
+    List<SessionPart> parts = SessionPart.of(session.orElseThrow());
+    if (parts.size() > 1) {
+      return EffectChecks.ofPooled(results, parts, doubt);
+    }
     return reporter.during("checking the effects against the recording", () -> checks(session.orElseThrow()).judge(results, doubt));
   }
 
@@ -73,7 +78,8 @@ final class EffectReview {
     if (checks == null) {
       List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "")).toList();
       checks = new EffectChecks(
-          SpikeTrains.read(recording.orElseThrow()), session.stimulations(), CouplingStart.tauMs(config).orElse(DEFAULT_TAU_MS), areas);
+          SessionTrials.of(recording.orElseThrow(), session).getFirst().read(), session.stimulations(),
+          CouplingStart.tauMs(config, neurons.rows()).orElse(DEFAULT_TAU_MS), areas);
     }
     return checks;
   }
@@ -88,7 +94,7 @@ final class EffectReview {
     if (undetermined.isPresent()) {
       return undetermined;
     }
-    String groups = doubted.stream().map(each -> SafeText.printableWords(each.group())).collect(Collectors.joining(", "));
+    String groups = SafeText.list(doubted, MAX_NAMED, each -> SafeText.printableWords(each.group()));
     String message = "Do not rely on the change of %s (%s). %s"
         .formatted(groups, results.choice().change().text(), advice(doubted.getFirst().reason(), results.choice().change()));
     return Optional.of(new Warning(Warning.Kind.DOUBTED_EFFECT, message));

@@ -2,13 +2,11 @@ package io.entrain.job;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.coupling.CouplingEstimate;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.Calibration;
 import io.entrain.fit.CandidateNetwork;
-import io.entrain.fit.DenoisedRates;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.LongSteps;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
@@ -38,12 +35,11 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
    * Runs the stage, and records it in the plan.
    *
    * @param conditions number of the tasks without a stimulation
-   * @return the couplings, if the comparison can use them
    */
-  Optional<CouplingEstimate> run(int conditions) {
+  void run(int conditions) {
     FitSpec spec = plan.spec();
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
-    String denoising = reporter.during("estimating the recorded rates", () -> rates.denoised().map(DenoisedRates::method).orElse("none"));
+    String denoising = rates.denoise(reporter).orElse("none");
     RecordedCouplings couplings = new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter);
     int loopsPerTask = spec.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(spec.loops(), conditions);
     if (!Files.exists(parameterFile())) {
@@ -62,7 +58,6 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
         rates.events().stream().map(TrialEvents.Event::column).toList());
     plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
     reporter.report(draft.result);
-    return couplings.baseline();
   }
 
   private record Draft(InitJob.Result result, boolean coupled) {}

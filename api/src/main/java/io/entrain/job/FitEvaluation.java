@@ -4,7 +4,6 @@ import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.conversion.ConversionAdvice;
-import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.AtomicFile;
@@ -84,7 +83,7 @@ record FitEvaluation(
     Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
     TestJob.Result test = test(prepared, provenance);
     reporter.report(test);
-    Optional<CompareJob.Result> comparison = compare(prepared.scoredFold(), prepared.couplings());
+    Optional<CompareJob.Result> comparison = compare(prepared.scoredFold());
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
@@ -110,7 +109,7 @@ record FitEvaluation(
     return provenance;
   }
 
-  private Optional<CompareJob.Result> compare(int fold, Optional<CouplingEstimate> couplings) {
+  private Optional<CompareJob.Result> compare(int fold) {
     if (!ConvertedRecording.hasTrials(recording)) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
@@ -120,7 +119,7 @@ record FitEvaluation(
     CompareJob.Result comparison =
         CompareJob.run(
             new CompareJob.Request(directory.path(), recording, CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
-            couplings, estimates);
+            estimates);
     reporter.report(comparison);
     if (comparison.results().score().isPoor()) {
       reporter.warn(

@@ -8,6 +8,7 @@ import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
 import io.entrain.simulation.Backend;
 import io.entrain.training.TrainOptions;
@@ -75,7 +76,12 @@ public final class FitJob {
       List<Path> files) {}
 
   /** The fit begins, with this recording. */
-  public record Started(Session session, RecordedTrials trials) implements JobEvent {}
+  public record Started(Session session, RecordedTrials trials) implements JobEvent {
+    /** The number of sessions that the recording pools. */
+    public int sessions() {
+      return SessionPart.of(session).size();
+    }
+  }
 
   /** The targets are calibrated, and the directory is initialised. */
   public record Calibrated() implements JobEvent {}

@@ -3,7 +3,6 @@ package io.entrain.job;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.coupling.CouplingEstimate;
 import io.entrain.files.Directories;
 import io.entrain.fit.CouplingFallback;
 import io.entrain.fit.FitSpec;
@@ -34,9 +33,8 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
    *
    * @param heldOutFold from 1; 0: none; empty if the directory is of an earlier release and it cannot be known
    * @param scoredFold the held-out fold; if it is not known, the one of the request
-   * @param couplings an estimate that the comparison need not repeat
    */
-  record Prepared(FitPlan plan, OptionalInt heldOutFold, int scoredFold, Optional<CouplingEstimate> couplings) {}
+  record Prepared(FitPlan plan, OptionalInt heldOutFold, int scoredFold) {}
 
   Prepared prepare() {
     Path directory = request.directory();
@@ -75,8 +73,8 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
     Integer fold = known.fold();
     return fold == null
-        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec().fold(), defaultFold()), Optional.empty())
-        : new Prepared(plan, OptionalInt.of(fold), fold, Optional.empty());
+        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec().fold(), defaultFold()))
+        : new Prepared(plan, OptionalInt.of(fold), fold);
   }
 
   private boolean hasParameters() {
@@ -98,7 +96,7 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
     Optional<FitPlan> continued = stored.filter(plan -> plan.recording().equals(recording) && plan.spec().equals(spec) && isUsable(plan));
     continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
-    Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold, Optional.empty()))
+    Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold))
         .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, fold, ownParameters)));
     calibrate(prepared.plan);
     return prepared;
@@ -111,9 +109,10 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
       Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
     }
     FitPlan plan = FitPlan.begin(directory, spec, Provenance.Recording.of(request.recording()).sha256());
-    Optional<CouplingEstimate> couplings =
-        reporter.context().run(stage -> new EstimationStage(directory, plan, estimates.apply(fold), stage).run(session.undisturbedTasks()));
-    return new Prepared(plan, OptionalInt.of(fold), fold, couplings);
+    return reporter.context().run(stage -> {
+      new EstimationStage(directory, plan, estimates.apply(fold), stage).run(session.undisturbedTasks());
+      return new Prepared(plan, OptionalInt.of(fold), fold);
+    });
   }
 
   /** The options of an interrupted fit to the same recording. Earlier releases have recorded them in the provenance only. */

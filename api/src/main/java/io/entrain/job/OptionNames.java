@@ -16,7 +16,8 @@ public final class OptionNames {
       "no_couplings",
       "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
       "recording", "set", "static_wiring", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values",
-      "window");
+      "window",
+      "sessions", "simultaneous", "unit_id");
 
   private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");
   private static final Pattern OF_READERS = Pattern.compile("(?<![\\w-])--(" + String.join("|", ALL).replace('_', '-') + ")(?![\\w-])");

@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
@@ -10,14 +11,19 @@ import io.entrain.coupling.Couplings;
 import io.entrain.fit.CouplingStart;
 import io.entrain.fit.RatesToLearn;
 import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.SessionCouplings;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.SessionNotes;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +31,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +49,12 @@ final class RecordedCouplings {
   private final int tasks;
   private final Reporter reporter;
 
-  /** The last estimate; null: there is none. */
-  private @Nullable CouplingEstimate estimate;
+  /** The number of neurons in the largest session. */
+  private final int simultaneous;
 
-  /** Whether that estimate is from the undisturbed trials alone, without known signs or a given time constant. */
-  private boolean unconstrained;
+  /** Whether couplings have been estimated, and the result of the last estimate. */
+  private boolean tried;
+  private Optional<SessionCouplings> determined = Optional.empty();
 
   /**
    * @param estimated whether couplings are estimated at all
@@ -64,6 +72,7 @@ final class RecordedCouplings {
         session.stimulations().stream().filter(each -> predicted.contains(each.name())).map(Stimulation::task).collect(Collectors.toSet());
     tasks = session.undisturbedTasks();
     neurons = session.neurons();
+    simultaneous = SessionPart.of(session).stream().mapToInt(part -> part.neurons().length).max().orElseThrow();
     signs = new int[neurons.rows()];
     if (excitatory != null) {
       boolean[] matches = neurons.matching("`excitatory`", excitatory);
@@ -76,12 +85,12 @@ final class RecordedCouplings {
    */
   List<String> candidates(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
     estimate(OptionalDouble.empty());
-    if (determined().isEmpty() && excitatory == null) {
+    if (determined.isEmpty() && excitatory == null) {
       warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them, select them with `excitatory`");
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
-    Optional<String> coupled = determined().map(found -> RecordedNetwork.parameters(rates, inputs, Optional.of(found), count));
+    Optional<String> coupled = determined.map(found -> RecordedNetwork.parameters(rates, inputs, Optional.of(found), count));
     if (coupled.isPresent() && !allowsCouplings(coupled.get(), settings, directory)) {
       warn("a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
       coupled = Optional.empty();
@@ -91,10 +100,10 @@ final class RecordedCouplings {
         : List.of(coupled.orElseGet(() -> RecordedNetwork.parameters(rates, inputs, Optional.empty(), count)));
   }
 
-  private static boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
+  private boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
     try {
       String text = "seed = 1\n" + parameters + String.join("\n", settings.lines());
-      return CouplingStart.tauMs(ConfigLoader.parse(text, directory).experiment()).isPresent();
+      return CouplingStart.tauMs(ConfigLoader.parse(text, directory).experiment(), simultaneous).isPresent();
     } catch (ConfigException _) {
       return true; // the error is reported, with its place, when the file and the settings are read
     }
@@ -107,20 +116,18 @@ final class RecordedCouplings {
    * @param listener is told if couplings are weakened
    */
   InitOptions addTo(InitOptions options, ExperimentConfig config, int loops, Reporter listener) {
-    OptionalDouble tauMs = CouplingStart.tauMs(config);
-    if (tauMs.isPresent()
-        && !(estimate instanceof CouplingEstimate.NotDetermined)
-        && determined().filter(found -> found.tauMs() == tauMs.getAsDouble()).isEmpty()) {
+    OptionalDouble tauMs = CouplingStart.tauMs(config, simultaneous);
+    if (tauMs.isPresent() && (!tried || determined.filter(found -> found.tauMs() != tauMs.getAsDouble()).isPresent())) {
       estimate(tauMs);
     }
-    Optional<Couplings> couplings = determined();
-    if (tauMs.isEmpty() || couplings.isEmpty()) {
+
+    if (tauMs.isEmpty() || determined.isEmpty()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }
     return options.with(
         WiringOptions.of(
             CouplingStart.of(
-                couplings.get(), config, loops * tasks, heldGroups(config), message -> listener.warn(Warning.Kind.COUPLINGS, message))));
+                determined.get(), config, loops * tasks, heldGroups(config), message -> listener.warn(Warning.Kind.COUPLINGS, message))));
   }
 
   /**
@@ -146,25 +153,46 @@ final class RecordedCouplings {
     reporter.warn(Warning.Kind.COUPLINGS, message);
   }
 
-  /** The estimate, if it is the one that {@link SingleTrialCheck} would compute. */
-  Optional<CouplingEstimate> baseline() {
-    return Optional.ofNullable(unconstrained ? estimate : null);
-  }
-
-  private Optional<Couplings> determined() {
-    return estimate instanceof CouplingEstimate.Determined(Couplings couplings) ? Optional.of(couplings) : Optional.empty();
-  }
-
+  /** Without a time constant, each session finds its best one, and the median of these holds for all. */
   private void estimate(OptionalDouble tauMs) {
     if (!estimated || !ConvertedRecording.hasTrials(estimates.recording())) {
       return;
     }
-    CouplingEstimate result =
-        reporter.during("estimating couplings between neurons", () -> estimates.couplings(signs, predicted, stimulations, tauMs));
-    if (result instanceof CouplingEstimate.NotDetermined(String reason)) {
-      warn("the recording does not determine couplings between neurons: " + reason + "; only mean responses are learned");
+    List<SessionTrials> sessions = estimates.rates().sessions();
+    IntConsumer progress = done -> reporter.advanced("estimating couplings between neurons", done, sessions.size());
+    double[] tausMs = SessionPart.map(sessions, session -> estimate(session, tauMs), progress).stream()
+        .flatMap(result -> result.ifDetermined().stream()).mapToDouble(Couplings::tauMs).sorted().toArray();
+    List<CouplingEstimate> results = SessionPart.map(sessions, session -> {
+      CouplingEstimate own = estimate(session, tauMs);
+      boolean differs = own.ifDetermined().filter(found -> found.tauMs() != tausMs[tausMs.length / 2]).isPresent();
+      return differs ? estimate(session, OptionalDouble.of(tausMs[tausMs.length / 2])) : own;
+    }, progress);
+    List<SessionCouplings.Part> parts = new ArrayList<>();
+    SessionNotes notes = new SessionNotes();
+    for (int i = 0; i < results.size(); i++) {
+      SessionPart part = sessions.get(i).part();
+      parts.add(new SessionCouplings.Part(part, results.get(i).ifDetermined()));
+      if (results.get(i) instanceof CouplingEstimate.NotDetermined(String why)) {
+        notes.add(part.name(), "the recording does not determine couplings between neurons: " + why + "; only mean responses are learned");
+      }
     }
-    estimate = result;
-    unconstrained = tauMs.isEmpty() && excitatory == null && stimulations.isEmpty();
+    notes.lines().forEach(this::warn);
+    tried = true;
+    determined = SessionCouplings.of(parts, signs);
+  }
+
+  /** A stimulation of all neurons of a session, or of none, says nothing about its couplings. */
+  private CouplingEstimate estimate(SessionTrials session, OptionalDouble tauMs) {
+    int[] own = session.part().neurons();
+    List<Stimulation> informative = new ArrayList<>();
+    Set<Integer> leftOut = new HashSet<>(predicted);
+    for (Stimulation each : session.part().stimulations(stimulations)) {
+      if (each.neurons().isEmpty() || each.neurons().cardinality() == own.length) {
+        leftOut.add(each.task());
+      } else {
+        informative.add(each);
+      }
+    }
+    return estimates.couplings(session, Arrays.stream(own).map(neuron -> signs[neuron]).toArray(), leftOut, informative, tauMs);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
@@ -77,9 +79,10 @@ final class RecordingValidator {
    *
    * @throws ConfigException if the file has another form; the message says which is needed
    */
-  static SpikeTrains read(Path recording) {
+  static List<SessionTrials> read(Path recording) {
     try {
-      return SpikeTrains.read(recording);
+      return session(recording).map(known -> SessionTrials.of(recording, known)).filter(all -> !all.getFirst().part().group().isEmpty())
+          .orElseGet(() -> List.of(SessionTrials.of(SpikeTrains.read(recording))));
     } catch (DataFileException e) {
       if (Files.isReadable(recording) && !isComparable(recording)) {
         throw new ConfigException(
@@ -105,6 +108,7 @@ final class RecordingValidator {
   /**
    * Checks a recording before anything is computed from it.
    *
+   * @param recorded the trials of any of its sessions
    * @param fold fold that was held out, from 1; 0: none
    * @return a note if an event comes at another time than in the trials that the network has learned, so that it cannot explain them
    * @throws ConfigException if it is not what the network has learned
@@ -114,22 +118,22 @@ final class RecordingValidator {
   }
 
   /**
-   * Returns recorded trials in which something was different from those that the network has learned, with the tasks of the network.
+   * Checks recorded trials in which something differed from the learned ones, and returns the task of the network for each of theirs.
    *
    * @param between whether they are between the tasks; they then belong to the first one
    * @throws ConfigException if the neurons, the times or the tasks are others
    */
-  static SpikeTrains ofPerturbation(Path directory, Path recording, SpikeTrains network, SpikeTrains recorded, boolean between) {
+  static IntUnaryOperator ofPerturbation(Path directory, Path recording, SpikeTrains network, SpikeTrains recorded, boolean between) {
     TrialDescriptions trials = requireCompatible(directory, recording, network, recorded, 0, false);
     if (between) {
-      return recorded.withTasks(_ -> 0);
+      return _ -> 0;
     }
     List<String> learned = trials.learned().map(RecordedTrials::conditions).orElse(List.of());
     List<String> compared = trials.compared().map(RecordedTrials::conditions).orElse(List.of());
     if (learned.isEmpty() || compared.isEmpty()) {
-      return recorded;
+      return task -> task;
     }
-    return recorded.withTasks(task -> {
+    return task -> {
       int same = learned.stream().map(RecordingValidator::compact).toList().indexOf(compact(compared.get(task)));
       if (same < 0) {
         throw new ConfigException(
@@ -137,7 +141,7 @@ final class RecordingValidator {
                 recording, compared.get(task), directory, String.join(", ", learned)));
       }
       return same;
-    });
+    };
   }
 
   /**
@@ -179,7 +183,7 @@ final class RecordingValidator {
             trials.map(RecordedTrials::conditions).filter(known -> known.size() == network.tasks()).orElse(List.of()),
             trials.map(known -> new Alignment(known.event(), known.startMs())), someRows ? Double.NaN : network.periodMs());
     Content ofRecording =
-        session.map(known -> content(known, compared.orElseThrow(), recorded))
+        session.map(known -> content(known, compared.orElseThrow()))
             .orElseGet(() -> new Content(recorded.neurons(), List.of(), recorded.tasks(), List.of(), Optional.empty(), Double.NaN));
     Optional<String> reason =
         difference(ofNetwork, sameTasks ? ofRecording : ofRecording.withoutTasks(), session.isPresent() && sources.neuronMap() == null);
@@ -193,9 +197,9 @@ final class RecordingValidator {
     return new TrialDescriptions(trials, compared);
   }
 
-  private static Content content(Session session, RecordedTrials trials, SpikeTrains recorded) {
+  private static Content content(Session session, RecordedTrials trials) {
     return new Content(
-        session.neurons().rows(), ids(session.neurons()), recorded.tasks(), trials.conditions(),
+        session.neurons().rows(), ids(session.neurons()), session.tasks().size(), trials.conditions(),
         Optional.of(new Alignment(trials.event(), trials.startMs())), 1000 * session.timing().rows() * session.timing().binWidthS());
   }
 

@@ -1,7 +1,9 @@
 package io.entrain.job;
 
+import io.entrain.fit.Calibration;
 import io.entrain.provenance.Provenance;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
 import java.util.Arrays;
 
 /**
@@ -31,9 +33,10 @@ final class ScoringTrials {
     long scored = session.trials().has(column)
         ? Arrays.stream(session.trials().numbers(column)).filter(value -> fold > 0 ? value == fold : !Double.isNaN(value)).count()
         : 0;
+    int sessions = SessionPart.of(session).size();
     return of(
-        scored, session.tasks().size(), session.neurons().rows(), session.timing().rows() * session.timing().binWidthS(),
-        provenance.predatesDenoising() ? EARLIER_NEURON_SECONDS : MAX_NEURON_SECONDS);
+        scored / sessions, session.tasks().size(), session.neurons().rows(), session.timing().rows() * session.timing().binWidthS(),
+        provenance.predatesDenoising() ? EARLIER_NEURON_SECONDS : Calibration.budgetFactor(sessions) * MAX_NEURON_SECONDS);
   }
 
   /** {@code scored}: number of scored trials of all conditions. {@code seconds}: duration of a trial. */

@@ -2,13 +2,10 @@ package io.entrain.job;
 
 import io.entrain.analysis.LearnedReader;
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ConfigException;
 import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
-import io.entrain.coupling.CouplingEstimator;
-import io.entrain.coupling.Couplings;
 import io.entrain.coupling.HeldOutTrials;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.coupling.SynapticWeights;
@@ -16,24 +13,34 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.job.Identifiability.CheckpointScore;
+import io.entrain.network.SynapseTable;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.recording.ConvertedRecording;
-import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
+import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether the weights of a network predict single trials of the recording that it has learned.
  *
- * @param trials all trials of the recording
+ * @param estimates those of the other folds
+ * @param sessions all sessions of the recording
  * @param heldOutFold from 1; 0 if no trials are known to be held out
  * @param inputs those of the comparison, which name the tested weights
  * @param poorFit as in {@link CheckpointScore}, with which it is kept
- * @param baseline the couplings of the other folds, if they are estimated already
  */
 record SingleTrialCheck(
-    Path directory, Path recording, SpikeTrains trials, int heldOutFold, ResultInputs inputs, boolean poorFit,
-    Optional<CouplingEstimate> baseline) {
+    Path directory, Estimates estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs, boolean poorFit) {
+  /** Of a larger study, so many sessions at equal distances are checked. */
+  private static final int MAX_SESSIONS = 20;
+
   /**
    * Scores the tested checkpoint, keeps the score in the data directory beside those of other checkpoints, and warns if it is too low.
    *
@@ -54,28 +61,42 @@ record SingleTrialCheck(
 
   private Identifiability addScore(Identifiability known) {
     if (heldOutFold == 0) {
-      return known.withReason("no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
+      boolean single = sessions.stream().allMatch(session -> session.part().trials().length == 1);
+      return known.withReason(
+          single
+              ? "it has a single trial; to hold out a part, list segments of equal length as `trials`, and convert with `folds`"
+              : "no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
-    Optional<Session> session = ConvertedRecording.session(recording);
-    int controlTasks = session.map(Session::undisturbedTasks).orElse(Integer.MAX_VALUE);
-    SpikeTrains recorded = trials.select(trial -> trial.task() < controlTasks);
-    HeldOutTrials heldOut = new HeldOutTrials(recorded, heldOutFold);
-    return switch (baseline.orElseGet(() -> CouplingEstimator.estimate(recorded.select(trial -> trial.fold() != heldOutFold - 1)))) {
-      case NotDetermined(String reason) -> known.withReason(reason);
-      case Determined(Couplings couplings) -> heldOut.exist()
-          ? addScore(known, heldOut, couplings, recorded.neurons())
-          : known.withReason("no task has both trials that were learned and trials that were held out");
-    };
+    Set<Integer> stimulated =
+        ConvertedRecording.stimulations(estimates.recording()).stream().map(Stimulation::task).collect(Collectors.toSet());
+    int count = Math.min(sessions.size(), MAX_SESSIONS);
+    List<SessionTrials> sample = IntStream.range(0, count).mapToObj(i -> sessions.get(i * sessions.size() / count)).toList();
+    List<String> reasons = SessionPart.map(sample, session -> couplings(session, stimulated)).stream()
+        .flatMap(estimate -> estimate instanceof NotDetermined(String reason) ? Stream.of(reason) : Stream.empty()).toList();
+    return 2 * reasons.size() > count
+        ? known.withReason((count == 1 ? "" : "in " + reasons.size() + " of " + count + " checked sessions, ") + reasons.getFirst())
+        : addScore(known, sample, stimulated);
   }
 
-  private Identifiability addScore(Identifiability known, HeldOutTrials heldOut, Couplings couplings, int neurons) {
+  private CouplingEstimate couplings(SessionTrials session, Set<Integer> stimulated) {
+    return estimates.couplings(session, new int[session.part().neurons().length], stimulated, List.of(), OptionalDouble.empty());
+  }
+
+  private Identifiability addScore(Identifiability known, List<SessionTrials> sample, Set<Integer> stimulated) {
     try {
       ExperimentDirectory opened = ExperimentDirectory.open(directory);
       Experiment experiment = Experiment.read(opened);
       LearnedReader.Restored network =
           new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop()));
-      SingleTrialScore score = heldOut.score(couplings, SynapticWeights.of(experiment.model(), network.synapses(experiment), neurons));
-      return known.with(new CheckpointScore(inputs, score, poorFit));
+      SynapseTable plastic = network.synapses(experiment);
+      List<SingleTrialScore> scores = SessionPart.map(sample, session -> {
+        HeldOutTrials heldOut = new HeldOutTrials(session.read().select(trial -> !stimulated.contains(trial.task())), heldOutFold);
+        return couplings(session, stimulated).ifDetermined().filter(_ -> heldOut.exist())
+            .map(found -> heldOut.score(found, SynapticWeights.of(experiment.model(), plastic, session.part().neurons())));
+      }).stream().flatMap(Optional::stream).toList();
+      return scores.isEmpty()
+          ? known.withReason("no task has both trials that were learned and trials that were held out")
+          : known.with(new CheckpointScore(inputs, SingleTrialScore.mean(scores), poorFit));
     } catch (ConfigException | DataFileException e) {
       return known.withReason("its weights cannot be read, because " + e.getMessage());
     }

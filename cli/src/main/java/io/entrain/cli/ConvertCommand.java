@@ -2,19 +2,22 @@ package io.entrain.cli;
 
 import io.entrain.conversion.FoldRule;
 import io.entrain.job.ConvertJob;
-import io.entrain.job.ReadingHints;
+import io.entrain.job.ConvertSources;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Converts a recording to targets. */
 @Command(
     name = "convert",
+    customSynopsis = {"entrain convert [OPTIONS] SRC... OUT", "       entrain convert [OPTIONS] --sessions FILE OUT"},
     description = {
       "Align spikes to trials, and group the trials by condition.",
       "SRC: an NWB, MATLAB, HDF5, JLD2, NumPy, CSV, xlsx or Parquet file, or a result of Kilosort, Phy, ALF (IBL), "
@@ -24,17 +27,29 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  entrain convert session.nwb m1.h5 --align go_cue_time --window -1s:2s --by side",
       "  entrain convert phy-folder m1.h5 --trials trials.csv --keep-units 'rate > 1'",
+      "  entrain convert day1.nwb day2.nwb day3.nwb m1.h5 --by side --folds 5",
       "  entrain fit my-network m1.h5"
     })
 final class ConvertCommand extends BaseCommand {
   @Mixin
   private SharedOptions.OutputWithProgress output;
 
-  @Parameters(paramLabel = "SRC", description = "The recording: a file or a folder.")
-  private Path source;
+  @Parameters(index = "0", paramLabel = "SRC", description = "The recording: a file or a folder. Several are pooled as sessions.")
+  private Path first;
 
-  @Parameters(paramLabel = "OUT", description = "File to write, such as recording.h5, for 'entrain fit'.")
-  private Path target;
+  @Parameters(
+      index = "1..*", paramLabel = "OUT", hideParamSyntax = true,
+      description = "The last argument: the file to write, such as recording.h5, for 'entrain fit'.")
+  private List<Path> others = List.of();
+
+  @Option(
+      names = "--sessions",
+      paramLabel = "FILE",
+      description = "In place of SRC: a table with the column source, and perhaps trials, session, and attributes such as animal.")
+  private @Nullable Path sessions;
+
+  @Option(names = "--simultaneous", description = "All sources are one session on one clock, such as two probes or a file for each unit.")
+  private boolean simultaneous;
 
   @Option(names = "--dry-run", description = "Only show what would be kept and dropped, and why.")
   private boolean dryRun;
@@ -134,15 +149,18 @@ final class ConvertCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    ReadingHints hints = new ReadingHints(
-        reading.timeUnit, reading.samplingRate, reading.bin, reading.values, reading.meanRate, reading.dataset, reading.axes,
-        reading.firstNumber, reading.eventTimeUnit, reading.clockOffset, reading.keepSilence, reading.dropSilence);
+    if (others.isEmpty() && sessions == null) {
+      throw new ParameterException(spec().commandLine(), "Missing required parameter: 'OUT'");
+    }
+    List<Path> paths = Stream.concat(Stream.of(first), others.stream()).toList();
+    ConvertSources sources = new ConvertSources(paths.subList(0, others.size()), simultaneous, sessions);
     ConvertJob.Request request = new ConvertJob.Request(
-        source, dryRun ? null : target, hints, selection.trials, selection.alignment, selection.window, selection.conditions,
+        sources, dryRun ? null : paths.getLast(), reading.hints(), selection.trials, selection.alignment, selection.window,
+        selection.conditions,
         selection.keptTrials, selection.keptUnits, selection.stimulations,
         new FoldRule(selection.folds, selection.contiguous, selection.foldColumn), rates.bin, rates.smooth);
     try (ConvertOutput console = new ConvertOutput(output.screen(out(), err()))) {
-      console.print(source, ConvertJob.run(request, console.context(null)));
+      console.print(sources, ConvertJob.run(request, console.context(null)));
     }
     return ExitCode.OK;
   }

@@ -5,9 +5,12 @@ import io.entrain.conversion.Choice;
 import io.entrain.conversion.Conversion;
 import io.entrain.files.SafeText;
 import io.entrain.job.ConvertJob;
+import io.entrain.job.ConvertSources;
 import io.entrain.job.Warning;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.SessionNotes;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,15 +27,23 @@ final class ConvertOutput extends JobConsole {
   /** The result as JSON. {@code file} is null if nothing was written; {@code trials} has a number for each task. */
   private record Fields(
       String format, @Nullable Path file, int neurons, List<String> tasks, int[] trials, int droppedUnits, int droppedTrials,
-      Timing timing) {}
+      Timing timing,
+      List<String> sessions) {}
 
   ConvertOutput(Screen screen) {
     super(screen);
   }
 
-  void print(Path source, ConvertJob.Result result) {
+  void print(ConvertSources sources, ConvertJob.Result result) {
     Conversion conversion = result.conversion();
-    screen.line(result.format() + " " + source);
+    screen.line(
+        sources.table() == null
+            ? result.format() + " " + SafeText.list(sources.paths(), 1, Path::toString)
+            : "sessions of " + sources.table());
+    List<String> sessions = conversion.sessions().stream().map(SessionPart::name).toList();
+    if (!sessions.isEmpty()) {
+      screen.line("sessions: " + sessions.size() + " are used: " + SessionNotes.names(sessions));
+    }
     show(conversion);
     omissions = conversion.omissions().stream().map(text -> new Warning(Warning.Kind.RECORDING, text)).toList();
     endStep();
@@ -45,7 +56,7 @@ final class ConvertOutput extends JobConsole {
     Choice trials = conversion.trialChoice();
     Fields fields = new Fields(
         result.format(), result.file().orElse(null), units.kept().length, conversion.result().tasks(), conversion.trialsOfTask(),
-        units.count() - units.kept().length, trials.count() - trials.kept().length, conversion.result().timing());
+        units.count() - units.kept().length, trials.count() - trials.kept().length, conversion.result().timing(), sessions);
     screen.result(json(fields, result.warnings()));
   }
 

@@ -123,4 +123,13 @@ public record SparseMatrix(int[][] columns, double[][] values) {
     }
     return sums;
   }
+
+  /** Replaces some rows by a diagonal block. {@code indices}: the rows and columns that it takes here, in ascending order. */
+  public void setBlock(int[] indices, SparseMatrix block) {
+    for (int row = 0; row < indices.length; row++) {
+      boolean shared = row > 0 && Arrays.equals(block.columns[row], block.columns[row - 1]);
+      columns[indices[row]] = shared ? columns[indices[row - 1]] : Arrays.stream(block.columns[row]).map(i -> indices[i]).toArray();
+      values[indices[row]] = block.values[row];
+    }
+  }
 }

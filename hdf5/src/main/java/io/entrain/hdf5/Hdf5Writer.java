@@ -32,6 +32,8 @@ public final class Hdf5Writer {
   /** jHDF writes unreadable files if an attribute, with its name and type, takes more than 64 KiB. */
   private static final int MAX_ATTRIBUTE_BYTES = 60_000;
 
+  /** What {@link #inGroup} puts before all names. */
+  private String prefix = "";
   private final Map<String, StreamedDataset> datasets = new LinkedHashMap<>();
   private final Map<String, WritableGroup> groups = new LinkedHashMap<>();
   private final List<StreamedDataset> referring = new ArrayList<>();
@@ -169,6 +171,16 @@ public final class Hdf5Writer {
     return this;
   }
 
+  /** Adds a group. While {@code content} runs, all names are relative to it, and {@code "/"} is the group itself. */
+  public Hdf5Writer inGroup(String name, Runnable content) {
+    String outer = prefix;
+    emptyGroup(name);
+    prefix = normalise(name);
+    content.run();
+    prefix = outer;
+    return this;
+  }
+
   /** Adds a group, which may stay empty. */
   public Hdf5Writer emptyGroup(String name) {
     group(normalise(name));
@@ -256,14 +268,14 @@ public final class Hdf5Writer {
     return created;
   }
 
-  private static String normalise(String name) {
+  private String normalise(String name) {
     String path = name.startsWith("/") ? name.substring(1) : name;
     for (String part : path.split("/", -1)) {
       if ((part.isBlank() && !path.isEmpty()) || part.equals(".") || part.equals("..") || part.length() > 255) {
         throw new IllegalArgumentException("\"" + name + "\" is not a valid name");
       }
     }
-    return path;
+    return prefix.isEmpty() || path.isEmpty() ? prefix + path : prefix + "/" + path;
   }
 
   private static String parent(String path) {

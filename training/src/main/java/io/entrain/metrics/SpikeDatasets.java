@@ -76,33 +76,39 @@ public record SpikeDatasets(long[] offsets, double[] startMs, double[] stopMs, i
    * @throws DataFileException if it is not such a file, or trials and spikes do not fit together
    */
   public static Content read(Hdf5File file) {
+    return read(file, "");
+  }
+
+  /** The same for a group of a file, whose name ends with a slash. It may have only some of the tasks of the file. */
+  public static Content read(Hdf5File file, String group) {
     for (String name : List.of(TIMES, NEURONS, OFFSETS, START, STOP)) {
-      if (!file.exists(name)) {
+      if (!file.exists(group + name)) {
         throw new DataFileException(
-            file.path(), "has no dataset " + name, "must be a file of spikes as 'entrain test --spikes all' writes it");
+            file.path(), "has no dataset " + group + name, "must be a file of spikes as 'entrain test --spikes all' writes it");
       }
     }
-    double[] times = file.doubles(TIMES);
-    int[] neurons = file.ints(NEURONS);
-    double[] start = file.doubles(START);
-    int[] tasks = file.exists(TASK) ? file.ints(TASK) : new int[start.length];
-    SpikeDatasets trials = new SpikeDatasets(file.longs(OFFSETS), start, file.doubles(STOP), tasks);
-    trials.check(file, times.length);
+    double[] times = file.doubles(group + TIMES);
+    int[] neurons = file.ints(group + NEURONS);
+    double[] start = file.doubles(group + START);
+    int[] tasks = file.exists(group + TASK) ? file.ints(group + TASK) : new int[start.length];
+    SpikeDatasets trials = new SpikeDatasets(file.longs(group + OFFSETS), start, file.doubles(group + STOP), tasks);
+    trials.check(file, times.length, group.isEmpty() ? start.length : file.texts("tasks").size());
     require(file, NEURONS, neurons.length == times.length, "must have one number for each spike");
     int highest = Arrays.stream(neurons).max().orElse(0);
-    int count = file.hasAttribute("/", COUNT) ? (int) file.integer("/", COUNT) : highest + 1;
+    String root = "/" + group.replaceFirst("/$", "");
+    int count = file.hasAttribute(root, COUNT) ? (int) file.integer(root, COUNT) : highest + 1;
     require(file, NEURONS, highest < count && Arrays.stream(neurons).min().orElse(0) >= 0, "must be neurons counted from 0");
     return new Content(trials, count, times, neurons);
   }
 
-  private void check(Hdf5File file, long spikes) {
+  private void check(Hdf5File file, long spikes, int maxTasks) {
     int count = startMs.length;
     require(file, OFFSETS, count > 0 && offsets.length == count + 1, "must have one more number than there are trials");
     require(file, STOP, stopMs.length == count && tasks.length == count, "must have one number for each trial");
     for (int trial = 0; trial < count; trial++) {
       boolean ascending = offsets[trial] >= 0 && offsets[trial] <= offsets[trial + 1] && offsets[trial + 1] <= spikes;
       require(file, OFFSETS, ascending, "must ascend from 0 to the number of spikes");
-      require(file, TASK, tasks[trial] >= 0 && tasks[trial] < count, "must be tasks counted from 0");
+      require(file, TASK, tasks[trial] >= 0 && tasks[trial] < maxTasks, "must be tasks counted from 0");
     }
   }
 

@@ -203,17 +203,17 @@ public record ConvertedRecording(
     }
   }
 
-  /** Whether a file has the spikes of the trials. */
+  /** Whether a file has the spikes of the trials of a single session. */
   public static boolean hasSpikes(Path path) {
     try (Hdf5File file = Hdf5File.open(path)) {
-      return file.hasAttribute("/", SpikeDatasets.COUNT);
+      return file.hasAttribute("/", SpikeDatasets.COUNT) && !PooledActivity.isIn(file);
     }
   }
 
   /** Whether a file has the spikes of the trials, or their activity in bins. */
   public static boolean hasTrials(Path path) {
     try (Hdf5File file = Hdf5File.open(path)) {
-      return file.hasAttribute("/", SpikeDatasets.COUNT) || TrialActivity.isIn(file);
+      return file.hasAttribute("/", SpikeDatasets.COUNT) || TrialActivity.isIn(file, "") || PooledActivity.isIn(file);
     }
   }
 

@@ -29,14 +29,14 @@ public record PartlyObserved(RecordedActivity activity, int trials, IntFunction<
    *
    * @throws DataFileException if they do not fit the trials and neurons
    */
-  public static IntFunction<double[]> read(Hdf5File file, int trials, int neurons) {
-    if (!file.exists(OBSERVED)) {
+  public static IntFunction<double[]> read(Hdf5File file, String group, int trials, int neurons) {
+    if (!file.exists(group + OBSERVED)) {
       return _ -> new double[0];
     }
-    if (!Arrays.equals(file.shape(OBSERVED), new long[] {trials, neurons, 2})) {
-      throw new DataFileException(file.path(), "dataset " + OBSERVED, "must have two times for each trial and neuron");
+    if (!Arrays.equals(file.shape(group + OBSERVED), new long[] {trials, neurons, 2})) {
+      throw new DataFileException(file.path(), "dataset " + group + OBSERVED, "must have two times for each trial and neuron");
     }
-    double[] all = file.doubles(OBSERVED);
+    double[] all = file.doubles(group + OBSERVED);
     return trial -> Arrays.copyOfRange(all, 2 * trial * neurons, 2 * (trial + 1) * neurons);
   }
 
@@ -44,7 +44,8 @@ public record PartlyObserved(RecordedActivity activity, int trials, IntFunction<
   public static boolean lacksTimes(Path recording) {
     try (Hdf5File file = Hdf5File.open(recording)) {
       String shares = "neurons/" + TrialRates.OBSERVED;
-      return !file.exists(OBSERVED) && file.exists(shares) && file.texts(shares).stream().anyMatch(share -> Condition.number(share) < 1);
+      return !file.exists(OBSERVED) && !PooledActivity.isIn(file) && file.exists(shares)
+          && file.texts(shares).stream().anyMatch(share -> Condition.number(share) < 1);
     }
   }
 }

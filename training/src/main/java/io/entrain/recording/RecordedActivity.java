@@ -3,7 +3,7 @@ package io.entrain.recording;
 import io.entrain.hdf5.Hdf5Writer;
 
 /** What was recorded in each of the trials that were used. */
-public sealed interface RecordedActivity permits TrialSpikes, TrialActivity, PartlyObserved {
+public sealed interface RecordedActivity permits TrialSpikes, TrialActivity, PartlyObserved, PooledActivity {
   /** Adds all datasets to a file with rates of this many rows and neurons. */
   void addTo(Hdf5Writer writer, int rows, int neurons);
 }

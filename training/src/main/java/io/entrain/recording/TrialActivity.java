@@ -4,8 +4,8 @@ import io.entrain.files.DataFileException;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.hdf5.NumericDataset;
 import io.entrain.metrics.SpikeDatasets;
-import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
@@ -36,28 +36,33 @@ public record TrialActivity(
     }
   }
 
-  /** Whether a file has such activity. */
-  public static boolean isIn(Hdf5File file) {
-    return file.exists(RATES);
+  /** Whether a {@link SessionPart#group} of a file has such activity. */
+  public static boolean isIn(Hdf5File file, String group) {
+    return file.exists(group + RATES);
   }
 
   /**
-   * Reads the activity in the shortest bins that a file has.
+   * Reads the activity in the shortest bins that a file has. The file must be open while trials are read.
    *
    * @throws DataFileException if its datasets do not fit together
    */
-  public static TrialActivity read(Hdf5File file) {
-    String name = file.exists(FINE_RATES) ? FINE_RATES : RATES;
-    float[] rates = file.floats(name);
-    int[] tasks = file.ints(SpikeDatasets.TASK);
-    int[] folds = file.ints(SpikeDatasets.FOLD);
+  public static TrialActivity read(Hdf5File file, String group) {
+    String name = group + (file.exists(group + FINE_RATES) ? FINE_RATES : RATES);
+    NumericDataset rates = file.dataset(name);
+    rates.requirePlausible(rates.length());
+    int[] tasks = file.ints(group + SpikeDatasets.TASK);
+    int[] folds = file.ints(group + SpikeDatasets.FOLD);
     long[] shape = file.shape(name);
     if (shape.length != 3 || shape[0] == 0 || tasks.length != shape[0] || folds.length != shape[0]) {
       throw new DataFileException(file.path(), "dataset " + name, "must have a table of rows and neurons for each trial");
     }
-    int size = rates.length / tasks.length;
-    IntFunction<float[]> trial = index -> Arrays.copyOfRange(rates, index * size, (index + 1) * size);
-    double binS = file.number("/", ConvertedRecording.BIN) / (shape[1] / (double) file.shape(RATES)[1]);
+    int size = Math.toIntExact(rates.length() / tasks.length);
+    IntFunction<float[]> trial = index -> {
+      float[] ratesHz = new float[size];
+      rates.read((long) index * size, ratesHz, 0, size);
+      return ratesHz;
+    };
+    double binS = file.number("/", ConvertedRecording.BIN) / (shape[1] / (double) file.shape(group + RATES)[1]);
     return new TrialActivity((int) shape[2], Math.rint(binS * 1e12) / 1e12, tasks, folds, trial, 1, trial);
   }
 }

@@ -46,7 +46,7 @@ public final class TrialEvents {
   /** An event counts if it lies in the window in at least this share of the trials. */
   private static final double LEAST_SHARE = 0.8;
 
-  private static final Set<String> NO_EVENTS = Set.of(ConvertedRecording.TASK, "fold", "trial", "id", STOP);
+  private static final Set<String> NO_EVENTS = Set.of(ConvertedRecording.TASK, "fold", "trial", "id", STOP, SessionPart.COLUMN);
 
   private static final Pattern UNIT = Pattern.compile("(?i)_+(m?s|m?secs?|(milli)?seconds?)_*$");
 

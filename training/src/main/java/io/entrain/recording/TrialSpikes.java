@@ -23,6 +23,11 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
     return Math.round(timeMs * UNITS_PER_MS) << NEURON_BITS | neuron;
   }
 
+  /** A packed spike with another number of its neuron. */
+  public static long renumber(long spike, int[] numbers) {
+    return spike >> NEURON_BITS << NEURON_BITS | numbers[(int) (spike & (1L << NEURON_BITS) - 1)];
+  }
+
   @Override
   public void addTo(Hdf5Writer writer, int rows, int neurons) {
     int trials = tasks.length;
@@ -35,7 +40,7 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
     double[] stops = Arrays.stream(starts).map(start -> start + periodMs).toArray();
     int[][] ofSpike = new int[trials][];
     new SpikeDatasets(offsets, starts, stops, tasks)
-        .addTo(writer.attribute("/", SpikeDatasets.COUNT, neurons), trials, i -> timesMs(i, starts[i], ofSpike), i -> widened(ofSpike[i]))
+        .addTo(writer.attribute("/", SpikeDatasets.COUNT, neurons), trials, i -> timesMs(i, starts[i], ofSpike), i -> take(ofSpike, i))
         .ints(SpikeDatasets.FOLD, folds);
   }
 
@@ -51,7 +56,10 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
     return times;
   }
 
-  private static long[] widened(int[] numbers) {
+  /** Releases the neurons of a trial, so that those of many sessions do not add up. */
+  private static long[] take(int[][] neurons, int index) {
+    int[] numbers = neurons[index];
+    neurons[index] = new int[0];
     long[] wide = new long[numbers.length];
     Arrays.setAll(wide, i -> numbers[i]);
     return wide;

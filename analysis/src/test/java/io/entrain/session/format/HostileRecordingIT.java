@@ -11,6 +11,7 @@ import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.PartlyObserved;
+import io.entrain.recording.PooledActivity;
 import io.entrain.recording.RecordedActivity;
 import io.entrain.recording.TrialActivity;
 import io.entrain.recording.TrialSpikes;
@@ -54,8 +55,8 @@ class HostileRecordingIT {
 
   private static final ReadingOptions OPTIONS =
       new ReadingOptions(
-          Optional.empty(), 1, Optional.of(0.05), Optional.empty(), Optional.of(2.0), Optional.empty(), Optional.empty(), TrialOptions.NONE,
-          Optional.empty());
+          Optional.empty(), 1, Optional.of(0.05), Optional.empty(), Optional.of(2.0),
+          Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.empty(), List.of());
 
   @TempDir
   private Path temporary;
@@ -125,6 +126,7 @@ class HostileRecordingIT {
 
   private static void readAll(RecordedActivity data) {
     switch (data) {
+      case PooledActivity _ -> throw new AssertionError("a single session was converted");
       case PartlyObserved partly -> assertThat(partly.observedMs().apply(0)).isNotEmpty();
       case TrialSpikes spikes -> assertThat(IntStream.range(0, spikes.tasks().length).mapToObj(spikes.trial())).doesNotContainNull();
       case TrialActivity activity ->
