@@ -41,6 +41,7 @@ final class CompareOutput {
     printTables(screen, result.results(), result.heldOutFold() > 0 ? "HELD-OUT TRIALS" : "RECORDED TRIALS");
     result.denoising().ifPresent(
         method -> screen.detail("Denoised baseline: " + percent(result.results().score().explainedByDenoised()) + ", from " + method));
+    printSessions(result.results().sessions(), screen);
     printStimulations(result.results().stimulations(), screen);
     result.singleTrials().ifPresent(
         score -> screen.detail(
@@ -85,6 +86,18 @@ final class CompareOutput {
   static void draw(CompareJob.Result result, Format format, JobConsole console) {
     List<Path> figures = console.during("drawing figures", () -> ComparisonFigure.write(result.results(), result.folder(), format));
     Stream.concat(figures.stream(), result.files().stream()).forEach(file -> console.screen.detail("wrote " + file));
+  }
+
+  private static void printSessions(List<VarianceShare> sessions, Screen screen) {
+    TextTable table = new TextTable("SESSION", "NEURONS", "TRIALS", "NETWORK", "BASELINE");
+    for (VarianceShare share : sessions) {
+      table.add(
+          SafeText.printable(share.neurons()), String.valueOf(share.neuronCount()), String.valueOf(share.trialCount()),
+          percent(share.explained()), percent(share.baseline()));
+    }
+    if (table.rows() > 0) {
+      table.lines().forEach(screen::detail);
+    }
   }
 
   private static void printStimulations(List<StimulationEffect> effects, Screen screen) {

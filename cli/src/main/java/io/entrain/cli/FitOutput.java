@@ -35,6 +35,7 @@ final class FitOutput extends TrainOutput {
    * The result as JSON. What is not known is null.
    *
    * @param score the main one of the scores
+   * @param sessions the score of each session, if several are pooled
    */
   private record Fields(
       Path directory,
@@ -43,6 +44,7 @@ final class FitOutput extends TrainOutput {
       @Nullable Integer heldOutFold,
       @Nullable VarianceShare score,
       List<VarianceShare> scores,
+      List<VarianceShare> sessions,
       @Nullable FitVerdict verdict,
       List<Path> files,
       List<Warning> warnings) {}
@@ -166,6 +168,7 @@ final class FitOutput extends TrainOutput {
             directory, evaluation.isPresent(), evaluation.map(FitJob.Evaluation::loop).orElse(null),
             comparison.map(CompareJob.Result::heldOutFold).filter(fold -> fold > 0).orElse(null),
             results.map(ComparisonResults::score).orElse(null), results.map(ComparisonResults::shares).orElse(List.of()),
+            results.map(ComparisonResults::sessions).orElse(List.of()),
             evaluation.flatMap(FitJob.Evaluation::verdict).orElse(null), evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
             result.warnings()));
   }

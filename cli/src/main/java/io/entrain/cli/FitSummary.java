@@ -8,6 +8,7 @@ import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitJob;
 import io.entrain.job.Warning;
+import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
@@ -35,8 +36,10 @@ final class FitSummary {
         ? ""
         : " (" + SafeText.list(List.copyOf(areas.entrySet()), MAX_AREAS, area -> area.getKey() + " " + area.getValue()) + ")";
     Timing timing = session.timing();
-    return "%s%s, %s, %s to %s s from %s".formatted(
-        counted(neurons.rows(), "unit"), ofAreas, counted(session.undisturbedTasks(), "condition"), seconds(timing.startS()),
+    int sessions = started.sessions();
+    return "%s%s%s, %s, %s to %s s from %s".formatted(
+        counted(neurons.rows(), "unit"), ofAreas, sessions > 1 ? " of " + sessions + " sessions" : "",
+        counted(session.undisturbedTasks(), "condition"), seconds(timing.startS()),
         seconds(timing.startS() + timing.rows() * timing.binWidthS()), SafeText.printableWords(started.trials().event()));
   }
 
@@ -52,6 +55,7 @@ final class FitSummary {
     evaluation.comparison().ifPresent(comparison -> {
       VarianceShare score = comparison.results().score();
       printScore(score, comparison.heldOutFold(), screen);
+      printSessions(comparison, screen);
       evaluation.verdict().ifPresent(verdict -> {
         screen.text(Screen.withFlags(verdict.text()));
         if (Math.max(score.explained().value(), Math.max(score.baseline().value(), score.explainedByMean().value())) > 1.005) {
@@ -67,6 +71,18 @@ final class FitSummary {
     if ((doubt.isEmpty() || singleTrials.isPresent()) && screen.isBrief()) {
       warnings.stream().filter(warning -> warning.kind() == Warning.Kind.COUPLINGS)
           .forEach(warning -> screen.text("  Note: " + Screen.withFlags(warning.message())));
+    }
+  }
+
+  private static void printSessions(CompareJob.Result comparison, Screen screen) {
+    Quantiles scores = Quantiles.of(
+        comparison.results().sessions().stream().map(VarianceShare::explained).filter(Share::isKnown).mapToDouble(Share::value).toArray());
+    if (scores.count() > 1) {
+      screen.text(
+          String.format(
+              Locale.ROOT, "The %d sessions with enough signal score from %.0f to %.0f %%, with a median of %.0f %%: see %s",
+              scores.count(),
+              100 * scores.at(0), 100 * scores.at(1), 100 * scores.median(), comparison.folder().resolve("comparison-sessions.csv")));
     }
   }
 

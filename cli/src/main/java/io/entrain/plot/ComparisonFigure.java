@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jfree.chart.plot.XYPlot;
 
@@ -23,6 +24,9 @@ public final class ComparisonFigure {
   private static final double WIDTH = 245;
   private static final double HEIGHT = 300;
   private static final double BAR_HEIGHT = 17;
+  private static final double GROUP_HEIGHT = 12;
+  private static final int MAX_ROWS = 20;
+  private static final int MAX_COLUMNS = 3;
   private static final double STRIPS = 56;
   private static final int MAX_TICKS = 4;
   private static final int POINTS = 200;
@@ -31,7 +35,8 @@ public final class ComparisonFigure {
   private ComparisonFigure() {}
 
   /**
-   * Draws {@code comparison}, and {@code comparison-stimulations} if neurons were stimulated.
+   * Draws {@code comparison}, and {@code comparison-stimulations} if neurons were stimulated. Pooled sessions, and more areas than fit on
+   * the first page, are in {@code comparison-sessions} and {@code comparison-areas}.
    *
    * @return the files written
    * @throws FigureException if this machine cannot draw
@@ -41,12 +46,30 @@ public final class ComparisonFigure {
     if (!results.stimulations().isEmpty()) {
       files.addAll(StimulationFigure.write(results.stimulations(), directory.resolve(NAME + "-stimulations"), format));
     }
+    if (!results.sessions().isEmpty()) {
+      files.addAll(ofGroups("session", results.sessions(), results).write(directory.resolve(NAME + "-sessions"), format));
+    }
+    if (results.areas().size() > MAX_ROWS) {
+      files.addAll(ofGroups("area", results.areas(), results).write(directory.resolve(NAME + "-areas"), format));
+    }
     return files;
+  }
+
+  private static Figure ofGroups(String kind, List<VarianceShare> shares, ComparisonResults results) {
+    int columns = Math.min(MAX_COLUMNS, Math.ceilDiv(shares.size(), MAX_ROWS));
+    PanelGrid grid = variance(shares, columns, share -> share.neurons() + " (" + share.neuronCount() + ")", baseline(results));
+    double height = STRIPS + GROUP_HEIGHT * Math.ceilDiv(shares.size(), columns);
+    return new Figure("Scores by " + kind, results.scoredTrials() + " trials", 2 * WIDTH, height, List.of(grid::draw));
+  }
+
+  private static String baseline(ComparisonResults results) {
+    return results.score().explainedByDenoised().isKnown() ? "denoised baseline" : results.baseline();
   }
 
   static Figure of(ComparisonResults results) {
     Comparison comparison = results.comparison();
-    List<VarianceShare> shares = Stream.concat(results.shares().stream(), results.areas().stream()).toList();
+    List<VarianceShare> areas = results.areas().size() > MAX_ROWS ? List.of() : results.areas();
+    List<VarianceShare> shares = Stream.concat(results.shares().stream(), areas.stream()).toList();
     CurvePlot correlation = new CurvePlot();
     add(correlation, "highest to be expected", comparison.ceiling(), Theme.ORANGE);
     add(correlation, "network", comparison.correlation(), Theme.BLUE);
@@ -70,9 +93,10 @@ public final class ComparisonFigure {
                 Legend.Entry.line("noise ceiling", Theme.LINE, Theme.ORANGE)));
     PanelGrid distributions = new PanelGrid(panels, 2, 3, legend, "neurons or pairs with a lower value (%)", null);
     double top = STRIPS + BAR_HEIGHT * shares.size();
-    String baseline = results.score().explainedByDenoised().isKnown() ? "denoised baseline" : results.baseline();
+    PanelGrid scores = variance(
+        shares, 1, share -> share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons()), baseline(results));
     Figure.Page page = (canvas, area) -> {
-      variance(shares, baseline).draw(canvas, new Rectangle2D.Double(area.getX(), area.getY(), area.getWidth(), top));
+      scores.draw(canvas, new Rectangle2D.Double(area.getX(), area.getY(), area.getWidth(), top));
       distributions.draw(canvas, new Rectangle2D.Double(area.getX(), area.getY() + top, area.getWidth(), area.getHeight() - top));
     };
     return new Figure("Network and recording", "comparison of spikes", WIDTH, top + HEIGHT, List.of(page));
@@ -83,26 +107,13 @@ public final class ComparisonFigure {
   }
 
   /** The main result: what the network explains, beside what any model could explain. */
-  private static PanelGrid variance(List<VarianceShare> shares, String baseline) {
-    CurvePlot plot = new CurvePlot();
-    List<String> names = new ArrayList<>();
-    double highest = 100;
-    for (VarianceShare share : shares) {
-      int row = names.size();
-      plot.bar("signal " + row, 0, 100, row, Theme.PALE_GREY);
-      if (share.explained().isKnown()) {
-        double explained = 100 * share.explained().value();
-        plot.bar("network " + row, 0, Math.max(0, explained), row, 0.36, Theme.BLUE);
-        addError(plot, explained, 100 * share.explained().error(), row);
-        highest = Math.max(highest, explained);
-      }
-      if (share.baseline().isKnown()) {
-        plot.tick("mean " + row, Math.max(0, 100 * share.baseline().value()), row, Theme.ORANGE);
-        highest = Math.max(highest, 100 * share.baseline().value());
-      }
-      String name = share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons());
-      names.add(share.explained().isKnown() ? name + ": " + Math.round(100 * share.explained().value()) + " %" : name);
-    }
+  private static PanelGrid variance(List<VarianceShare> shares, int columns, Function<VarianceShare, String> naming, String baseline) {
+    double highest = shares.stream().flatMap(share -> Stream.of(share.explained(), share.baseline())).filter(VarianceShare.Share::isKnown)
+        .mapToDouble(share -> 100 * share.value()).reduce(100, Math::max);
+    NiceScale scale = NiceScale.exactly(0, highest + 5, columns == 1 ? 7 : MAX_TICKS);
+    int rows = Math.ceilDiv(shares.size(), columns);
+    List<PanelGrid.Panel> panels = IntStream.range(0, columns)
+        .mapToObj(column -> bars(shares.subList(column * rows, Math.min(shares.size(), (column + 1) * rows)), naming, scale)).toList();
     List<Legend.Entry> entries =
         new ArrayList<>(
             List.of(
@@ -111,8 +122,26 @@ public final class ComparisonFigure {
     if (shares.stream().anyMatch(share -> share.baseline().isKnown())) {
       entries.add(Legend.Entry.line("by the " + baseline, Theme.LINE, Theme.ORANGE));
     }
-    PanelGrid.Panel panel = new PanelGrid.Panel(null, null, plot.finishNamed(NiceScale.exactly(0, highest + 5, 7), names));
-    return new PanelGrid(List.of(panel), 1, 1, new Legend(entries), "noise-corrected R\u00b2 (%), \u00b1 s.e.", null);
+    return new PanelGrid(panels, columns, 1, new Legend(entries), "noise-corrected R\u00b2 (%), \u00b1 s.e.", null);
+  }
+
+  private static PanelGrid.Panel bars(List<VarianceShare> shares, Function<VarianceShare, String> naming, NiceScale scale) {
+    CurvePlot plot = new CurvePlot();
+    List<String> names = new ArrayList<>();
+    for (VarianceShare share : shares) {
+      int row = names.size();
+      plot.bar("signal " + row, 0, 100, row, Theme.PALE_GREY);
+      double explained = 100 * share.explained().value();
+      if (share.explained().isKnown()) {
+        plot.bar("network " + row, 0, Math.max(0, explained), row, 0.36, Theme.BLUE);
+        addError(plot, explained, 100 * share.explained().error(), row);
+      }
+      if (share.baseline().isKnown()) {
+        plot.tick("mean " + row, Math.max(0, 100 * share.baseline().value()), row, Theme.ORANGE);
+      }
+      names.add(naming.apply(share) + (share.explained().isKnown() ? ": " + Math.round(explained) + " %" : ""));
+    }
+    return new PanelGrid.Panel(null, null, plot.finishNamed(scale, names));
   }
 
   private static void addError(CurvePlot plot, double value, double error, double row) {
