@@ -2,12 +2,12 @@
 
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Union, cast
 
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command, stored
+from . import alignment, arguments, command, pooling, stored
 from .arguments import Time
 from .command import EntrainError
 from .data_directory import Experiment
@@ -74,7 +74,7 @@ class Comparison(Tables):
     in a row for each group of trials and neurons.
     ``neurons``: the ``unit_id``, rates, correlations and R² of each neuron; here, ``explained`` is a fraction and ``explained_percent``
     the same in percent, and the column ``neuron`` counts from 1.
-    ``areas``: as ``variance``, for each area, if there are several.
+    ``areas``, ``sessions``: as ``variance``, with the ``name`` of each area or session, if there are several.
     ``warnings``: each with a ``kind`` and a ``message``.
     """
 
@@ -251,6 +251,8 @@ def convert(
     time_unit: Optional[str] = None,
     dataset: Optional[str] = None,
     clock_offset: Optional[Time] = None,
+    simultaneous: bool = False,
+    sessions: Any = None,
     **options: object,
 ) -> Recording:
     """Cuts a recording into trials, and computes the PSTHs of each condition. Writes them to the file ``target``.
@@ -260,6 +262,10 @@ def convert(
     spike times or arrays in memory: a DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names
     its units, the rows are joined to them by a column ``id`` or ``unit_id``, or else by the index; a table with neither is taken in its
     order.
+
+    A list of files, NWBFiles, TsGroups or mappings pools several sessions; ``trials`` is then a list, too. ``simultaneous``: says that they
+    are the parts of one session instead, such as probes, with one table of trials. ``sessions``, with None as the session: a file, a
+    DataFrame or a mapping with the column ``source``, and perhaps ``trials``, ``session`` and attributes such as ``animal``.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
     condition. ``folds``: number of interleaved folds for cross-validation. ``contiguous``: makes each fold a block of consecutive trials.
@@ -271,16 +277,23 @@ def convert(
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
     """
+    if sessions is None and pooling.is_list_of_sources(session):
+        session, sessions, trials = None, pooling.table_of(cast(Sequence[Session], session), trials, simultaneous), None
+    elif sessions is not None:
+        options["simultaneous"] = simultaneous
+    if sessions is not None and (session is not None or units is not None):
+        raise EntrainError("session, units: must be None with several sessions; other columns of the table of sessions describe the units")
     with folder_for_arguments() as folder:
         given: Dict[str, object] = {
+            "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), binned=source_bin is not None),
             "trials": None if trials is None else trials_file(trials, Path(folder)), "align": align, "window": arguments.window(window),
             "by": by, "folds": folds, "contiguous": contiguous, "fold_column": fold_column,
             "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
             "clock_offset": arguments.time(clock_offset), "keep_units": keep_units, "keep_trials": keep_trials,
             "stimulations": stimulations, "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
         }  # fmt: skip
-        file = session_file(session, Path(folder), binned=source_bin is not None, units=units)
-        (result,) = command.follow("convert", file, target, *command.options(given, joined=True))
+        files = [session_file(session, Path(folder), binned=source_bin is not None, units=units)] if sessions is None else []
+        (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
     return Recording(target, result.warnings)
 
 
@@ -349,7 +362,7 @@ def compare(
 
 
 def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:
-    files = {"variance": _COMPARISON, "neurons": "comparison.csv", "areas": "comparison-areas.csv"}
+    files = {"variance": _COMPARISON, "neurons": "comparison.csv", "areas": "comparison-areas.csv", "sessions": "comparison-sessions.csv"}
     aligned = alignment.of(directory)
     tables = {name: aligned.labelled(read_table(folder / file)) for name, file in files.items() if (folder / file).exists()}
     if "explained" in tables.get("neurons", ()):

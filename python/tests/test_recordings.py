@@ -47,6 +47,24 @@ class RecordingsTest(unittest.TestCase):
         peaks = recording.rates_hz[0].argmax(axis=0)
         self.assertTrue((np.diff(peaks) >= 0).all() and peaks[-1] > peaks[0])
 
+    def test_pools_a_list_of_sessions_as_each_is_converted_alone(self) -> None:
+        alone = [self.convert(session(seed), by="side").rates_hz for seed in (1, 2)]
+        pooled = entrain.convert([session(1), session(2)], self.folder / "study.h5", [TABLE, TABLE], by="side", smooth="none")
+        np.testing.assert_array_equal(pooled.rates_hz, np.concatenate(alone, axis=2))
+        self.assertEqual(pooled.unit_ids[[0, -1]].tolist(), ["1/100", "2/109"])
+        with self.assertRaisesRegex(entrain.EntrainError, "simultaneous=True"):
+            self.convert([session(1), session(2)])
+        np.testing.assert_array_equal(self.convert([session(1), session(2)], by="side", simultaneous=True).rates_hz, pooled.rates_hz)
+
+    def test_fits_a_table_of_sessions_and_scores_each(self) -> None:
+        table = {"source": [session(1), session(2)], "session": ["monday", "friday"], "animal": ["m1", "m2"]}
+        recording = self.convert(None, sessions=table, folds=4)
+        self.assertEqual(recording.neurons.animal.tolist(), ["m1"] * 10 + ["m2"] * 10)
+        comparison = entrain.fit(self.folder / "network", recording, seed=1, nloops=10).comparison
+        assert comparison is not None
+        self.assertEqual(comparison.sessions.name.tolist(), ["monday", "friday"])
+        self.assertGreater(comparison.sessions.explained.min(), 80)
+
     def test_warns_of_units_that_it_drops_unasked(self) -> None:
         with self.assertWarnsRegex(entrain.EntrainWarning, "1 of 11 units dropped"):
             recording = self.convert({**session(), 110: np.array([0.75])}, keep_units="id != 100")
