@@ -46,6 +46,13 @@ final class Laptop {
     entrain("convert", "spikes.csv", RECORDING, "--trials", "trials.csv", "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
   }
 
+  /** Replaces the recording by one that pools two sessions with its spikes. */
+  void poolSessions() throws IOException {
+    Files.copy(folder.resolve("spikes.csv"), folder.resolve("later.csv"));
+    Files.writeString(folder.resolve("sessions.csv"), "source,trials\nspikes.csv,trials.csv\nlater.csv,trials.csv\n");
+    entrain("convert", "--sessions", "sessions.csv", RECORDING, "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
+  }
+
   /** Each unit fires most at another time after the cue. */
   private void record() throws IOException {
     SplittableRandom random = new SplittableRandom(1);

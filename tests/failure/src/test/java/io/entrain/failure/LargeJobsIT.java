@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests jobs whose networks are too large for the heap of one node. Two nodes simulate, and a third one keeps the majority. */
 @Tag("slow")
@@ -82,14 +84,18 @@ class LargeJobsIT {
     }
   }
 
-  @Test
-  void shouldFitOnTwoNodesAsInOneProcessAlthoughOneIsKilled() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"false, node3 (neurons 17-24)", "true, node3 (neurons"})
+  void shouldFitOnTwoNodesAsInOneProcessAlthoughOneIsKilled(boolean pooled, String event) throws IOException {
     try (ProcessCluster cluster = start()) {
       cluster.startAll();
       Laptop laptop = new Laptop(folder.resolve("laptop"), cluster);
+      if (pooled) {
+        laptop.poolSessions();
+      }
       String run = Laptop.idOf(laptop.run(Laptop.FIT, "two", "--submit", "--nodes", "2"));
       cluster.awaitLoop(run, 12);
-      killAndAwait(cluster, run, "node3 (neurons 17-24)", 3);
+      killAndAwait(cluster, run, event, 3);
       laptop.entrain("fetch", "two");
       laptop.run(Laptop.FIT, "local");
       laptop.assertSameResults("two", "local");
