@@ -3,6 +3,7 @@ package io.entrain.cli;
 import io.entrain.conversion.FoldRule;
 import io.entrain.job.ConvertJob;
 import io.entrain.job.ConvertSources;
+import io.entrain.job.ReadingHints;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -154,8 +155,9 @@ final class ConvertCommand extends BaseCommand {
     }
     List<Path> paths = Stream.concat(Stream.of(first), others.stream()).toList();
     ConvertSources sources = new ConvertSources(paths.subList(0, others.size()), simultaneous, sessions);
+    ReadingHints hints = ReadingArguments.Hints.of(reading);
     ConvertJob.Request request = new ConvertJob.Request(
-        sources, dryRun ? null : paths.getLast(), reading.hints(), selection.trials, selection.alignment, selection.window,
+        sources, dryRun ? null : paths.getLast(), hints, selection.trials, selection.alignment, selection.window,
         selection.conditions,
         selection.keptTrials, selection.keptUnits, selection.stimulations,
         new FoldRule(selection.folds, selection.contiguous, selection.foldColumn), rates.bin, rates.smooth);

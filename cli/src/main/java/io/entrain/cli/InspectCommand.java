@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.job.InspectJob;
+import io.entrain.job.ReadingHints;
 import java.nio.file.Path;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -28,8 +29,9 @@ final class InspectCommand extends BaseCommand {
 
   @Override
   public Integer call() {
+    ReadingHints hints = ReadingArguments.Hints.of(reading);
     try (InspectOutput console = new InspectOutput(screen(output.json()))) {
-      console.print(path, InspectJob.run(new InspectJob.Request(path, reading.hints()), console.context(null)));
+      console.print(path, InspectJob.run(new InspectJob.Request(path, hints), console.context(null)));
     }
     return ExitCode.OK;
   }

@@ -83,14 +83,20 @@ final class ReadingArguments {
 
   @Option(
       names = "--unit-id",
-      paramLabel = "COLUMN",
+      paramLabel = "COLUMNS",
+      hideParamSyntax = true,
       split = ",",
       description = "Columns or arrays that together name the unit of a spike, such as tetrode,cluster (default: found in the file).")
   List<String> unitId = List.of();
 
-  ReadingHints hints() {
-    return new ReadingHints(
-        timeUnit, samplingRate, bin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence, dropSilence,
-        unitId);
+  /** A class of its own, because the parser loads the types of all methods beside options, and the help must not load jobs. */
+  static final class Hints {
+    private Hints() {}
+
+    static ReadingHints of(ReadingArguments given) {
+      return new ReadingHints(
+          given.timeUnit, given.samplingRate, given.bin, given.values, given.meanRate, given.dataset, given.axes, given.firstNumber,
+          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.unitId);
+    }
   }
 }
