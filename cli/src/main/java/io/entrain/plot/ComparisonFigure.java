@@ -114,11 +114,12 @@ public final class ComparisonFigure {
     int rows = Math.ceilDiv(shares.size(), columns);
     List<PanelGrid.Panel> panels = IntStream.range(0, columns)
         .mapToObj(column -> bars(shares.subList(column * rows, Math.min(shares.size(), (column + 1) * rows)), naming, scale)).toList();
+    boolean heldOut = shares.stream().allMatch(share -> share.trials().equals(VarianceShare.HELD_OUT));
     List<Legend.Entry> entries =
         new ArrayList<>(
             List.of(
                 Legend.Entry.band("signal: variance of the mean responses without noise", Theme.PALE_GREY),
-                Legend.Entry.band("explained by the network (above 100 %: it fits noise)", Theme.BLUE)));
+                Legend.Entry.band("explained by the network" + (heldOut ? "" : " (above 100 %: it fits noise)"), Theme.BLUE)));
     if (shares.stream().anyMatch(share -> share.baseline().isKnown())) {
       entries.add(Legend.Entry.line("by the " + baseline, Theme.LINE, Theme.ORANGE));
     }
