@@ -21,6 +21,7 @@ from .tables import Tables, read_ids, read_table
 
 _COMPARED_RATES = "comparison-rates.h5"
 _COMPARISON = "comparison-variance.csv"
+_VARIABILITY = "comparison-variability.csv"
 
 
 class Recording:
@@ -75,8 +76,12 @@ class Comparison(Tables):
     ``neurons``: the ``unit_id``, rates, correlations and R² of each neuron; here, ``explained`` is a fraction and ``explained_percent``
     the same in percent, and the column ``neuron`` counts from 1.
     ``areas``, ``sessions``: as ``variance``, with the ``name`` of each area or session, if there are several.
+    ``variability``: the ``fano_factor``, ``noise_correlation_match`` and ``shared_variance`` of the simulated, the training and the
+    held-out ``trials``; None if they were not measured. Like the warnings, it is left out of loops.
     ``warnings``: each with a ``kind`` and a ``message``.
     """
+
+    variability: Optional[Record] = None
 
     @property
     def explained(self) -> float:
@@ -362,12 +367,16 @@ def compare(
 
 
 def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:
-    files = {"variance": _COMPARISON, "neurons": "comparison.csv", "areas": "comparison-areas.csv", "sessions": "comparison-sessions.csv"}
+    files = {"variance": _COMPARISON, "neurons": "comparison.csv"}
+    files.update({name: f"comparison-{name}.csv" for name in ("areas", "sessions")})
     aligned = alignment.of(directory)
     tables = {name: aligned.labelled(read_table(folder / file)) for name, file in files.items() if (folder / file).exists()}
     if "explained" in tables.get("neurons", ()):
         tables["neurons"]["explained_percent"] = 100 * tables["neurons"].explained
-    return Comparison(tables, warnings=warnings)
+    comparison = Comparison(tables, warnings=warnings)
+    if (folder / _VARIABILITY).exists():
+        comparison.variability = read_table(folder / _VARIABILITY)
+    return comparison
 
 
 def _columns(source: h5py.File, group: str) -> Record:

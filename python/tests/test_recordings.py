@@ -58,12 +58,14 @@ class RecordingsTest(unittest.TestCase):
 
     def test_fits_a_table_of_sessions_and_scores_each(self) -> None:
         table = {"source": [session(1), session(2)], "session": ["monday", "friday"], "animal": ["m1", "m2"]}
-        recording = self.convert(None, sessions=table, folds=4)
+        recording = self.convert(None, sessions=table, folds=2)
         self.assertEqual(recording.neurons.animal.tolist(), ["m1"] * 10 + ["m2"] * 10)
         comparison = entrain.fit(self.folder / "network", recording, seed=1, nloops=10).comparison
         assert comparison is not None
         self.assertEqual(comparison.sessions.name.tolist(), ["monday", "friday"])
         self.assertGreater(comparison.sessions.explained.min(), 80)
+        assert comparison.variability is not None
+        self.assertEqual(comparison.variability.trials.tolist(), ["network", "training", "held out"])
 
     def test_warns_of_units_that_it_drops_unasked(self) -> None:
         with self.assertWarnsRegex(entrain.EntrainWarning, "1 of 11 units dropped"):

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
@@ -14,15 +15,18 @@ public final class ComparedResponses {
 
   private final Comparison comparison;
   private final MeanRates rates;
+  private final Optional<Variability> variability;
   /** The variances in the groups of trials, by their names; the scored group is the last one. */
   private final SequencedMap<String, ResponseVariances> groups;
   /** The variances in each fold that the network has learned. */
   private final Map<Integer, ResponseVariances> folds;
 
   private ComparedResponses(
-      Comparison comparison, MeanRates rates, SequencedMap<String, ResponseVariances> groups, Map<Integer, ResponseVariances> folds) {
+      Comparison comparison, MeanRates rates, Optional<Variability> variability,
+      SequencedMap<String, ResponseVariances> groups, Map<Integer, ResponseVariances> folds) {
     this.comparison = comparison;
     this.rates = rates;
+    this.variability = variability;
     this.groups = groups;
     this.folds = folds;
   }
@@ -47,7 +51,9 @@ public final class ComparedResponses {
     groups.put(heldOutFold == 0 ? "all" : VarianceShare.HELD_OUT, ResponseVariances.of(scored, scoredTrials, baselines));
     Map<Integer, ResponseVariances> folds = new LinkedHashMap<>();
     fitted.trials().forEach(trial -> folds.computeIfAbsent(trial.fold(), fold -> variances.apply(fitted.ofFold(fold + 1))));
-    return new ComparedResponses(Comparison.of(model, recorded, scored, baselines, spread(folds)), MeanRates.of(all, binMs), groups, folds);
+    return new ComparedResponses(
+        Comparison.of(model, recorded, scored, baselines, spread(folds)), MeanRates.of(all, binMs),
+        Variability.of(model, recorded, heldOutFold), groups, folds);
   }
 
   /** The comparison of a whole recording, from those of its sessions. */
@@ -59,6 +65,7 @@ public final class ComparedResponses {
     return new ComparedResponses(
         Comparison.join(sessions, parts.stream().map(part -> part.comparison).toList(), spread(folds)),
         new MeanRates(sessions.join(parts, part -> part.rates.modelHz()), sessions.join(parts, part -> part.rates.recordedHz())),
+        Variability.mean(parts.stream().flatMap(part -> part.variability.stream()).toList()),
         joinVariances(sessions, parts.stream().map(part -> part.groups).toList()), folds);
   }
 
@@ -83,6 +90,10 @@ public final class ComparedResponses {
 
   public Comparison comparison() {
     return comparison;
+  }
+
+  public Optional<Variability> variability() {
+    return variability;
   }
 
   public MeanRates rates() {

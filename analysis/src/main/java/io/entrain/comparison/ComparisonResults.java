@@ -4,12 +4,14 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.metrics.InputBalance;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A network compared with a recording.
  *
  * @param areas the shares of variance in each area; may be empty
  * @param sessions the shares of variance in each session; empty unless several are pooled
+ * @param variability of single trials; empty if it cannot be measured in held-out trials
  * @param balance excitation and inhibition in the network
  * @param neurons what is known of the neurons
  * @param stimulations what stimulations change; may be empty
@@ -20,6 +22,7 @@ public record ComparisonResults(
     List<VarianceShare> shares,
     List<VarianceShare> areas,
     List<VarianceShare> sessions,
+    Optional<Variability> variability,
     InputBalance balance,
     AttributeTable neurons,
     List<StimulationEffect> stimulations,

@@ -125,10 +125,10 @@ public final class ReportData {
     results.test().filter(result -> admit(result, json)).ifPresent(_ -> json.set("test", test(directory)));
     results.comparison().filter(result -> admit(result, json)).ifPresent(result -> {
       json.set("comparison", table(AttributeCsv.read(directory.resolve(result.file()))));
-      for (String groups : List.of("areas", "sessions")) {
-        Path file = directory.resolve("comparison-" + groups + ".csv");
+      for (String name : List.of("areas", "sessions", "variability")) {
+        Path file = directory.resolve("comparison-" + name + ".csv");
         if (Files.exists(file)) {
-          json.set(groups, table(AttributeCsv.read(file)));
+          json.set(name, table(AttributeCsv.read(file)));
         }
       }
       if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {

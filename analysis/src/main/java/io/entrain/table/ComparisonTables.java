@@ -7,6 +7,7 @@ import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.StimulationEffect.Change;
+import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.Directories;
 import io.entrain.metrics.InputBalance;
@@ -31,8 +32,10 @@ public final class ComparisonTables {
     List<Path> files = new ArrayList<>();
     files.add(neurons(results).write(directory.resolve("comparison.csv")));
     files.add(variance(results.shares()).write(directory.resolve("comparison-variance.csv")));
-    groups(results.areas(), directory.resolve("comparison-areas.csv")).ifPresent(files::add);
-    groups(results.sessions(), directory.resolve("comparison-sessions.csv")).ifPresent(files::add);
+    replace(groups(results.areas()), directory.resolve("comparison-areas.csv")).ifPresent(files::add);
+    replace(groups(results.sessions()), directory.resolve("comparison-sessions.csv")).ifPresent(files::add);
+    replace(results.variability().map(ComparisonTables::variability), directory.resolve("comparison-variability.csv"))
+        .ifPresent(files::add);
     if (!results.stimulations().isEmpty()) {
       files.add(stimulations(results.stimulations()).write(directory.resolve("comparison-stimulations.csv")));
       files.add(changes(results.stimulations(), results.neurons()).write(directory.resolve("comparison-changes.csv")));
@@ -40,13 +43,23 @@ public final class ComparisonTables {
     return files;
   }
 
-  /** Without groups, the table of an earlier comparison must not remain. */
-  private static Optional<Path> groups(List<VarianceShare> shares, Path file) {
-    if (shares.isEmpty()) {
+  /** Without a new table, that of an earlier comparison must not remain. */
+  private static Optional<Path> replace(Optional<CsvTable> table, Path file) {
+    if (table.isEmpty()) {
       Directories.remove(file);
-      return Optional.empty();
     }
-    return Optional.of(variance(shares).write(file));
+    return table.map(rows -> rows.write(file));
+  }
+
+  private static Optional<CsvTable> groups(List<VarianceShare> shares) {
+    return shares.isEmpty() ? Optional.empty() : Optional.of(variance(shares));
+  }
+
+  private static CsvTable variability(Variability variability) {
+    CsvTable table = new CsvTable("neurons", "fano_factor", "noise_correlation_match", "shared_variance", "trials");
+    variability.forEach(
+        (trials, own) -> table.add(variability.neurons(), own.fanoFactor(), own.noiseCorrelationMatch(), own.sharedVariance(), trials));
+    return table;
   }
 
   private static CsvTable variance(List<VarianceShare> shares) {

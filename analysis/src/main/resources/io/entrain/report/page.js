@@ -25,6 +25,7 @@ const Page = () => {
     test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
     test?.trajectories && ["trajectories", "Trajectories", html`<${Trajectories} />`],
     test?.weights && ["weights", "Weights", html`<${Weights} />`],
+    data.variability && ["variability", "Variability", html`<${Variability} />`],
     data.sessions && ["sessions", "Sessions", html`<${GroupScores} id="sessions" kind="session" />`],
     data.sessions && data.areas && ["areas", "Areas", html`<${GroupScores} id="areas" kind="area" />`],
   ];

@@ -74,6 +74,20 @@ const GroupScores = ({ id, kind }) => {
   </section>`;
 };
 
+/** Whether simulated trials vary as recorded ones do. */
+const Variability = () => {
+  const table = data.variability;
+  const cell = (column, row, factor, decimals) => table[column][row] === "" ? "–" : fixed(factor * Number(table[column][row]), decimals);
+  const measures = ["Fano factor", "noise correlations: r with held-out trials", "shared variance (%)"];
+  return html`<section id="variability"><h2>Variability of single trials</h2>
+    <p class="soft">Spike counts of the ${table.neurons[0]} neurons above 1 Hz, in windows of up to 400 ms. The noise correlations of the
+      training trials show what can be reached. A network can have the right mean responses and still miss these measures.</p>
+    <${Table} columns=${[{ name: "trials", wide: true }, ...measures.map(name => ({ name, number: true }))]}
+      rows=${table.trials.map((name, row) =>
+        [name, cell("fano_factor", row, 1, 2), cell("noise_correlation_match", row, 1, 2), cell("shared_variance", row, 100, 1)])} />
+  </section>`;
+};
+
 /** How well the network follows the currents that it was trained on. */
 const TrainingScore = () => {
   const { test, curve, comparison } = data;

@@ -305,10 +305,12 @@ public final class CompareJob {
     wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation() == null).ifPresent(reporter::warn);
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
     List<VarianceShare> areaShares = areas.stream().distinct().count() < 2 ? List.of() : responses.scoredShares(areas);
+    List<VarianceShare> shares = responses.shares(NeuronAttributes.roles(neurons)).stream().map(naming).toList();
     try (Hdf5File file = Hdf5File.open(spikes)) {
       return new ComparisonResults(
-          responses.comparison(), responses.shares(NeuronAttributes.roles(neurons)).stream().map(naming).toList(),
-          areaShares.stream().map(naming).toList(), compared.shares(ofSessions).stream().map(naming).toList(),
+          responses.comparison(), shares, areaShares.stream().map(naming).toList(),
+          compared.shares(ofSessions).stream().map(naming).toList(),
+          responses.variability().filter(_ -> shares.getLast().trials().equals(VarianceShare.HELD_OUT)),
           InputBalance.mean(InputBalance.read(file).stream().map(all -> embedded.map(all::ofNeurons).orElse(all)).toList(), neurons.rows()),
           neurons, stimulations, baselineName);
     }

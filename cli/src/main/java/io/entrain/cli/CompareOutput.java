@@ -1,10 +1,12 @@
 package io.entrain.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
+import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -42,6 +44,7 @@ final class CompareOutput {
     result.denoising().ifPresent(
         method -> screen.detail("Denoised baseline: " + percent(result.results().score().explainedByDenoised()) + ", from " + method));
     printSessions(result.results().sessions(), screen);
+    result.results().variability().ifPresent(variability -> printVariability(variability, screen));
     printStimulations(result.results().stimulations(), screen);
     result.singleTrials().ifPresent(
         score -> screen.detail(
@@ -73,7 +76,8 @@ final class CompareOutput {
   static void printJson(CompareJob.Result result, Screen screen) {
     for (VarianceShare share : result.results().shares()) {
       screen.result(
-          JobConsole.json(share, result.warnings()).put("checkpoint_loop", result.loop()).put("folder", result.folder().toString()));
+          JobConsole.json(share, result.warnings()).put("checkpoint_loop", result.loop()).put("folder", result.folder().toString())
+              .<ObjectNode>set("variability", result.results().variability().map(Json::of).orElse(null)));
     }
     for (StimulationEffect effect : result.results().stimulations()) {
       screen.result(
@@ -86,6 +90,16 @@ final class CompareOutput {
   static void draw(CompareJob.Result result, Format format, JobConsole console) {
     List<Path> figures = console.during("drawing figures", () -> ComparisonFigure.write(result.results(), result.folder(), format));
     Stream.concat(figures.stream(), result.files().stream()).forEach(file -> console.screen.detail("wrote " + file));
+  }
+
+  private static void printVariability(Variability variability, Screen screen) {
+    TextTable table = new TextTable("VARIABILITY", "FANO FACTOR", "NOISE CORRELATIONS: R WITH HELD OUT", "SHARED VARIANCE");
+    variability.forEach(
+        (trials, own) -> table.add(
+            "in " + trials.replace(' ', '-') + " trials", RunText.number("%.2f", own.fanoFactor()),
+            RunText.number("%.2f", own.noiseCorrelationMatch()), RunText.number("%.1f %%", 100 * own.sharedVariance())));
+    table.lines().forEach(screen::detail);
+    screen.detail("Judge single trials by this table. The median correlation of counts is near 0 even if neurons share much variance.");
   }
 
   private static void printSessions(List<VarianceShare> sessions, Screen screen) {

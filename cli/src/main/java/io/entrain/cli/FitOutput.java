@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
@@ -45,6 +46,7 @@ final class FitOutput extends TrainOutput {
       @Nullable VarianceShare score,
       List<VarianceShare> scores,
       List<VarianceShare> sessions,
+      @Nullable Variability variability,
       @Nullable FitVerdict verdict,
       List<Path> files,
       List<Warning> warnings) {}
@@ -168,7 +170,7 @@ final class FitOutput extends TrainOutput {
             directory, evaluation.isPresent(), evaluation.map(FitJob.Evaluation::loop).orElse(null),
             comparison.map(CompareJob.Result::heldOutFold).filter(fold -> fold > 0).orElse(null),
             results.map(ComparisonResults::score).orElse(null), results.map(ComparisonResults::shares).orElse(List.of()),
-            results.map(ComparisonResults::sessions).orElse(List.of()),
+            results.map(ComparisonResults::sessions).orElse(List.of()), results.flatMap(ComparisonResults::variability).orElse(null),
             evaluation.flatMap(FitJob.Evaluation::verdict).orElse(null), evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
             result.warnings()));
   }
