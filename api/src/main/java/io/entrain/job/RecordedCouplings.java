@@ -120,7 +120,6 @@ final class RecordedCouplings {
     if (tauMs.isPresent() && (!tried || determined.filter(found -> found.tauMs() != tauMs.getAsDouble()).isPresent())) {
       estimate(tauMs);
     }
-
     if (tauMs.isEmpty() || determined.isEmpty()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,23 @@ class AmbiguousRecordingsTest {
     SplittableRandom random = new SplittableRandom(1);
     assertSixUnits(
         spikes("channel,unit,time", spike -> random.nextInt(4) + "," + unit(spike) + "," + Math.floor(1000 * time(spike)) * 0.00101));
+  }
+
+  @Test
+  void shouldTellApartTheUnitsOfSessionsWithTheirOwnClocks() {
+    List<String> trials = Stream.of("a", "b").flatMap(session -> SyntheticSessions.trials(TRIALS, session).stream()).toList();
+    options.trials(data.table("trials", "start_time,stop_time,session", trials));
+    AttributeTable units = assertSixUnits(spikes("Session,unit,time", s -> (unit(s) < 3 ? "a," : "b,") + unit(s) % 3 + "," + time(s)));
+    assertThat(units.groups("session").get("b")).containsExactly(3, 4, 5);
+  }
+
+  @Test
+  void shouldKeepUnitsThatMayBeTrackedAcrossSessionsButListTheReadings() {
+    Path tracked = spikes("session,unit,time", spike -> (time(spike) < 30 ? "a," : "b,") + spike);
+    assertSixUnits(tracked);
+    assertThat(convert(tracked).warnings()).anyMatch(each -> each.message().contains(" session,unit gives 12 units"));
+    Path both = spikes("session,channel,unit,time", s -> (time(s) < 30 ? "a," : "b,") + unit(s) / 2 + "," + unit(s) % 2 + "," + time(s));
+    assertThatThrownBy(() -> convert(both)).hasMessageContainingAll(" session,channel,unit gives 12 units", " channel,unit gives 6 units");
   }
 
   @Test

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Tells the formats of tables apart, and opens them. */
 public final class TableFiles {
-
   private static final int SIGNATURE_BYTES = 8;
   private static final String PARQUET = "PAR1\u0015";
   private static final String ZIP = "PK\u0003\u0004";

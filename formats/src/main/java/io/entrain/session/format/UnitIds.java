@@ -7,10 +7,15 @@ import io.entrain.session.Meaning;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -26,8 +31,15 @@ final class UnitIds {
   /** A number that a program has written as a fraction, such as 3.0. */
   private static final Pattern WHOLE = Pattern.compile("^(\\d+)\\.0+$");
 
+  /** Whether a column is a part of the id. */
+  private enum Finding {
+    PART, NO_PART, PROBABLY_NO_PART, UNKNOWN
+  }
+
   private final List<String> columns;
   private final boolean given;
+  /** Whether spikes name their trials, so that their times may count from the beginning of each. */
+  private final boolean byTrial;
   private final Map<List<Object>, Integer> numbers = new HashMap<>();
   /** The combinations of values that occur in the columns, as texts. */
   private final List<List<String>> combinations = new ArrayList<>();
@@ -37,6 +49,7 @@ final class UnitIds {
   /** {@code names}: all columns or arrays with a value for each spike. {@code unit}: the one with the unit. */
   UnitIds(List<String> names, String unit, ReadingOptions options) {
     given = !options.unitId().isEmpty();
+    byTrial = Meaning.SPIKE_TRIAL.in(names).isPresent();
     Stream<String> others = Stream.of(Meaning.SPIKE_SESSION, Meaning.SPIKE_GROUP, Meaning.SPIKE_CHANNEL)
         .flatMap(meaning -> names.stream().filter(name -> meaning.fits(bare(name))));
     columns = given ? given(names, options) : Stream.concat(others, Stream.of(unit)).toList();
@@ -84,10 +97,17 @@ final class UnitIds {
    */
   UnitLabels units(int[] ofSpikes, double[] timesS, boolean sortCodes, ReadingLog log) {
     chosen.add(columns.size() - 1);
+    Map<Integer, Finding> doubtful = new TreeMap<>();
     for (int column = 0; column < columns.size() - 1; column++) {
-      if (given || isPart(column, ofSpikes, timesS, sortCodes, log)) {
+      Finding finding = given ? Finding.PART : examine(column, ofSpikes, timesS, sortCodes);
+      if (finding == Finding.PART) {
         chosen.add(column);
+      } else if (finding != Finding.NO_PART) {
+        doubtful.put(column, finding);
       }
+    }
+    if (!doubtful.isEmpty()) {
+      log.doubt(doubt(doubtful));
     }
     UnitLabels labels = labels(chosen);
     unitOfCombination = labels.unitOfSpike();
@@ -107,30 +127,48 @@ final class UnitIds {
   }
 
   /** A unit lies on one probe or tetrode. But it may have been tracked across sessions, and its peak channel may vary. */
-  private boolean isPart(int column, int[] ofSpikes, double[] timesS, boolean sortCodes, ReadingLog log) {
-    SortedSet<Integer> more = new TreeSet<>(chosen);
-    more.add(column);
+  private Finding examine(int column, int[] ofSpikes, double[] timesS, boolean sortCodes) {
     UnitLabels merged = labels(chosen);
-    String name = columns.get(column);
-    boolean repeated = labels(more).units().rows() > merged.units().rows();
-    if (!repeated || Meaning.SPIKE_GROUP.fits(bare(name))) {
-      return repeated;
+    UnitLabels values = labels(List.of(column));
+    String name = bare(columns.get(column));
+    if (labels(chosenWith(List.of(column))).units().rows() == merged.units().rows()) {
+      return Finding.NO_PART;
+    } else if (Meaning.SPIKE_GROUP.fits(name)) {
+      return Finding.PART;
+    } else if (Meaning.SPIKE_SESSION.fits(name)) {
+      return !byTrial && overlap(values, ofSpikes, timesS) ? Finding.PART : Finding.PROBABLY_NO_PART;
     }
-    String reason = "the same " + columns.getLast() + " occurs with several values of " + name + ", and may be one unit or several";
-    if (Meaning.SPIKE_SESSION.fits(bare(name))) {
-      log.doubt(new Doubt(reason, List.of(reading(more), reading(chosen)), false));
-      return false;
-    }
-    PeakChannels evidence = new PeakChannels(merged.unitOfSpike(), labels(List.of(column)).unitOfSpike(), ofSpikes, timesS);
+    PeakChannels evidence = new PeakChannels(merged.unitOfSpike(), values.unitOfSpike(), ofSpikes, timesS);
     if (evidence.areCertain()) {
-      return false;
-    } else if (!sortCodes) {
-      log.doubt(new Doubt(reason, List.of(reading(more), reading(chosen)), !evidence.areLikely()));
+      return Finding.NO_PART;
     }
-    return sortCodes;
+    return sortCodes ? Finding.PART : evidence.areLikely() ? Finding.PROBABLY_NO_PART : Finding.UNKNOWN;
   }
 
-  private Doubt.Reading reading(Collection<Integer> parts) {
+  /** Whether sessions overlap in time. Each then has its own clock, so their spikes cannot be merged. */
+  private static boolean overlap(UnitLabels sessions, int[] ofSpikes, double[] timesS) {
+    List<DoubleSummaryStatistics> spans = Stream.generate(DoubleSummaryStatistics::new).limit(sessions.units().rows()).toList();
+    IntStream.range(0, timesS.length).forEach(spike -> spans.get(sessions.unitOfSpike()[ofSpikes[spike]]).accept(timesS[spike]));
+    List<DoubleSummaryStatistics> sorted = spans.stream().sorted(Comparator.comparingDouble(DoubleSummaryStatistics::getMin)).toList();
+    return IntStream.range(1, sorted.size()).anyMatch(i -> sorted.get(i).getMin() < sorted.get(i - 1).getMax());
+  }
+
+  /** The readings have all of the doubtful columns, one of them, or none. */
+  private Doubt doubt(Map<Integer, Finding> doubtful) {
+    Set<List<Integer>> added = new LinkedHashSet<>(List.of(List.copyOf(doubtful.keySet())));
+    doubtful.keySet().forEach(column -> added.add(List.of(column)));
+    added.add(List.of());
+    String names = doubtful.keySet().stream().map(columns::get).collect(Collectors.joining(" and "));
+    return new Doubt(
+        "the same " + columns.getLast() + " occurs with several values of " + names + ", and may be one unit or several",
+        added.stream().map(this::chosenWith).map(this::reading).toList(), doubtful.containsValue(Finding.UNKNOWN));
+  }
+
+  private List<Integer> chosenWith(List<Integer> added) {
+    return Stream.concat(chosen.stream(), added.stream()).sorted().toList();
+  }
+
+  private Doubt.Reading reading(List<Integer> parts) {
     List<String> names = parts.stream().map(columns::get).toList();
     return new Doubt.Reading("--unit-id " + SafeText.shellWord(String.join(",", names)), options -> options.withUnitId(names));
   }
