@@ -21,7 +21,7 @@ def is_list_of_sources(session: Session) -> bool:
 def table_of(sources: Sequence[Session], trials: Any, simultaneous: bool) -> Dict[str, List[Any]]:
     """The table of some sources. ``trials``: None, a list with the trials of each, or those that simultaneous sources share."""
     table = {"source": list(sources)}
-    if simultaneous:
+    if simultaneous or len(sources) == 1 and not isinstance(trials, (list, tuple)):
         table.update(session=["1"] * len(sources), trials=[trials] + [None] * (len(sources) - 1))
     elif isinstance(trials, (list, tuple)):
         table["trials"] = list(trials)
