@@ -78,6 +78,26 @@ class OtherToolsIT {
     assertTrueRates(convert("session.nwb", message.substring(message.lastIndexOf(' ') + 1)));
   }
 
+  /** As text, this table has 300 MB. */
+  @Test
+  void shouldStreamAParquetFileThatIsLargerThanTheHeapAndRefuseTooManySpikesAtOnce() throws IOException, InterruptedException {
+    run(python, "-c", """
+        import numpy, pandas
+        for name, rows in (("comments", 500_000), ("many", 10_000_000)):
+            row = numpy.arange(rows)
+            comment = pandas.Categorical.from_codes(0 * row, ["x" * 600])
+            pandas.DataFrame({"unit": row % 50, "spike_time": row * 1.37e-3, "comment": comment}).to_parquet(name + ".parquet")
+        """);
+    assertThat(convertInSmallHeap("comments.parquet")).contains("Parquet table", "units: 50 of 50 are used", "wrote ");
+    assertThat(convertInSmallHeap("many.parquet")).contains("has at least 10000000 spikes", "-Xmx1g");
+  }
+
+  private static String convertInSmallHeap(String name) throws IOException {
+    try (ChildJvm jvm = new ChildJvm(List.of("-Xmx256m"), "convert", folder.resolve(name), folder.resolve("out.h5"), "--window", "0s:1s")) {
+      return String.join("\n", jvm.rest());
+    }
+  }
+
   @Test
   void shouldWriteSpikesThatPynwbOpensAndValidates() throws IOException, InterruptedException {
     Path recording = folder.resolve("session.h5");
