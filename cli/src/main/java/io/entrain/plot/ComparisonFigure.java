@@ -59,7 +59,7 @@ public final class ComparisonFigure {
     int columns = Math.min(MAX_COLUMNS, Math.ceilDiv(shares.size(), MAX_ROWS));
     PanelGrid grid = variance(shares, columns, share -> share.neurons() + " (" + share.neuronCount() + ")", baseline(results));
     double height = STRIPS + GROUP_HEIGHT * Math.ceilDiv(shares.size(), columns);
-    return new Figure("Scores by " + kind, results.scoredTrials() + " trials", 2 * WIDTH, height, List.of(grid::draw));
+    return new Figure("Scores by " + kind, results.scoredTrials() + " trials", 2 * WIDTH, height, List.of(grid));
   }
 
   private static String baseline(ComparisonResults results) {
