@@ -92,6 +92,22 @@ class OtherToolsIT {
     assertThat(convertInSmallHeap("many.parquet")).contains("has at least 10000000 spikes", "-Xmx1g");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"brain.area", "brain_area"})
+  void shouldReadAParquetColumnOfTextsWithMissingValuesInSeveralRowGroups(String column) throws IOException, InterruptedException {
+    run(python, "-c", """
+        import sys, numpy, pandas
+        row = numpy.arange(9000)
+        table = {sys.argv[1]: ["CA1", None, "V1"] * 3000, "unit": row % 6, "spike_time": row * 1.37e-3}
+        pandas.DataFrame(table).to_parquet("areas.parquet", row_group_size=777)
+        """, column);
+    assertThat(
+        CommandRun.succeed(
+            "convert", folder.resolve("areas.parquet"), folder.resolve(column + ".h5"), "--window", "0s:1s",
+            "--keep-units", "area == \"V1\""))
+        .contains("units: 2 of 6 are used");
+  }
+
   private static String convertInSmallHeap(String name) throws IOException {
     try (ChildJvm jvm = new ChildJvm(List.of("-Xmx256m"), "convert", folder.resolve(name), folder.resolve("out.h5"), "--window", "0s:1s")) {
       return String.join("\n", jvm.rest());

@@ -2,8 +2,10 @@ package io.entrain.attributes;
 
 import dev.hardwood.InputFile;
 import dev.hardwood.metadata.LogicalType;
+import dev.hardwood.reader.ColumnReader;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
+import dev.hardwood.schema.ColumnProjection;
 import dev.hardwood.schema.SchemaNode;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,7 @@ final class ParquetRows implements TypedRows {
 
   private final ParquetFileReader parquet;
   private final RowReader reader;
+  private final Map<String, TextColumn> texts = new HashMap<>();
   private final List<SchemaNode.PrimitiveNode> columns;
   private final Map<String, Integer> durations;
   private boolean named;
@@ -37,7 +42,40 @@ final class ParquetRows implements TypedRows {
         .filter(node -> node instanceof SchemaNode.PrimitiveNode && node.maxRepetitionLevel() == 0)
         .map(SchemaNode.PrimitiveNode.class::cast).toList();
     durations = ArrowDurations.decimals(parquet.getFileMetaData().keyValueMetadata());
-    reader = parquet.rowReader();
+    List<String> others =
+        columns.stream().filter(column -> !(column.logicalType() instanceof LogicalType.StringType)).map(SchemaNode::name).toList();
+    // A projection would take a name with a dot for a path.
+    if (others.isEmpty() || columns.stream().map(SchemaNode::name).anyMatch(name -> name.isBlank() || name.contains("."))) {
+      reader = parquet.rowReader();
+      return;
+    }
+    reader = parquet.buildRowReader().projection(ColumnProjection.columns(others.toArray(String[]::new))).build();
+    columns.stream().filter(column -> !others.contains(column.name()))
+        .forEach(column -> texts.put(column.name(), new TextColumn(parquet, column)));
+  }
+
+  /** Texts are read in small batches. A reader of rows takes so many at once that long texts would fill the heap. */
+  private static final class TextColumn {
+    private static final int BATCH = 4096;
+
+    private final ColumnReader reader;
+    private String[] batch = new String[0];
+    private int position;
+
+    TextColumn(ParquetFileReader parquet, SchemaNode.PrimitiveNode column) {
+      reader = parquet.buildColumnReader(column.columnIndex()).batchSize(BATCH).build();
+    }
+
+    String next() {
+      while (position == batch.length) {
+        if (!reader.nextBatch()) {
+          throw new IllegalStateException("a column of texts ends before the others");
+        }
+        batch = reader.getStrings();
+        position = 0;
+      }
+      return Objects.requireNonNullElse(batch[position++], "");
+    }
   }
 
   /** The first row has the names of the columns. */
@@ -62,7 +100,7 @@ final class ParquetRows implements TypedRows {
     }
     reader.next();
     Object[] values = new Object[columns.size()];
-    Arrays.setAll(values, i -> typed(reader.getValue(columns.get(i).name()), columns.get(i)));
+    Arrays.setAll(values, i -> value(columns.get(i)));
     return Arrays.asList(values);
   }
 
@@ -74,11 +112,14 @@ final class ParquetRows implements TypedRows {
   @Override
   public void close() throws IOException {
     try (parquet) {
+      texts.values().forEach(column -> column.reader.close());
       reader.close();
     }
   }
 
-  private Object typed(@Nullable Object value, SchemaNode.PrimitiveNode column) {
+  private Object value(SchemaNode.PrimitiveNode column) {
+    TextColumn ofTexts = texts.get(column.name());
+    Object value = ofTexts == null ? reader.getValue(column.name()) : ofTexts.next();
     return switch (value) {
       case Double number when Double.isFinite(number) -> number;
       case Integer number when number >= 0 -> number.doubleValue();
