@@ -94,7 +94,7 @@ public final class PlausibilityChecks {
       Map<String, String> known = new HashMap<>();
       for (int row = 0; row < table.rows(); row++) {
         String label = table.text(column, row);
-        String other = known.putIfAbsent(label.toLowerCase(Locale.ROOT).replaceAll("\\W+$", ""), label);
+        String other = known.putIfAbsent(label.toLowerCase(Locale.ROOT).replaceAll("(?U)\\W+$", ""), label);
         if (other != null && !other.equals(label) && Double.isNaN(Condition.number(label))) {
           String pair = SafeText.quoted(other) + " and " + SafeText.quoted(label);
           findings.add(new Finding("similar-labels", column + " has " + pair + ", which count as different"));

@@ -38,6 +38,14 @@ class PlausibilityChecksTest {
   }
 
   @Test
+  void shouldFindSimilarLabelsWithoutTakingLettersOfOtherScriptsForPunctuation() {
+    AttributeTable trials = AttributeTable.ofRows(2).with(Trials.START, new double[] {1, 3}).with(Trials.STOP, new double[] {2, 4})
+        .with("band", new String[] {"\u03B1", "\u03B2"}).with("side", new String[] {"left", "Left."});
+    assertThat(PlausibilityChecks.of(recording(1, new Trials(trials)))).extracting(PlausibilityChecks.Finding::text)
+        .containsExactly("side has 'left' and 'Left.', which count as different");
+  }
+
+  @Test
   void shouldNotTakeRoundingForAnOverlap() {
     AttributeTable trials =
         AttributeTable.ofRows(2).with(Trials.START, new double[] {1, 3.3}).with(Trials.STOP, new double[] {1.1 + 2.2, 5});
