@@ -89,7 +89,7 @@ final class ReadingArguments {
       description = "Columns or arrays that together name the unit of a spike, such as tetrode,cluster (default: found in the file).")
   List<String> unitId = List.of();
 
-  /** A class of its own, because the parser loads the types of all methods beside options, and the help must not load jobs. */
+  /** This is a nested class because picocli loads the return types of all methods, and printing the help must not load the jobs. */
   static final class Hints {
     private Hints() {}
 

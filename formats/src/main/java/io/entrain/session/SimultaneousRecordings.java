@@ -96,7 +96,7 @@ public final class SimultaneousRecordings {
         parts.stream().allMatch(part -> part.observed().isAlways()) ? ObservedTimes.ALWAYS : new ObservedTimes(bounds));
   }
 
-  /** Each reader has laid its trials out on a clock of its own, with an observed interval around each. They move to a common clock. */
+  /** Joins spikes that are stored by trial. The sources use different trial offsets, so all times are shifted to a common time axis. */
   private static SpikeRecording byTrial(Trials trials, AttributeTable units, List<SpikeRecording> parts, int[] offsets) {
     double periodS =
         1 + 2 * Math.ceil(parts.stream().map(part -> part.observed().bounds()[0]).mapToDouble(own -> own[1] - own[0]).max().orElseThrow());

@@ -64,7 +64,7 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
     }
   }
 
-  /** Does some work for each session in parallel, but for so few at a time that their trials fit into memory. */
+  /** Applies a function to each session, with bounded parallelism so that the loaded trials fit into memory. */
   public static <S, T> List<T> map(List<S> sessions, Function<S, T> work) {
     return map(sessions, work, _ -> {});
   }
@@ -127,7 +127,7 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
     return mean;
   }
 
-  /** Copies a table of its own neurons into one of all neurons. Both are {@code [row * neurons + neuron]}. */
+  /** Copies the columns of this session into the table of the whole recording. Both are {@code [row * neurons + neuron]}. */
   public void copy(float[] own, float[] all) {
     int rows = own.length / neurons.length;
     int columns = all.length / rows;
