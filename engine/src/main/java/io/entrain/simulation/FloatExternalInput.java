@@ -1,6 +1,7 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.simulation;
 
+import io.entrain.network.NeuronRange;
 import io.entrain.config.TimeConfig;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
@@ -15,22 +16,26 @@ final class FloatExternalInput {
 
   private final int stimOn;
   private final int stimOff;
-  private final int neurons;
-  private final float[] constant;
+  private final NeuronRange range;
+  private final float[] ofModel;
   private final float[] stimulated;
+  private float[] constant;
   private @Nullable StimulusRows stimulus;
 
   FloatExternalInput(TimeConfig time, FloatSynapticCurrents currents) {
     stimOn = time.stimOnStep();
     stimOff = time.stimOffStep();
-    neurons = currents.range.size();
-    constant = currents.external;
+    range = currents.range;
+    ofModel = currents.external;
+    constant = ofModel;
     stimulated = constant.clone();
   }
 
-  /** Sets the stimulus of a trial; null if there is none. */
-  void begin(@Nullable StimulusRows rows) {
-    stimulus = rows;
+  /** Takes the constant and the stimulus of a trial. */
+  void begin(TrialKind kind, TrialInputs inputs) {
+    stimulus = kind == TrialKind.INITIAL ? null : inputs.stimulus(range);
+    constant =
+        inputs.constantInput(range).map(input -> new FloatNeuronArrays(range).of(neuron -> input[neuron - range.from()])).orElse(ofModel);
   }
 
   /** The rows of a table in the precision of the state. */
@@ -46,6 +51,7 @@ final class FloatExternalInput {
       return constant;
     }
     float[] row = ((RealArray.Float32) stimulus.row(step - stimOn - 1)).values();
+    int neurons = range.size();
     // The compiler uses vector instructions only if all arrays have the same index.
     System.arraycopy(row, stimulus.column(), stimulated, BEGIN, neurons);
     for (int i = BEGIN; i < BEGIN + neurons; i++) {

@@ -101,7 +101,7 @@ class FloatPartition implements Partition, RangeView {
     if (noise != null) {
       noise.begin(inputs.noise(range()));
     }
-    external.begin(trialKind == TrialKind.INITIAL ? null : inputs.stimulus(range()));
+    external.begin(trialKind, inputs);
     perturbation = inputs.perturbation().orElse(null);
     double share = trialKind == TrialKind.TRAINING ? inputs.guidance() : 0;
     boolean guided = share > 0 || perturbation != null && perturbation.holds();

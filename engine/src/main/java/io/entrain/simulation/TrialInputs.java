@@ -31,6 +31,11 @@ public interface TrialInputs {
     return 0;
   }
 
+  /** The constant external input of each neuron of a range in this trial; empty if it is that of the model. */
+  default Optional<double[]> constantInput(NeuronRange range) {
+    return Optional.empty();
+  }
+
   /** A change to some neurons; empty: none. */
   default Optional<NeuronPerturbation> perturbation() {
     return Optional.empty();

@@ -7,7 +7,9 @@ import io.entrain.gpu.kernel.Device;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.synapse.SynapseConstants;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Synaptic currents of a range of neurons, their constants, and the charge that will arrive. */
 final class DeviceCurrents {
@@ -25,6 +27,10 @@ final class DeviceCurrents {
   private final DeviceBuffer leakP;
   private final DeviceBuffer gainP;
   private final DeviceBuffer external;
+  private final double[] externalOfModel;
+
+  /** What {@link #external} contains. */
+  private double[] loadedExternal;
 
   DeviceCurrents(Device device, SynapseConstants constants, NeuronRange range) {
     this.device = device;
@@ -37,11 +43,18 @@ final class DeviceCurrents {
     charge = device.zeros((long) CHARGED * constants.delaySteps() * neurons);
     leakP = device.reals(neurons, i -> -constants.dtMs() / constants.tauPlasMs()[range.from() + i]);
     gainP = device.reals(neurons, i -> 1 / constants.tauPlasMs()[range.from() + i]);
-    external = device.reals(neurons, i -> constants.externalInput()[range.from() + i]);
+    externalOfModel = Arrays.copyOfRange(constants.externalInput(), range.from(), range.to());
+    external = device.reals(neurons, i -> externalOfModel[i]);
+    loadedExternal = externalOfModel;
   }
 
-  /** Resets the state to that before step 1: no currents and no charge. */
-  void begin() {
+  /** Resets the state to that before step 1: no currents and no charge. {@code constantInput}: empty for that of the model. */
+  void begin(Optional<double[]> constantInput) {
+    double[] input = constantInput.orElse(externalOfModel);
+    if (!Arrays.equals(input, loadedExternal)) {
+      device.write(external, 0, RealArray.copyOf(device.precision(), input, neurons), 0, neurons);
+      loadedExternal = input;
+    }
     List.of(ue, ui, up, noise, charge).forEach(buffer -> buffer.fill(0));
   }
 
