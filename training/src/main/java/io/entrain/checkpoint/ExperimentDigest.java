@@ -1,5 +1,6 @@
 package io.entrain.checkpoint;
 
+import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.NeuronRange;
@@ -69,6 +70,15 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
   /** The digest of a table; {@code firstRow} is the number of rows of earlier tasks. */
   public static long of(long firstRow, NeuronTable table) {
     return Parallel.sum(table.rows().length, row -> ofRow(firstRow + row, table.neurons().from(), table.rows()[row]));
+  }
+
+  /** The digest of trial currents: that of a table with the group, the private part and the loadings of a neuron in each row. */
+  public static long of(long firstRow, TrialCurrents currents) {
+    return Parallel.sum(currents.groups().length, neuron -> {
+      double[] first = {currents.groups()[neuron], currents.privateDeviations()[neuron]};
+      return ofRow(firstRow + neuron, 0, new RealArray.Float64(first))
+          + ofRow(firstRow + neuron, first.length, new RealArray.Float64(currents.loadings()[neuron]));
+    });
   }
 
   /** The digest of the stored elements of a matrix. If it is dense, this is the digest of a table with its rows. */

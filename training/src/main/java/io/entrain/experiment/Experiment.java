@@ -8,6 +8,7 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.input.TargetCurrents;
+import io.entrain.input.TrialCurrents;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
@@ -26,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,9 +91,10 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     if (rates.size() != 1) {
       requireSameTasks(files, ExperimentFiles.FEED_FORWARD_RATES, rates, targets);
     }
-    return of(
+    Experiment experiment = of(
         config, ConstantsFactory.of(config, plugins), staticSynapses, plasticSynapses, files.readChangePenalty(),
         taskTables(stimulus, targets, rates, files.readStimulations(targets.size())));
+    return TrialCurrentsFile.read(files).map(currents -> experiment.withTasks(task -> task.with(currents))).orElse(experiment);
   }
 
   /** The stimulus from its file, or from the generator if it is too large for a file. */
@@ -223,6 +226,16 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return of(config, model.constants(), model.staticSynapses(), plastic, model.changePenalty(), tasks);
   }
 
+  /** The same experiment with a change to each task. */
+  public Experiment withTasks(UnaryOperator<TaskTables> change) {
+    return new Experiment(config, model, tasks.stream().map(change).toList());
+  }
+
+  /** The currents that vary between trials, which all tasks share; empty if there are none. */
+  public Optional<TrialCurrents> trialCurrents() {
+    return tasks.getFirst().trialCurrents();
+  }
+
   /** Whether a neuron has plastic synapses. It must be in the range that was read. */
   public boolean isTrained(int neuron) {
     SynapseTable plasticSynapses = model.plasticSynapses();
@@ -231,7 +244,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
 
   /**
    * The digest of all synapses and tables that were read. Every part of a network has the rates of the feed-forward neurons, the penalty on
-   * changes of weights and the stimulated neurons; the first part counts them, as a stimulus.
+   * changes of weights, the stimulated neurons and the trial currents; the first part counts them, as a stimulus.
    */
   public ExperimentDigest digest() {
     List<LongUnaryOperator> inputs = new ArrayList<>();
@@ -246,6 +259,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
       if (!stimulations.isEmpty()) {
         inputs.add(row -> ExperimentDigest.of(row, ExperimentFiles.table(stimulations, config.population().neurons())));
       }
+      trialCurrents().ifPresent(currents -> inputs.add(row -> ExperimentDigest.of(row, currents)));
     }
     long sum = 0;
     for (int i = 0; i < inputs.size(); i++) {

@@ -14,14 +14,14 @@ public final class ExperimentCopy {
   /** The files that are written anew. Those of the parameters and the provenance contain paths. */
   private static final Set<String> REPLACED = Set.of(
       ExperimentFiles.PLASTIC_INDEX, ExperimentFiles.PLASTIC_WEIGHTS, ExperimentFiles.TARGETS, ExperimentFiles.PARAMETERS,
-      GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE);
+      GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE, ExperimentFiles.TRIAL_CURRENTS);
 
   private ExperimentCopy() {}
 
   /**
    * Writes the copy, all or nothing. The caller must hold the lock of the target.
    *
-   * @param changed the experiment of the original, with other targets and plastic weights
+   * @param changed the experiment of the original, with other targets, plastic weights and trial currents
    * @param otherFiles writes files that become valid together with the copy
    * @throws ConfigException if the parameters of the two directories differ
    */
@@ -35,6 +35,7 @@ public final class ExperimentCopy {
       SynapseTable plastic = changed.model().plasticSynapses();
       files.writePlastic(plastic, SharedInputs.of(changed.config(), plastic));
       files.writeRows(ExperimentFiles.TARGETS, "utarg", changed.tasks().stream().map(TaskTables::targets).toList(), "");
+      changed.trialCurrents().ifPresent(currents -> TrialCurrentsFile.write(files, currents));
       files.writeParameters(target.loaded());
       otherFiles.accept(files);
       return target;

@@ -52,6 +52,8 @@ public final class ExperimentFiles {
   public static final String RATES = "rates.h5";
   static final String FEED_FORWARD_RATES = "rateX.h5";
   static final String STIMULATIONS = "stimulation.h5";
+  static final String TRIAL_CURRENTS = "X_trial.h5";
+  public static final String RECORDED_VARIABILITY = "recorded-variability.h5";
   static final String INITIAL = "init.h5";
   static final String PARAMETERS = ParameterSnapshot.FILE_NAME;
 
@@ -65,7 +67,7 @@ public final class ExperimentFiles {
   static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
-          STIMULATIONS, INITIAL, PARAMETERS,
+          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, INITIAL, PARAMETERS,
           NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */

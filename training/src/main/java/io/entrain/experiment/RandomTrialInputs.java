@@ -4,6 +4,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.TimeConfig;
+import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -30,6 +31,8 @@ public final class RandomTrialInputs implements TrialInputs {
   private final NeuronConstants constants;
   private final RandomStream potentials;
   private final RandomStream noise;
+  private final long seed;
+  private final String kind;
   private final int trial;
   private final TaskTables tables;
   private final double guidance;
@@ -44,6 +47,9 @@ public final class RandomTrialInputs implements TrialInputs {
   private final @Nullable RegularSpikes regular;
 
   private int probabilitiesRow = -1;
+
+  /** The trial whose trial currents this one has: itself, or an earlier one, with the opposite sign. */
+  private int currentsTrial;
   private final int neurons;
   private final TimeConfig time;
   private final double probabilityPerHz;
@@ -82,7 +88,10 @@ public final class RandomTrialInputs implements TrialInputs {
     this.constants = constants;
     this.potentials = RandomStream.of(config.seed(), kind + "-potential");
     this.noise = RandomStream.of(config.seed(), kind + "-noise");
+    this.seed = config.seed();
+    this.kind = kind;
     this.trial = trial;
+    this.currentsTrial = trial;
     this.tables = tables;
     this.guidance = guidance;
     this.perturbation = perturbation;
@@ -115,6 +124,31 @@ public final class RandomTrialInputs implements TrialInputs {
       double z = potentials.sequence(neuron, trial).nextNormal();
       v0[i] = constants.cell().initialPotential(neuron, z);
     }
+  }
+
+  @Override
+  public Optional<double[]> constantInput(NeuronRange range) {
+    return tables.trialCurrents().map(currents -> {
+      double[] input = currents.draw(seed, kind, currentsTrial, range);
+      int sign = currentsTrial == trial ? 1 : -1;
+      Arrays.setAll(input, i -> constants.synapses().externalInput()[range.from() + i] + sign * input[i]);
+      return input;
+    });
+  }
+
+  /**
+   * Gives pairs of trials opposite trial currents (antithetic variates), which makes means over trials far less noisy. Returns this object.
+   *
+   * @param distance between the numbers of the trials of a pair
+   */
+  public RandomTrialInputs antithetic(int distance) {
+    currentsTrial = trial - trial / distance % 2 * distance;
+    return this;
+  }
+
+  /** The model of the currents that vary between trials; empty if there are none. */
+  public Optional<TrialCurrents> trialCurrents() {
+    return tables.trialCurrents();
   }
 
   @Override

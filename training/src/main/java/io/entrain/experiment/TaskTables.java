@@ -1,5 +1,6 @@
 package io.entrain.experiment;
 
+import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
 import io.entrain.recording.Stimulation;
 import java.util.Optional;
@@ -11,8 +12,16 @@ import java.util.stream.IntStream;
  * @param targets target currents, one row for each weight update
  * @param feedForwardRates rates of the feed-forward neurons in Hz, with the rows of {@link io.entrain.config.TimeConfig#feedForwardRow}
  * @param stimulation neurons that were stimulated in the recording, and are held at their targets; empty: none
+ * @param trialCurrents the currents that vary between trials, of all neurons and in double precision; empty: none
  */
-public record TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation) {
+public record TaskTables(
+    TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation,
+    Optional<TrialCurrents> trialCurrents) {
+  /** A task without trial currents. */
+  public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation) {
+    this(stimulus, targets, feedForwardRates, stimulation, Optional.empty());
+  }
+
   /** A task in which no neurons are held. */
   public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates) {
     this(stimulus, targets, feedForwardRates, Optional.empty());
@@ -20,7 +29,17 @@ public record TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable
 
   /** The same task with other rates of the feed-forward neurons. */
   public TaskTables with(NeuronTable rates) {
-    return new TaskTables(stimulus, targets, rates, stimulation);
+    return new TaskTables(stimulus, targets, rates, stimulation, trialCurrents);
+  }
+
+  /** The same task with trial currents. */
+  public TaskTables with(TrialCurrents currents) {
+    return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents));
+  }
+
+  /** The same task with other targets. */
+  public TaskTables withTargets(NeuronTable others) {
+    return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents);
   }
 
   /** Whether a neuron is held at its target for a part of the trial, so that its own synaptic current need not follow it. */

@@ -128,7 +128,7 @@ public final class NetworkTrainer {
     NeuronRange range = cut.shards().get(shard);
     TaskTables tables = tasks.get(planned.task());
     RandomTrialInputs inputs =
-        new RandomTrialInputs(config, constants, "training", planned.loop(), tables, planned.guidance());
+        new RandomTrialInputs(config, constants, "training", planned.loop(), tables, planned.guidance()).antithetic(tasks.size());
     CorrelationMeter meter = planned.measure() ? meter(tables.targets()) : null;
     long spikes = cut.run(part, shard, planned.loop(), TrialKind.TRAINING, inputs, meter == null ? TrialObserver.NONE : meter);
     TrialTime time = cut.time(part, shard);
@@ -148,7 +148,7 @@ public final class NetworkTrainer {
           new ValidationMeter(
               RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), tables.targets(), range);
       for (int trial = 0; trial < planned.validationTrials(); trial++) {
-        RandomTrialInputs inputs = new RandomTrialInputs(config, constants, "validation", trial, tables);
+        RandomTrialInputs inputs = new RandomTrialInputs(config, constants, "validation", trial, tables).antithetic(1);
         cut.run(part, shard, planned.loop(), TrialKind.TEST, inputs, meter);
       }
       sums = sums.plus(meter.sums(planned.validationTrials(), neuron -> part.learned().inDegree(neuron) > 0 && !tables.isHeld(neuron)));

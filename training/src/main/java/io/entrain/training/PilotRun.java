@@ -11,6 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Trials without learning of a network that was trained for a short time. */
 public final class PilotRun {
+  /** The names of the random streams of pilot runs begin with this. */
+  public static final String STREAM = "rehearsal";
+
+  /** The distance of antithetic pairs among the trials of a task. It leaves the odd trials independent of the even ones. */
+  public static final int PAIR_DISTANCE = 2;
+
   private PilotRun() {}
 
   /**

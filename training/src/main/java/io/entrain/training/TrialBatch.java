@@ -32,8 +32,9 @@ public record TrialBatch(String stream, List<Trial> trials, @Nullable NeuronPert
     Trial trial = trials.get(index);
     TaskTables own = experiment.tasks().get(trial.task);
     TaskTables tables = feedForwardRates.isEmpty() ? own : own.with(feedForwardRates.get(trial.task));
-    return perturbation == null
+    RandomTrialInputs inputs = perturbation == null
         ? new RandomTrialInputs(experiment.config(), experiment.model().constants(), stream, trial.number, tables)
         : new RandomTrialInputs(experiment.config(), experiment.model().constants(), stream, trial.number, tables, perturbation);
+    return stream.startsWith(PilotRun.STREAM) ? inputs.antithetic(PilotRun.PAIR_DISTANCE * experiment.tasks().size()) : inputs;
   }
 }
