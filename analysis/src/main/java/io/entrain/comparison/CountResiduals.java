@@ -2,50 +2,64 @@ package io.entrain.comparison;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
-import io.entrain.random.DrawSequence;
-import io.entrain.random.RandomStream;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How the spike counts of some neurons deviate from the mean of their task, in consecutive windows of each trial.
+ * How the spike counts of some neurons deviate from the mean of their task, in consecutive windows of each trial. Windows in which a neuron
+ * was not observed do not count, nor do tasks with a single trial.
  *
- * @param standardised the deviations, {@code [neuron][sample]}; those of a neuron have a square sum of 1, unless all are 0
- * @param fano the Fano factor of each neuron; NaN if it is silent, or if the counts are no whole numbers
+ * @param residuals the deviations
+ * @param means the mean count of each neuron; 0 if no window counts
+ * @param variances the variance of its counts from trial to trial
+ * @param fano their ratio; NaN if the neuron is silent, or if the counts are no whole numbers
+ * @param degreesOfFreedom the number of all windows, less that of the subtracted means
  */
-record CountResiduals(double[][] standardised, double[] fano) {
-  private static final int ITERATIONS = 40;
+public record CountResiduals(FactorAnalysis residuals, double[] means, double[] variances, double[] fano, int degreesOfFreedom) {
+  private static final double WINDOW_MS = 400;
 
   /** Files store counts as rates in single precision. */
   private static final double ROUNDING = 1e-2;
 
-  /** Tasks with a single trial are left out. */
-  static CountResiduals of(SpikeTrains spikes, int[] neurons, int windows, double windowMs) {
+  /** The length of the windows for a recording: about {@value #WINDOW_MS} ms, in whole bins. */
+  public static double windowMs(SpikeTrains recorded) {
+    double wholeBinsMs = recorded.binned() ? Math.max(1, Math.rint(WINDOW_MS / recorded.binMs())) * recorded.binMs() : WINDOW_MS;
+    return Math.min(recorded.periodMs(), wholeBinsMs);
+  }
+
+  /** Counts in as many windows as fit into a period. */
+  public static CountResiduals of(SpikeTrains spikes, int[] neurons, double periodMs, double windowMs) {
+    int windows = Math.max(1, (int) (periodMs / windowMs + 1e-9));
     List<List<Trial>> tasks = spikes.trials().stream().collect(Collectors.groupingBy(Trial::task, TreeMap::new, Collectors.toList()))
         .values().stream().filter(trials -> trials.size() > 1).toList();
-    double[][] all = counts(tasks.stream().flatMap(List::stream).toList(), spikes.neurons(), windows, windowMs);
-    CountResiduals result = new CountResiduals(new double[neurons.length][], new double[neurons.length]);
-    for (int i = 0; i < neurons.length; i++) {
-      double[] counts = all[neurons[i]];
-      boolean whole = Arrays.stream(counts).allMatch(count -> Math.abs(count - Math.rint(count)) < ROUNDING);
-      double total = Arrays.stream(counts).sum();
+    List<Trial> trials = tasks.stream().flatMap(List::stream).toList();
+    double[][] all = counts(trials, spikes.neurons(), windows, windowMs);
+    double[][] rows = Arrays.stream(neurons).mapToObj(neuron -> all[neuron]).toArray(double[][]::new);
+    double[] means = new double[rows.length];
+    double[] variances = new double[rows.length];
+    double[] fano = new double[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      boolean whole = Arrays.stream(rows[i]).noneMatch(count -> Math.abs(count - Math.rint(count)) >= ROUNDING);
+      DoubleSummaryStatistics counted = new DoubleSummaryStatistics();
       int first = 0;
       for (int window = 0; window < windows; window++) {
         for (List<Trial> task : tasks) {
-          centre(counts, first, task.size());
+          centre(rows[i], first, first + task.size(), counted);
           first += task.size();
         }
       }
-      result.fano[i] = whole ? Vectors.dot(counts, counts) / total : Double.NaN;
-      result.standardised[i] = normalised(counts);
+      means[i] = counted.getAverage();
+      variances[i] = Vectors.dot(rows[i], rows[i]) / Math.max(1, counted.getCount());
+      fano[i] = whole ? variances[i] / means[i] : Double.NaN;
     }
-    return result;
+    return new CountResiduals(FactorAnalysis.of(rows), means, variances, fano, windows * (trials.size() - tasks.size()));
   }
 
-  /** Returns {@code [neuron][window * trials + trial]}. */
+  /** Returns {@code [neuron][window * trials + trial]}, with NaN where a neuron was not observed. */
   private static double[][] counts(List<Trial> trials, int neurons, int windows, double windowMs) {
     double[][] counts = new double[neurons][windows * trials.size()];
     for (int index = 0; index < trials.size(); index++) {
@@ -56,71 +70,44 @@ record CountResiduals(double[][] standardised, double[] fano) {
           counts[trial.neurons()[spike]][window * trials.size() + index] += trial.count(spike);
         }
       }
+      for (int neuron = 0; neuron < neurons && !trial.isComplete(); neuron++) {
+        for (int window = 0; window < windows; window++) {
+          if (!trial.observes(neuron, window * windowMs, (window + 1) * windowMs)) {
+            counts[neuron][window * trials.size() + index] = Double.NaN;
+          }
+        }
+      }
     }
     return counts;
   }
 
-  /** Subtracts the mean of some values, and makes up for the degree of freedom that it takes. */
-  private static void centre(double[] values, int first, int count) {
-    double mean = Arrays.stream(values, first, first + count).sum() / count;
-    for (int i = first; i < first + count; i++) {
-      values[i] = (values[i] - mean) * Math.sqrt(count / (count - 1.0));
+  /** Subtracts the mean of a range of counts, and makes up for its degree of freedom. Those that count are added to the statistics. */
+  private static void centre(double[] counts, int from, int to, DoubleSummaryStatistics counted) {
+    DoubleSummaryStatistics observed = Arrays.stream(counts, from, to).filter(count -> !Double.isNaN(count)).summaryStatistics();
+    long size = observed.getCount();
+    for (int i = from; i < to; i++) {
+      counts[i] = size < 2 || Double.isNaN(counts[i]) ? 0 : (counts[i] - observed.getAverage()) * Math.sqrt(size / (size - 1.0));
+    }
+    if (size > 1) {
+      counted.combine(observed);
     }
   }
 
-  private static double[] normalised(double[] values) {
-    double norm = Math.sqrt(Vectors.dot(values, values));
-    return Arrays.stream(values).map(value -> norm > 1e-9 ? value / norm : 0).toArray();
-  }
-
   int samples() {
-    return standardised[0].length;
+    return residuals.standardised()[0].length;
   }
 
   /** The noise correlation of each pair of at most this number of evenly spaced neurons. */
   double[] noiseCorrelations(int maxNeurons) {
+    double[][] standardised = residuals.standardised();
     int count = Math.min(maxNeurons, standardised.length);
     List<double[]> rows = IntStream.range(0, count).mapToObj(i -> standardised[(int) ((long) i * standardised.length / count)]).toList();
     return IntStream.range(0, count).boxed()
         .flatMapToDouble(i -> IntStream.range(0, i).mapToDouble(j -> Vectors.dot(rows.get(i), rows.get(j)))).toArray();
   }
 
-  /** An orthonormal basis of the leading principal components. Subspace iteration finds it without the matrix of all correlations. */
-  double[][] leadingAxes(int count) {
-    double[][] axes = new double[count][];
-    DrawSequence draws = RandomStream.of(0, "shared-axes").sequence(0, 0);
-    Arrays.setAll(axes, _ -> Arrays.stream(standardised).mapToDouble(_ -> draws.nextNormal()).toArray());
-    for (int iteration = 0; iteration < ITERATIONS; iteration++) {
-      for (int k = 0; k < count; k++) {
-        double[] scores = project(axes[k]);
-        double[] next = Arrays.stream(standardised).mapToDouble(row -> Vectors.dot(row, scores)).toArray();
-        for (int earlier = 0; earlier < k; earlier++) {
-          Vectors.addScaled(next, axes[earlier], -Vectors.dot(next, axes[earlier]));
-        }
-        axes[k] = normalised(next);
-      }
-    }
-    return axes;
-  }
-
-  private double[] project(double[] axis) {
-    double[] scores = new double[samples()];
-    for (int neuron = 0; neuron < axis.length; neuron++) {
-      Vectors.addScaled(scores, standardised[neuron], axis[neuron]);
-    }
-    return scores;
-  }
-
   /** The fraction of the variance along some orthonormal axes, beyond that which independent neurons would have there. */
   double sharedVariance(double[][] axes) {
-    double excess = 0;
-    for (double[] axis : axes) {
-      double[] scores = project(axis);
-      excess += Vectors.dot(scores, scores);
-      for (int neuron = 0; neuron < axis.length; neuron++) {
-        excess -= axis[neuron] * axis[neuron] * Vectors.dot(standardised[neuron], standardised[neuron]);
-      }
-    }
-    return excess / standardised.length;
+    return Arrays.stream(axes).mapToDouble(residuals::sharedVariance).sum() / means.length;
   }
 }

@@ -172,7 +172,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
   }
 
   /** Splits the spikes of a network into those of disjoint sets of neurons, which get new numbers. It visits each spike twice. */
-  List<SpikeTrains> split(List<int[]> sets) {
+  public List<SpikeTrains> split(List<int[]> sets) {
     int[] setOf = new int[neurons];
     int[] numbers = new int[neurons];
     Arrays.fill(setOf, sets.size());

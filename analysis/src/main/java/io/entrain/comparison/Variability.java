@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
  * @param neurons the number of those that count: they fire at more than 1 Hz in the training trials, and were observed throughout
  */
 public record Variability(int neurons, Measures network, Measures training, Measures heldOut) {
-  private static final double WINDOW_MS = 400;
   private static final double MIN_RATE_HZ = 1;
   private static final int MIN_NEURONS = 4;
   private static final int MIN_SAMPLES = 10;
@@ -51,12 +50,11 @@ public record Variability(int neurons, Measures network, Measures training, Meas
       return Optional.empty();
     }
     double periodMs = Math.min(model.periodMs(), recorded.periodMs());
-    double wholeBinsMs = recorded.binned() ? Math.max(1, Math.rint(WINDOW_MS / recorded.binMs())) * recorded.binMs() : WINDOW_MS;
-    double windowMs = Math.min(periodMs, wholeBinsMs);
+    double windowMs = Math.min(periodMs, CountResiduals.windowMs(recorded));
     Set<Integer> tasks = recorded.trials().stream().map(Trial::task).collect(Collectors.toSet());
     List<CountResiduals> all = Parallel.map(
         List.of(model.select(trial -> tasks.contains(trial.task())), fitted, recorded.ofFold(heldOutFold)),
-        trials -> CountResiduals.of(trials, neurons, (int) (periodMs / windowMs + 1e-9), windowMs));
+        trials -> CountResiduals.of(trials, neurons, periodMs, windowMs));
     return all.stream().allMatch(each -> each.samples() >= MIN_SAMPLES)
         ? Optional.of(measure(all.get(0), all.get(1), all.get(2)))
         : Optional.empty();
@@ -64,7 +62,7 @@ public record Variability(int neurons, Measures network, Measures training, Meas
 
   private static Variability measure(CountResiduals network, CountResiduals training, CountResiduals heldOut) {
     int neurons = training.fano().length;
-    double[][] axes = training.leadingAxes(Math.clamp(neurons / 3, 1, AXES));
+    double[][] axes = training.residuals().leadingAxes(Math.clamp(neurons / 3, 1, AXES));
     double[] recorded = heldOut.noiseCorrelations(MAX_IN_PAIRS);
     ToDoubleFunction<CountResiduals> match = own -> BinnedSpikes.correlation(own.noiseCorrelations(MAX_IN_PAIRS), recorded);
     return new Variability(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -57,5 +58,16 @@ class VariabilityTest {
   void shouldFindNoSharedVarianceWhereThereIsNone() {
     assertThat(Variability.of(trials(1, 0), trials(2, 0), 1).orElseThrow().heldOut().sharedVariance()).isCloseTo(0, within(0.01));
     assertThat(Variability.of(trials(1, 0), trials(2, 0), 0)).isEmpty();
+  }
+
+  @Test
+  void shouldLeaveOutTheTrialsInWhichANeuronWasNotObserved() {
+    double[] withoutFirst = IntStream.range(0, 2 * NEURONS).mapToDouble(i -> i > 1 ? i % 2 * PERIOD_MS : 0).toArray();
+    List<Trial> gaps = trials(1, 0).trials().stream().map(trial -> trial.fold() == 0 ? trial.observedOnly(withoutFirst) : trial).toList();
+
+    CountResiduals counts = CountResiduals.of(new SpikeTrains(NEURONS, PERIOD_MS, PERIOD_MS, gaps), new int[] {0}, PERIOD_MS, PERIOD_MS);
+
+    assertThat(counts.means()[0]).isCloseTo(10, within(0.3));
+    assertThat(counts.fano()[0]).isCloseTo(1, within(0.15));
   }
 }
