@@ -50,9 +50,12 @@ public final class HeldOutTrials {
     alternatives.add(List.of(SynapticWeights.of(couplings.tauMs(), couplings.incoming(), targets)));
     IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
         .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
+    FactorControl.of(expected, targets).forEach(weights -> alternatives.add(List.of(weights)));
     double[] scores =
         Prediction.ofEach(expected, heldOut, targets, alternatives).stream().mapToDouble(each -> correlation(each.inBins())).toArray();
-    return new SingleTrialScore(scores[0], Arrays.stream(scores).skip(2).sum() / EXCHANGES, scores[1]);
+    return new SingleTrialScore(
+        scores[0], Arrays.stream(scores, 2, 2 + EXCHANGES).sum() / EXCHANGES, scores[1],
+        Arrays.stream(scores).skip(2 + EXCHANGES).max().orElseThrow());
   }
 
   /** Neurons in random order, always the same for a number. */

@@ -46,7 +46,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
           continue;
         }
         double[] fluctuation = actual[targets[i]];
-        double[] inWindows = windowSums(fluctuation);
+        double[] inWindows = windowSums(fluctuation, WINDOW_BINS);
         double[] predicted = new double[fluctuation.length];
         for (int alternative = 0; alternative < inputs.size(); alternative++) {
           Arrays.fill(predicted, 0);
@@ -55,7 +55,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
             RowSums.add(predicted, ofSources, part.sources[i], part.factors[i], 0, part.sources[i].length);
           }
           predictions.get(alternative).inBins.set(trial, i, fluctuation, predicted);
-          predictions.get(alternative).inWindows.set(trial, i, inWindows, windowSums(predicted));
+          predictions.get(alternative).inWindows.set(trial, i, inWindows, windowSums(predicted, WINDOW_BINS));
         }
       }
     });
@@ -82,11 +82,11 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     return traces;
   }
 
-  private static double[] windowSums(double[] bins) {
-    double[] sums = new double[Math.ceilDiv(bins.length, WINDOW_BINS)];
+  static double[] windowSums(double[] bins, int width) {
+    double[] sums = new double[Math.ceilDiv(bins.length, width)];
     for (int window = 0; window < sums.length; window++) {
       double sum = 0;
-      for (int bin = window * WINDOW_BINS; bin < Math.min(bins.length, (window + 1) * WINDOW_BINS); bin++) {
+      for (int bin = window * width; bin < Math.min(bins.length, (window + 1) * width); bin++) {
         sum += bins[bin];
       }
       sums[window] = sum;

@@ -33,7 +33,9 @@ const Verdicts = () => {
     ${doubt ? html`<p class="problem"><strong>Connectivity check: ${score ? "failed" : "not possible"}.</strong>${" "}
       ${withFlags(doubt.message)}</p>`
     : score && !failure && html`<p><strong>Connectivity check: passed.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
-      ${" "}(shuffle control ${fixed(score.chance, 3)}). Shared input from unrecorded neurons can also produce this result.</p>`}
+      ${" "}(shuffle control ${fixed(score.chance, 3)}).
+      ${score.factors == null ? " " : ` Shared factors without any connection reach r = ${fixed(score.factors, 3)}. `}
+      Shared input from unrecorded neurons can also produce this result.</p>`}
     ${others.map(warning => html`<p class="soft">Note: ${withFlags(warning.message)}</p>`)}</section>`;
 };
 

@@ -31,6 +31,7 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
   static final String FILE = "single-trials.json";
 
   private static final String POOR_FIT = "poor_fit";
+  private static final String FACTORS = "factors";
 
   /**
    * The score of the weights of a checkpoint.
@@ -59,7 +60,11 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
         .put(POOR_FIT, scores.stream().anyMatch(CheckpointScore::poorFit));
     ArrayNode list = json.putArray("scores");
     for (CheckpointScore each : scores) {
-      list.addObject().put("loop", each.loop()).put("network", each.score.network()).put("chance", each.score.chance())
+      ObjectNode entry = list.addObject();
+      if (!Double.isNaN(each.score.factors())) {
+        entry.put(FACTORS, each.score.factors());
+      }
+      entry.put("loop", each.loop()).put("network", each.score.network()).put("chance", each.score.chance())
           .put("couplings", each.score.couplings()).put(POOR_FIT, each.poorFit).set(ResultInputs.FIELD, Json.of(each.inputs));
     }
     AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(json));
@@ -84,7 +89,8 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
   private static CheckpointScore score(JsonFields json, boolean poorFitOfFile) {
     return new CheckpointScore(
         json.has(ResultInputs.FIELD) ? ResultInputs.in(json) : new ResultInputs(json.integer("loop"), "", "", 0, 0),
-        new SingleTrialScore(json.real("network"), json.real("chance"), json.real("couplings")),
+        new SingleTrialScore(
+            json.real("network"), json.real("chance"), json.real("couplings"), json.has(FACTORS) ? json.real(FACTORS) : Double.NaN),
         json.node().path(POOR_FIT).asBoolean(poorFitOfFile));
   }
 
@@ -134,6 +140,15 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
       return Optional.of(
           "Nothing shows that the recording determines the weights of this network and the effects of perturbations: " + why
               + ". Do not rely on such effects.");
+    }
+    if (score.get().resemblesSharedInput()) {
+      return Optional.of(
+          String.format(
+              Locale.ROOT,
+              "The recording does not determine the weights of this network, nor the effects of perturbations: the weights predict single "
+                  + "trials with a correlation of %.3f, but shared factors without any connection reach %.3f. This is common in real "
+                  + "recordings, and says nothing against the fit of the responses. Do not rely on such effects.",
+              score.get().network(), score.get().factors()));
     }
     return score.filter(known -> !known.isDetermined()).map(
         known -> String.format(

@@ -116,4 +116,11 @@ final class IdentifiabilityTest {
     new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06), false)), "").write(directory);
     assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("shuffled ones with 0.055", "Do not rely");
   }
+
+  @Test
+  void shouldWarnIfSharedFactorsPredictAboutAsWell() {
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058), false)), "").write(directory);
+
+    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("any connection reach 0.058", "Do not rely");
+  }
 }

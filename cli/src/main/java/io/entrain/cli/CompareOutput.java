@@ -51,8 +51,8 @@ final class CompareOutput {
             String.format(
                 Locale.ROOT,
                 "correlation of fluctuations in held-out trials with those that the weights predict: %.3f (shuffle control %.3f); "
-                    + "couplings estimated from the recording reach %.3f",
-                score.network(), score.chance(), score.couplings())));
+                    + "couplings estimated from the recording reach %.3f, and shared factors alone %.3f",
+                score.network(), score.chance(), score.couplings(), score.factors())));
     console.endStep();
   }
 

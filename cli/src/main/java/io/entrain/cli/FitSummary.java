@@ -144,6 +144,7 @@ final class FitSummary {
           String.format(
               Locale.ROOT, "  The weights predict single-trial residuals: r = %.3f (shuffle control %.3f).", score.get().network(),
               score.get().chance()));
+      screen.line(String.format(Locale.ROOT, "  Shared factors without any connection reach r = %.3f.", score.get().factors()));
       screen.line("  Shared input from unrecorded neurons can also produce this result.");
     }
   }
