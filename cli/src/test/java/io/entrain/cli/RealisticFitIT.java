@@ -41,10 +41,13 @@ class RealisticFitIT {
     Path network = folder.resolve("network");
     JsonNode fit = JSON.readTree(CommandRun.succeed("fit", network, recording(), "--seed", 1, "--format", "svg", "--output", "json"));
     assertThat(fit.at("/score/explained/value").asDouble()).isGreaterThan(fit.at("/score/explained_by_denoised/value").asDouble(1) - 0.05);
-    assertThat(fit.path("warnings").findValuesAsText("kind")).doesNotContain("undetermined_weights", "wrong_rates", "failed_fit");
+    assertThat(fit.path("warnings").findValuesAsText("kind")).doesNotContain("wrong_rates", "failed_fit");
     assertThat(fit.path("warnings").findValuesAsText("message")).noneMatch(message -> message.contains("given up"));
     JsonNode singleTrials = JSON.readTree(network.resolve("fit.json").toFile()).path("single_trials");
-    assertThat(singleTrials.path("network").asDouble()).isGreaterThan(0.8 * singleTrials.path("couplings").asDouble(1));
+    assertThat(singleTrials.path("network").asDouble()).isGreaterThan(0.8 * singleTrials.path("couplings").asDouble(1))
+        .isGreaterThan(1.5 * singleTrials.path("chance").asDouble(1));
+    // The shared gain and the joint bursts predict as well as the synapses do, so this recording is no evidence of connections.
+    assertThat(fit.path("warnings").findValuesAsText("message")).anyMatch(message -> message.contains("without any connection reach"));
   }
 
   /** The weights of the inputs hardly learn with this penalty, and none is tonic, so the rates are wrong despite right couplings. */
