@@ -44,13 +44,40 @@ public final class CouplingWeights {
    * @param warnings receives a sentence if loops are weakened
    */
   public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, Consumer<String> warnings) {
+    Limited limited = limited(couplings, transfers);
+    LoopGain loops = limited.loops;
+    if (loops.weakenedNeurons() > 0) {
+      warnings.accept(
+          String.format(
+              Locale.ROOT,
+              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
+                  + "effects of perturbations that these loops amplify will tend to be too small",
+              loops.weakenedNeurons(), transfers.length, limited.estimatedGain, loops.value()));
+    }
+    return limited.weights;
+  }
+
+  /** What the limit on the loop gain does to the couplings. */
+  public static WeakenedLoops weakenedLoops(Couplings couplings, RicciardiTransfer[] transfers) {
+    return new WeakenedLoops(
+        couplings.incoming().map((to, _, coupling) -> variationLimit(couplings, to) * coupling),
+        limited(couplings, transfers).loops.factors(), couplings.tauMs());
+  }
+
+  private record Limited(SparseMatrix weights, LoopGain loops, double estimatedGain) {}
+
+  private static double variationLimit(Couplings couplings, int neuron) {
+    return Math.min(1, MAX_VARIATION * couplings.ratesHz()[neuron] / couplings.deviationsHz()[neuron]);
+  }
+
+  private static Limited limited(Couplings couplings, RicciardiTransfer[] transfers) {
     int neurons = transfers.length;
     int[][] sources = couplings.incoming().columns();
     double[][] weights = new double[neurons][];
     double[][] gains = new double[neurons][];
     Parallel.forEach(neurons, to -> {
       double rateHz = couplings.ratesHz()[to];
-      double scale = Math.min(1, MAX_VARIATION * rateHz / couplings.deviationsHz()[to]) / slope(rateHz, transfers[to]);
+      double scale = variationLimit(couplings, to) / slope(rateHz, transfers[to]);
       weights[to] = Arrays.stream(couplings.incoming().values()[to]).map(coupling -> scale * coupling).toArray();
       // A loop is strongest when its neurons fire together, as in a response or a burst.
       gains[to] = IntStream.range(0, sources[to].length)
@@ -64,15 +91,7 @@ public final class CouplingWeights {
         weights[to][i] *= loops.factors()[to][i];
       }
     }
-    if (loops.weakenedNeurons() > 0) {
-      warnings.accept(
-          String.format(
-              Locale.ROOT,
-              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
-                  + "effects of perturbations that these loops amplify will tend to be too small",
-              loops.weakenedNeurons(), neurons, estimated, loops.value()));
-    }
-    return new SparseMatrix(sources, weights);
+    return new Limited(new SparseMatrix(sources, weights), loops, estimated);
   }
 
   /** The slope of the rate (1/ms) of a cell against its current (in units of the threshold). */

@@ -3,6 +3,8 @@ package io.entrain.verdict;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.coupling.LinearModel;
 import io.entrain.coupling.StimulationResponse;
+import io.entrain.coupling.WeakenedLoops;
+import io.entrain.linalg.BitSets;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.InputChange;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,13 +35,18 @@ public final class EffectChecks {
   private final LinearModel model;
   private final List<StimulationResponse> stimulations;
   private final List<String> areas;
+  private final Supplier<Optional<WeakenedLoops>> loops;
 
   /**
    * @param recording all trials, with the same neurons as the network
    * @param tauMs time constant of the couplings
    * @param areas the area of each neuron
+   * @param loops those of the network, if it began with couplings. They are asked for only if an effect passes all other checks
    */
-  public EffectChecks(SpikeTrains recording, List<Stimulation> stimulations, double tauMs, List<String> areas) {
+  public EffectChecks(
+      SpikeTrains recording, List<Stimulation> stimulations, double tauMs, List<String> areas,
+      Supplier<Optional<WeakenedLoops>> loops) {
+    this.loops = loops;
     model = new LinearModel(recording.select(trial -> Stimulation.in(stimulations, trial.task()).isEmpty()), tauMs);
     this.stimulations = StimulationResponse.of(recording, stimulations);
     this.areas = areas;
@@ -57,7 +65,7 @@ public final class EffectChecks {
     int[] sessionOf = new int[sessions.stream().mapToInt(session -> session.neurons().length).sum()];
     IntStream.range(0, sessions.size()).forEach(i -> Arrays.stream(sessions.get(i).neurons()).forEach(neuron -> sessionOf[neuron] = i));
     return results.groups().stream().map(group -> {
-      BitSet reached = Arrays.stream(perturbed(results, group)).map(i -> sessionOf[i]).collect(BitSet::new, BitSet::set, BitSet::or);
+      BitSet reached = BitSets.of(Arrays.stream(perturbed(results, group)).map(i -> sessionOf[i]));
       long together = Arrays.stream(group.neurons()).filter(neuron -> reached.isEmpty() || reached.get(sessionOf[neuron])).count();
       boolean apart = together < MIN_OBSERVED_TOGETHER * group.neurons().length;
       return EffectVerdict.of(group, apart ? Reason.NOT_RECORDED_TOGETHER : doubt.orElse(Reason.POOLED_SESSIONS), 0);
@@ -103,8 +111,21 @@ public final class EffectChecks {
       if (model.observedTogether(perturbed(results, groups.get(i)), groups.get(i).neurons()) < MIN_OBSERVED_TOGETHER) {
         reason = Reason.NOT_RECORDED_TOGETHER;
       }
-      return EffectVerdict.of(groups.get(i), reason, own.forward().error());
+      EffectVerdict verdict = EffectVerdict.of(groups.get(i), reason, own.forward().error());
+      return reason == Reason.DIRECTED_INFLUENCE && isChangedByLoopLimit(results, groups.get(i)) ? verdict.withWeakenedLoops() : verdict;
     }).toList();
+  }
+
+  private boolean isChangedByLoopLimit(PerturbationResults results, GroupEffect group) {
+    IntPredicate targets = results.choice().change() instanceof Change.Cut ? BitSets.of(Arrays.stream(group.neurons()))::get : _ -> true;
+    WeakenedLoops.Removal removal =
+        new WeakenedLoops.Removal(BitSets.of(Arrays.stream(perturbed(results, group))), targets, results.ratesHz(), durationMs(results));
+    return loops.get().filter(weakened -> weakened.changesEffect(removal, group.neurons())).isPresent();
+  }
+
+  private static double durationMs(PerturbationResults results) {
+    TimeBins bins = results.bins();
+    return bins.edgeMs(bins.end(Period.DURING)) - bins.edgeMs(bins.begin(Period.DURING));
   }
 
   /**
@@ -130,9 +151,7 @@ public final class EffectChecks {
     Arrays.stream(group.neurons()).forEach(neuron -> changesHz[neuron] = 0);
     double[] cut = IntStream.range(0, ratesHz.length).mapToDouble(group.cutFraction()).toArray();
     Arrays.setAll(changesHz, neuron -> (1 - cut[neuron]) * changesHz[neuron] - cut[neuron] * ratesHz[neuron]);
-    TimeBins bins = results.bins();
-    double durationMs = bins.edgeMs(bins.end(Period.DURING)) - bins.edgeMs(bins.begin(Period.DURING));
-    LinearModel.Influence influence = model.influence(changesHz, group.neurons(), durationMs);
+    LinearModel.Influence influence = model.influence(changesHz, group.neurons(), durationMs(results));
     int[] perturbed = perturbed(results, group);
     BitSet sources = inAreasOf(perturbed.length == 0 || group.driven() ? IntStream.range(0, cut.length).toArray() : perturbed);
     if (perturbed.length == 0 || group.driven()) {

@@ -28,6 +28,12 @@ public record EffectVerdict(
         reason.verdict(), reason, reason.text());
   }
 
+  /** The same effect, doubted because the limit on the loop gain has changed its size. */
+  EffectVerdict withWeakenedLoops() {
+    Reason doubt = Reason.UNKNOWN_FEEDBACK;
+    return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, doubt.verdict(), doubt, "weakened loops change its size");
+  }
+
   /** The verdict in words for people. No check of undisturbed trials can exclude shared input, so only an experiment confirms. */
   public String verdictText() {
     if (verdict != Verdict.SUPPORTED) {

@@ -30,7 +30,10 @@ public enum Reason {
   LINEAR_MODEL_DISAGREES(Verdict.DOUBTED, "single trials show another effect"),
   /** The recorded neurons account for too little of the mean responses, so unrecorded ones may carry, or fake, the influence. */
   UNRECORDED_INPUTS(Verdict.DOUBTED, "unrecorded inputs dominate"),
-  /** Feedback from their neighbours can reverse the response of driven neurons, and the recording does not show it. */
+  /**
+   * Feedback from their neighbours can reverse the response of driven neurons, and the recording does not show it; or the size of the
+   * effect depends on feedback loops that the fit has weakened.
+   */
   UNKNOWN_FEEDBACK(Verdict.DOUBTED, "the local feedback is not known"),
   /** The perturbation changes the inputs of the network, for which single trials say nothing. */
   CHANGED_INPUTS(Verdict.UNCHECKED, "no check for other inputs"),

@@ -3,12 +3,17 @@ package io.entrain.job;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.coupling.WeakenedLoops;
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.SafeText;
 import io.entrain.fit.CouplingStart;
+import io.entrain.fit.FitSpec;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
@@ -18,6 +23,7 @@ import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -79,9 +85,20 @@ final class EffectReview {
       List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "")).toList();
       checks = new EffectChecks(
           SessionTrials.of(recording.orElseThrow(), session).getFirst().read(), session.stimulations(),
-          CouplingStart.tauMs(config, neurons.rows()).orElse(DEFAULT_TAU_MS), areas);
+          CouplingStart.tauMs(config, neurons.rows()).orElse(DEFAULT_TAU_MS), areas, new Lazy<>(this::weakenedLoops));
     }
     return checks;
+  }
+
+  /** Estimates the couplings again as the network's were, because it has stored only the weakened ones. */
+  private Optional<WeakenedLoops> weakenedLoops() {
+    if (!ExperimentDirectory.open(directory).files().hasCouplings()) {
+      return Optional.empty();
+    }
+    Provenance provenance = ProvenanceFile.read(directory);
+    FitSpec spec = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT);
+    Estimates estimates = new Estimates(recording.orElseThrow(), Objects.requireNonNullElse(provenance.heldOutFold(), 0));
+    return new RecordedCouplings(estimates, true, spec.excitatory(), spec.predict(), reporter).weakenedLoops(config);
   }
 
   /** Names the doubted effects, and says what would settle them; empty if there are none. */

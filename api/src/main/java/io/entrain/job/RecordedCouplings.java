@@ -6,8 +6,13 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
+import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
+import io.entrain.coupling.WeakenedLoops;
+import io.entrain.experiment.ConstantsFactory;
+import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.CouplingStart;
 import io.entrain.fit.RatesToLearn;
 import io.entrain.fit.RecordedNetwork;
@@ -142,6 +147,13 @@ final class RecordedCouplings {
       areas.computeIfAbsent(area(neuron), _ -> new BitSet()).set(neuron);
     }
     return Stream.concat(areas.values().stream(), stimulations.stream().map(Stimulation::neurons)).distinct().toList();
+  }
+
+  /** What the limit on the loop gain does in a network of a single session; empty if the recording determines no couplings. */
+  Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config) {
+    SessionTrials session = SessionTrials.of(estimates.recording(), ConversionAdvice.session(estimates.recording())).getFirst();
+    return estimate(session, CouplingStart.tauMs(config, simultaneous)).ifDetermined()
+        .map(found -> CouplingWeights.weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config))));
   }
 
   private String area(int neuron) {
