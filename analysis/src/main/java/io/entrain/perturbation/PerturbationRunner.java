@@ -85,15 +85,18 @@ public final class PerturbationRunner {
    * Trials without a perturbation, [task][trial].
    *
    * @param other the same with other noise
+   * @param variable whether the network has trial currents
    */
-  private record Reference(int first, int last, TimeBins bins, List<List<TrialResponse>> trials, List<List<TrialResponse>> other) {
+  private record Reference(
+      boolean variable, int first, int last, TimeBins bins, List<List<TrialResponse>> trials, List<List<TrialResponse>> other) {
     boolean fits(PlannedPerturbation perturbation) {
       return first == perturbation.first() && last == perturbation.last();
     }
 
     /** Pairs of these trials with others, for each task. */
     List<TrialPairs> pairs(List<List<TrialResponse>> changed) {
-      return IntStream.range(0, trials.size()).mapToObj(task -> new TrialPairs(bins, trials.get(task), changed.get(task))).toList();
+      return IntStream.range(0, trials.size()).mapToObj(task -> new TrialPairs(bins, trials.get(task), changed.get(task), variable))
+          .toList();
     }
 
     /** Mean rate of each neuron. */
@@ -123,6 +126,7 @@ public final class PerturbationRunner {
       if (reference == null || !reference.fits(perturbation)) {
         TimeBins bins = TimeBins.of(config.time(), perturbation.first(), perturbation.last());
         reference = new Reference(
+            experiment.trialCurrents().isPresent(),
             perturbation.first(), perturbation.last(), bins, respond(intact, bins, 0, alone, null),
             respond(intact, bins, options.trials(), alone, null));
       }

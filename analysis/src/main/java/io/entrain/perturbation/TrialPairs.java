@@ -23,12 +23,17 @@ final class TrialPairs {
   record Pair(TrialResponse alone, TrialResponse changed) {}
 
   TrialPairs(TimeBins bins, List<TrialResponse> alone, List<TrialResponse> changed) {
+    this(bins, alone, changed, false);
+  }
+
+  /** {@code variable}: whether the network has trial currents. Its trials with many spikes are intended, so none counts as an event. */
+  TrialPairs(TimeBins bins, List<TrialResponse> alone, List<TrialResponse> changed, boolean variable) {
     this.bins = bins;
     neurons = alone.getFirst().counts()[0].length;
     boolean[] first = events(alone);
     boolean[] second = events(changed);
     for (int trial = 0; trial < alone.size(); trial++) {
-      (first[trial] || second[trial] ? eventful : quiet).add(new Pair(alone.get(trial), changed.get(trial)));
+      (!variable && (first[trial] || second[trial]) ? eventful : quiet).add(new Pair(alone.get(trial), changed.get(trial)));
     }
   }
 

@@ -56,6 +56,12 @@ class EffectTest {
   }
 
   @Test
+  void shouldIncludeTrialsWithManySpikesIfTrialCurrentsCauseThem() {
+    List<TrialResponse> trials = List.of(trial(5, 5), trial(15, 15), trial(5, 5));
+    assertThat(new TrialPairs(BINS, trials, trials, true).count()).isEqualTo(3);
+  }
+
+  @Test
   void shouldExpectNoSquaredChangeFromNoise() {
     // All pairs of differences 1 and -1: on average, the square of the mean equals that of its standard error.
     double sum = 0;
