@@ -61,6 +61,11 @@ def couplings(no_couplings: Optional[bool]) -> Dict[str, bool]:
     return {} if no_couplings is None else {"no_couplings" if no_couplings else "couplings": True}
 
 
+def variability(wanted: Optional[bool]) -> Dict[str, bool]:
+    """The option for a fit with or without trial currents. None leaves the choice to the directory."""
+    return {} if wanted is None else {"variability" if wanted else "no_variability": True}
+
+
 def time(given: object) -> object:
     """A time with its unit. Numbers are seconds."""
     return f"{float(given):.9f}".rstrip("0").rstrip(".") + "s" if isinstance(given, numbers.Real) else given

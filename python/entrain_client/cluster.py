@@ -129,6 +129,7 @@ class Cluster:
         events: Union[str, Sequence[str], None] = None,
         predict: Union[str, Sequence[str], None] = None,
         no_couplings: Optional[bool] = None,
+        variability: Optional[bool] = None,
         set: Union[str, Sequence[str], None] = None,  # noqa: A002
         priority: int = 0,
         nodes: Optional[int] = None,
@@ -143,7 +144,7 @@ class Cluster:
         >>> run.wait()
         >>> network = entrain.open(run.fetch())
         """
-        options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, set)
+        options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, variability, set)
         job = {"kind": "fit", "recording": os.fspath(recording), "fold": fold, **options}
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
@@ -308,11 +309,13 @@ def _fit_options(
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
     no_couplings: Optional[bool] = None,
+    variability: Optional[bool] = None,
     set: Union[str, Sequence[str], None] = None,  # noqa: A002
 ) -> Dict[str, Any]:
     return {
         "loops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
         **arguments.couplings(no_couplings), "set": [set] if isinstance(set, str) else list(set or ()),
+        **({} if variability is None else {"variability": bool(variability)}),
     }  # fmt: skip
 
 

@@ -118,6 +118,7 @@ def cross_validate(
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
     no_couplings: Optional[bool] = None,
+    variability: Optional[bool] = None,
     set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
     threads: Optional[int] = None,
     **options: object,
@@ -132,7 +133,7 @@ def cross_validate(
     """
     given: Dict[str, object] = {
         "seeds": seeds, "seed": seed, "nloops": nloops, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        **arguments.couplings(no_couplings), "set": set, "threads": threads, **options,
+        **arguments.couplings(no_couplings), **arguments.variability(variability), "set": set, "threads": threads, **options,
     }  # fmt: skip
     words = command.options(given, joined=True)
     (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)

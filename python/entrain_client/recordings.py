@@ -157,10 +157,13 @@ class FittedNetwork(Experiment):
     def connectivity_check(self) -> Optional[Record]:
         """Whether the weights predict the residuals of held-out single trials. None if that was not checked for the current weights.
 
-        It has their ``correlation``, that of the ``shuffle_control``, and whether the check has ``passed``.
+        It has their ``correlation``, those of the ``shuffle_control`` and of the ``factor_control``, and whether the check has ``passed``.
+        Fits before 0.6.0 have no factor control.
         """
         found = alignment.read_json(self.directory / "fit.json").get("single_trials") if self._state("fit.json") == "current" else None
-        return Record(correlation=found.network, shuffle_control=found.chance, passed=found.determined) if found else None
+        if not found:
+            return None
+        return Record(correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), passed=found.determined)
 
     def _state(self, file: str) -> str:
         """The state of a result. Warns unless it is current."""
@@ -314,6 +317,7 @@ def fit(
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
     no_couplings: Optional[bool] = None,
+    variability: Optional[bool] = None,
     set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
     threads: Optional[int] = None,
     **options: object,
@@ -325,16 +329,17 @@ def fit(
     default, one for each processor. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the largest number of
     training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal time and
     condition, ``"tiled"``, ``"cues"`` or ``"none"``. ``events``: the events that they follow. ``predict``: stimulations that are left out
-    of training. ``no_couplings``: fit the PSTHs only. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those of
+    of training. ``no_couplings``: fit the PSTHs only. ``variability``: whether currents that vary between trials give the network the Fano
+    factors and noise correlations of the recording. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those of
     ``entrain fit``.
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    noise-corrected R² 97.8 % (baseline 96.5 %, denoised baseline 99.1 %)
+    noise-corrected R² 98.3 % (baseline 96.5 %, denoised baseline 99.1 %)
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        **arguments.couplings(no_couplings), "set": set, "threads": threads, **options,
+        **arguments.couplings(no_couplings), **arguments.variability(variability), "set": set, "threads": threads, **options,
     }  # fmt: skip
     (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(given, joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)

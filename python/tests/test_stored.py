@@ -73,6 +73,10 @@ class StoredResultsTest(unittest.TestCase):
         with self.assertRaisesRegex(entrain.EntrainError, "was fitted with no_couplings"):
             entrain.fit(self.folder / "network", self.folder / "session.h5", no_couplings=False)
 
+    def test_refuses_to_take_trial_currents_away(self) -> None:
+        with self.assertRaisesRegex(entrain.EntrainError, "was fitted with variability"):
+            entrain.fit(self.folder / "network", self.folder / "session.h5", variability=False)
+
     def test_simulates_new_trials_and_keeps_the_scored_ones(self) -> None:
         network = self.open_network()
         scored = [(network.directory / name).read_bytes() for name in ("test.h5", "spikes.h5")]

@@ -21,6 +21,7 @@ public final class FitOptions {
   private List<String> predict = List.of();
   private @Nullable String excitatory;
   private boolean noCouplings;
+  private @Nullable Boolean variability;
   private @Nullable Integer loops;
   private @Nullable Long seed;
   private final List<String> settings = new ArrayList<>();
@@ -70,6 +71,12 @@ public final class FitOptions {
     return this;
   }
 
+  /** Whether currents that vary between trials give the network the Fano factors and noise correlations of the recording. */
+  public FitOptions variability(boolean wanted) {
+    variability = wanted;
+    return this;
+  }
+
   /** Trains at most up to this loop; by default, about 50 loops for each task. */
   public FitOptions loops(int number) {
     loops = number;
@@ -102,7 +109,7 @@ public final class FitOptions {
   }
 
   private FitSpec spec() {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, settings);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, settings, false, variability);
   }
 
   FitJob.Result run(Path directory, Path recording) {

@@ -16,7 +16,9 @@ import io.entrain.simulation.StimulusRows;
 import io.entrain.synapse.SpikeList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,24 @@ public record ExportedNetwork(
   /** Neurons of the network, without feed-forward neurons. */
   NeuronRange range() {
     return new NeuronRange(0, neurons());
+  }
+
+  /** The constant input of each neuron in this trial, with its trial current. */
+  double[] constantInput() {
+    return inputs.constantInput(range()).orElse(constants.synapses().externalInput());
+  }
+
+  /** What is needed to draw the constant input of other trials: arrays with a number for each neuron. Empty if it does not vary. */
+  Map<String, double[]> trialCurrents() {
+    Map<String, double[]> arrays = new TreeMap<>();
+    inputs.trialCurrents().ifPresent(currents -> {
+      arrays.put("external_mean", constants.synapses().externalInput());
+      arrays.put("external_group", Arrays.stream(currents.groups()).asDoubleStream().toArray());
+      arrays.put("external_private", currents.privateDeviations());
+      IntStream.range(0, currents.factors())
+          .forEach(k -> arrays.put("external_loading_" + k, Arrays.stream(currents.loadings()).mapToDouble(row -> row[k]).toArray()));
+    });
+    return arrays;
   }
 
   /** Membrane potentials before the first step. */

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Writes a network as an archive of arrays for NumPy. docs/how-to/export.md lists the arrays. */
@@ -55,7 +56,10 @@ final class NetworkArchive {
     npz.put(excitatory);
     writeCells(network.cell());
     numbers("tau_plastic", network.constants().synapses().tauPlasMs());
-    numbers("external", network.constants().synapses().externalInput());
+    numbers("external", network.constantInput());
+    for (Map.Entry<String, double[]> array : network.trialCurrents().entrySet()) {
+      numbers(array.getKey(), array.getValue());
+    }
     if (network.constants().noise().isPresent()) {
       WhiteNoise noise = network.constants().noise().get();
       numbers(noise.model().name().toLowerCase(Locale.ROOT) + "_noise", noise.amplitude());

@@ -81,7 +81,9 @@ final class SonataNetwork {
     int[] types = IntStream.range(0, network.neurons()).map(i -> population.isExcitatory(i) ? 1 : 2).toArray();
     Hdf5Writer writer = nodes(NETWORK, types);
     AttributeTable described = attributes.without("neuron").without(DYNAMICS);
-    for (String column : described.columns()) {
+    Map<String, double[]> trialCurrents = network.trialCurrents();
+    trialCurrents.forEach((name, values) -> writer.doubles(ATTRIBUTES + name, values));
+    for (String column : described.columns().stream().filter(name -> !trialCurrents.containsKey(name)).toList()) {
       double[] numbers = described.numbers(column);
       if (Arrays.stream(numbers).noneMatch(Double::isNaN)) {
         writer.doubles(ATTRIBUTES + column, numbers);
@@ -113,7 +115,7 @@ final class SonataNetwork {
     Arrays.setAll(tau, neuron -> capacitance[neuron] / cell.membrane().inverseResistance()[neuron]);
     return Map.of(
         "C_m", capacitance, "tau_m", tau, "E_L", cell.membrane().restingPotential(), "V_th", cell.threshold(), "V_reset",
-        cell.reset().offset(), "I_e", network.constants().synapses().externalInput());
+        cell.reset().offset(), "I_e", network.constantInput());
   }
 
   /** Constants of all neurons of the type of this one. */

@@ -13,10 +13,14 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.training.PilotRun;
+import io.entrain.variability.RecordedVariability;
+import io.entrain.variability.VariabilityErrors;
+import io.entrain.variability.VariabilityFit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
@@ -42,6 +46,9 @@ public final class Calibration {
   /** Limits of the number of trials of all tasks together. */
   private static final int MIN_TRIALS = 100;
   private static final int MAX_TRIALS = 1200;
+
+  /** So many trials measure the variance that a trial current causes to about 10 %. */
+  private static final int MIN_VARIABILITY_TRIALS = 400;
 
   /** There are so many that the noise of the measured mean rates is this fraction of the variance of the responses. */
   private static final double MEAN_RATE_NOISE = 0.003;
@@ -71,6 +78,7 @@ public final class Calibration {
   private final double afterMs;
   private final RicciardiTransfer[] transfers;
   private final List<float[]> targetHz;
+  private final Optional<RecordedVariability> variability;
 
   /**
    * One pilot run.
@@ -88,7 +96,7 @@ public final class Calibration {
 
     /** The random stream of its trials. Those for which the targets were corrected would hide the noise of this correction. */
     public String stream() {
-      return "rehearsal" + (corrections == 0 ? "" : "-" + corrections);
+      return PilotRun.STREAM + (corrections == 0 ? "" : "-" + corrections);
     }
   }
 
@@ -104,11 +112,12 @@ public final class Calibration {
    * @param afterMs time of the rates to be learned after the centres of their rows
    */
   public Calibration(Experiment draft, double afterMs) {
-    this(draft, afterMs, ConstantsFactory.noiseStrength(draft.config()));
+    this(draft, afterMs, ConstantsFactory.noiseStrength(draft.config()), Optional.empty());
   }
 
-  /** {@code sigmas}: those with which the formula has given the targets. */
-  public Calibration(Experiment draft, double afterMs, double[] sigmas) {
+  /** {@code sigmas}: those with which the formula has given the targets. {@code variability}: what trial currents are to reproduce. */
+  public Calibration(Experiment draft, double afterMs, double[] sigmas, Optional<RecordedVariability> variability) {
+    this.variability = variability;
     this.draft = draft;
     this.afterMs = afterMs;
     transfers = TargetPlan.transfers(draft.config(), sigmas);
@@ -149,8 +158,13 @@ public final class Calibration {
     TimeConfig time = draft.config().time();
     BinnedTargets targets = new BinnedTargets(targetHz, transfers.length, time.learnEveryMs(), afterMs);
     double wanted = targets.totalHz() / (MEAN_RATE_NOISE * targets.varianceOverTime()) / (time.trainDurationMs() / 1000);
+    if (variability.isPresent()) {
+      wanted = Math.max(wanted, MIN_VARIABILITY_TRIALS);
+    }
     double affordable = isBalanced() ? 0 : budgetFactor(sessions) * MAX_NEURON_SECONDS / transfers.length / (time.trainTimeMs() / 1000);
-    return Math.max(MIN_TRIALS_PER_TASK, Math.clamp(Math.round(Math.min(wanted, affordable)), MIN_TRIALS, MAX_TRIALS) / targetHz.size());
+    int total = Math.clamp(Math.round(Math.min(wanted, affordable)), MIN_TRIALS, MAX_TRIALS);
+    int block = variability.isPresent() ? 2 * PilotRun.PAIR_DISTANCE : 1;
+    return block * Math.ceilDiv(Math.max(MIN_TRIALS_PER_TASK, total / targetHz.size()), block);
   }
 
   /** The pilot run with which every calibration begins. */
@@ -165,7 +179,10 @@ public final class Calibration {
         simulated.stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
     int[] trained = IntStream.range(0, transfers.length).map(neuron -> draft.isTrained(neuron) ? neuron : -1).toArray();
     SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials).ofNeurons(trained);
-    return PilotErrors.of(spikes, targetHz, draft.undisturbed().tasks().size(), config.time().learnEveryMs(), afterMs);
+    int undisturbed = draft.undisturbed().tasks().size();
+    PilotErrors errors = PilotErrors.of(spikes, targetHz, undisturbed, config.time().learnEveryMs(), afterMs);
+    return variability.map(recorded -> errors.with(VariabilityErrors.of(spikes.select(trial -> trial.task() < undisturbed), recorded)))
+        .orElse(errors);
   }
 
   /**
@@ -207,21 +224,25 @@ public final class Calibration {
 
   private Experiment network(Removal removal, List<PilotErrors> corrections) {
     Experiment network = draft.withPlasticSynapses(removal.applyTo(draft.model().plasticSynapses()));
-    if (!isBalanced()) {
+    if (!isBalanced() && variability.isEmpty()) {
       network = TonicWeights.addTo(network, targetHz);
     }
     for (PilotErrors errors : corrections) {
       network = corrected(network, errors.excessHz(), errors.biases(), errors::measuredBias);
     }
-    return network;
+    if (variability.isEmpty()) {
+      return network;
+    }
+    VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), CouplingStart.RETAINED);
+    corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
+    return TonicWeights.addTo(fit.addTo(network), targetHz);
   }
 
   private Experiment corrected(Experiment network, List<float[]> excess, double[] biases, IntToDoubleFunction included) {
     return new Experiment(draft.config(), network.model(), IntStream.range(0, targetHz.size()).mapToObj(task -> {
       TaskTables tables = network.tasks().get(task);
       float[] excessHz = withWholeBias(excess.get(task), targetHz.get(task), biases, included);
-      NeuronTable targets = refined(tables.targets(), targetHz.get(task), excessHz, transfers);
-      return new TaskTables(tables.stimulus(), targets, tables.feedForwardRates(), tables.stimulation());
+      return tables.withTargets(refined(tables.targets(), targetHz.get(task), excessHz, transfers));
     }).toList());
   }
 

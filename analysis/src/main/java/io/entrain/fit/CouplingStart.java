@@ -13,6 +13,7 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SharedPlasticWiring;
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
 public final class CouplingStart {
   /** S. With 10, networks overshoot if the recorded neurons share strong changes of their gain. */
   private static final double STRENGTH = 5;
+
+  /** The fraction of the initial weights that learning leaves. */
+  static final double RETAINED = STRENGTH / (STRENGTH + 1);
 
   private CouplingStart() {}
 
@@ -86,7 +90,7 @@ public final class CouplingStart {
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     List<Block> blocks = SessionPart.map(couplings.parts(), part -> {
       int[] neurons = part.session().neurons();
-      List<BitSet> held = groups.stream().map(group -> bits(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i]))))
+      List<BitSet> held = groups.stream().map(group -> BitSets.of(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i]))))
           .filter(group -> !group.isEmpty()).toList();
       RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
       return part.couplings().map(found -> block(found, own, config, loops, held)).orElseGet(() -> uncoupled(neurons.length, config));
@@ -104,12 +108,9 @@ public final class CouplingStart {
     notes.lines().forEach(warnings);
     Map<IntBuffer, BitSet> shared = new HashMap<>();
     List<BitSet> inputs =
-        Arrays.stream(weights.columns()).map(row -> shared.computeIfAbsent(IntBuffer.wrap(row), _ -> bits(Arrays.stream(row)))).toList();
+        Arrays.stream(weights.columns()).map(row -> shared.computeIfAbsent(IntBuffer.wrap(row), _ -> BitSets.of(Arrays.stream(row))))
+            .toList();
     return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
-  }
-
-  private static BitSet bits(IntStream indices) {
-    return indices.collect(BitSet::new, BitSet::set, BitSet::or);
   }
 
   /** The synapses within a session. The stored elements of {@code weights} are the plastic inputs. */

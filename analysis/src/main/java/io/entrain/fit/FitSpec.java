@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param seed by default that of the parameters, or a random one
  * @param set parameters besides those in {@code entrain.conf}, each written like a line of this file
  * @param couplings whether the request takes back a recorded {@code noCouplings}. It is never stored
+ * @param variability whether the network gets trial currents, with which it varies from trial to trial as the recording does; by
+ *     default if it has tiled inputs
  */
 public record FitSpec(
     @Nullable Integer fold,
@@ -36,7 +38,8 @@ public record FitSpec(
     @Nullable Integer loops,
     @Nullable Long seed,
     List<String> set,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean couplings) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean couplings,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean variability) {
   public static final FitSpec DEFAULT = new FitSpec(null, null, List.of(), List.of(), null, false, null, null, List.of());
 
   /**
@@ -55,11 +58,11 @@ public record FitSpec(
     }
   }
 
-  /** Options that leave a recorded {@code noCouplings} as it is. */
+  /** Options that leave a recorded {@code noCouplings} and {@code variability} as they are. */
   public FitSpec(
       @Nullable Integer fold, @Nullable Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory,
       boolean noCouplings, @Nullable Integer loops, @Nullable Long seed, List<String> set) {
-    this(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, false);
+    this(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, false, null);
   }
 
   private static List<String> texts(String field, @Nullable List<String> given) {
@@ -86,27 +89,37 @@ public record FitSpec(
     return new FitSpec(
         fold == null ? earlier.fold : fold, inputs == null ? earlier.inputs : inputs, events.isEmpty() ? earlier.events : events,
         predict.isEmpty() ? earlier.predict : predict, excitatory == null ? earlier.excitatory : excitatory,
-        noCouplings || (earlier.noCouplings && !couplings), loops == null ? earlier.loops : loops, null, settings);
+        noCouplings || (earlier.noCouplings && !couplings), loops == null ? earlier.loops : loops, null, settings, false,
+        variability == null ? earlier.variability : variability);
+  }
+
+  /** The value of {@link #variability}, or its default. */
+  public boolean hasVariability() {
+    return Objects.requireNonNullElse(variability, inputs == null || inputs == Inputs.TILED);
   }
 
   public FitSpec withFold(@Nullable Integer other) {
-    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings);
+    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability);
   }
 
   public FitSpec withInputs(Inputs other) {
-    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set, couplings);
+    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability);
+  }
+
+  public FitSpec withVariability(@Nullable Boolean other) {
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, other);
   }
 
   public FitSpec withLoops(@Nullable Integer other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set, couplings);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set, couplings, variability);
   }
 
   public FitSpec withSeed(@Nullable Long other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set, couplings);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set, couplings, variability);
   }
 
   public FitSpec withSettings(List<String> other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other, couplings);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other, couplings, variability);
   }
 
   /** The lines of {@link #set}. They include a given seed only in the result of {@link #over}. */

@@ -6,11 +6,13 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.variability.VariabilityErrors;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -23,9 +25,11 @@ import java.util.stream.IntStream;
  * @param modelHz the mean rate of each neuron in the network
  * @param wantedHz its mean rate to be learned; 0 if it has no target
  * @param seconds the duration of the trials from which the mean rates come
+ * @param variability the errors of the variability; empty if it is not fitted
  */
 public record PilotErrors(
-    List<float[]> excessHz, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds) {
+    List<float[]> excessHz, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds,
+    Optional<VariabilityErrors> variability) {
   /** Responses below this fraction of the mean rate are too small to judge couplings by. */
   private static final double MIN_MODULATION = 0.2;
 
@@ -34,6 +38,15 @@ public record PilotErrors(
 
   /** A bias is shrunk by at most this number of standard errors, because a few neurons have far larger ones than their group. */
   private static final double MAX_SHRINKAGE = 2;
+
+  /** The errors of a network without trial currents. */
+  public PilotErrors(List<float[]> excessHz, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds) {
+    this(excessHz, missed, scoreLoss, modelHz, wantedHz, seconds, Optional.empty());
+  }
+
+  PilotErrors with(VariabilityErrors errors) {
+    return new PilotErrors(excessHz, missed, scoreLoss, modelHz, wantedHz, seconds, Optional.of(errors));
+  }
 
   /**
    * Measures the errors.
@@ -66,7 +79,9 @@ public record PilotErrors(
 
   /** Stores the errors of a network with these parameters. */
   public void write(Path file, String parametersDigest) {
-    new Hdf5Writer(FileHeader.current(parametersDigest)).array("excess_hz", excessHz.toArray(float[][]::new)).doubles("missed", missed)
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(parametersDigest));
+    variability.ifPresent(errors -> errors.addTo(writer));
+    writer.array("excess_hz", excessHz.toArray(float[][]::new)).doubles("missed", missed)
         .doubles("model_hz", modelHz).doubles("wanted_hz", wantedHz).attribute("/", "seconds", seconds)
         .attribute("/", "score_loss", scoreLoss).write(file);
   }
@@ -76,7 +91,8 @@ public record PilotErrors(
     try (Hdf5File file = ExperimentFiles.open(path, parametersDigest)) {
       return new PilotErrors(
           List.of(file.array(float[][].class, "excess_hz", file.shape("excess_hz"))), file.doubles("missed"),
-          file.number("/", "score_loss"), file.doubles("model_hz"), file.doubles("wanted_hz"), file.number("/", "seconds"));
+          file.number("/", "score_loss"), file.doubles("model_hz"), file.doubles("wanted_hz"), file.number("/", "seconds"),
+          VariabilityErrors.read(file));
     }
   }
 

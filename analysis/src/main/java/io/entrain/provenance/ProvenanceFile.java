@@ -36,6 +36,9 @@ public final class ProvenanceFile {
   private static final String COUPLINGS = "couplings";
   private static final String MAX_LOOPS = "max_loops";
 
+  /** Releases before 0.6.0 lack this field, and had no trial currents. */
+  private static final String VARIABILITY = "variability";
+
   private static final Path WORKING_DIRECTORY = Path.of("");
 
   private ProvenanceFile() {}
@@ -66,7 +69,7 @@ public final class ProvenanceFile {
     FitSpec fit = provenance.fit();
     if (fit != null) {
       json.withObjectProperty(FIT).retain("inputs", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
-          .put(MAX_LOOPS, fit.loops());
+          .put(MAX_LOOPS, fit.loops()).put(VARIABILITY, fit.hasVariability());
     }
     AtomicFile.writeText(file, ChecksummedJson.render(json));
   }
@@ -74,7 +77,7 @@ public final class ProvenanceFile {
   private static Provenance parse(ObjectNode json) {
     if (json.get(FIT) instanceof ObjectNode fit) {
       fit.put("no_couplings", !fit.path(COUPLINGS).asBoolean()).replace("loops", fit.get(MAX_LOOPS));
-      fit.remove(List.of(COUPLINGS, MAX_LOOPS));
+      fit.remove(List.of(COUPLINGS, MAX_LOOPS)).put(VARIABILITY, fit.path(VARIABILITY).asBoolean());
     }
     return Json.read(json, Provenance.class);
   }

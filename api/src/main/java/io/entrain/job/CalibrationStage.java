@@ -14,6 +14,7 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.files.Directories;
 import io.entrain.fit.Calibration;
 import io.entrain.fit.CouplingFallback;
+import io.entrain.fit.FitSpec;
 import io.entrain.fit.PilotErrors;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
@@ -23,12 +24,14 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrainOptions;
+import io.entrain.variability.RecordedVariability;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +68,12 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
         && ConfigLoader.inspect(draft()).experiment().digest().equals(target().loaded().experiment().digest());
   }
 
+  /** Whether the draft is that of a fit with variability, and can be calibrated. */
+  boolean needsVariability() {
+    FitSpec fit = ProvenanceFile.read(draft()).fit();
+    return fit != null && fit.hasVariability() && Calibration.isPossible(target().loaded().experiment());
+  }
+
   /** Deletes the draft and the pilot runs. */
   void discard() {
     Directories.remove(directory.resolve(FOLDER));
@@ -93,16 +102,17 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
    * Calibrates the draft, and initialises the data directory with the result. The draft stays until it is discarded.
    *
    * @param fallback null if the couplings must stay as they are
+   * @param variability what trial currents are to reproduce; empty: the network has none
    * @param decisions receives what each pilot run has tried and found
    */
-  void run(@Nullable CouplingFallback fallback, Consumer<Map<String, Object>> decisions) {
+  void run(@Nullable CouplingFallback fallback, Optional<RecordedVariability> variability, Consumer<Map<String, Object>> decisions) {
     Provenance provenance = ProvenanceFile.read(draft());
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
     Experiment draft = Experiment.read(ExperimentDirectory.open(draft()));
     Calibration.Result result = new Calibration.Result(draft, 0);
     if (Calibration.isPossible(draft.config()) || Objects.requireNonNull(provenance.sources()).embed()) {
       double[] sigmas = TargetPlan.measuredSigmas(draft.config(), ExperimentDirectory.open(draft()).files().readInitial());
-      Calibration calibration = new Calibration(draft, planned.afterMs(), sigmas);
+      Calibration calibration = new Calibration(draft, planned.afterMs(), sigmas, variability);
       result = calibration.run(round -> {
         PilotErrors errors = errors(round, calibration, plannedLoops(planned, draft), draft.config());
         decisions.accept(round.describe(errors));
@@ -113,7 +123,10 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     SharedInitialisation.requireNoCheckpoints(directory, draft.config());
     Provenance.Refinement done =
         new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), Calibration.repeatsWholeTraining(draft), result.rounds());
-    ExperimentCopy.write(draft(), result.network(), target(), ProvenanceFile.writer(provenance.calibrated(done), directory));
+    ExperimentCopy.write(draft(), result.network(), target(), files -> {
+      ProvenanceFile.writer(provenance.calibrated(done), directory).accept(files);
+      variability.ifPresent(recorded -> recorded.write(files));
+    });
     new CheckpointStore(directory, draft.config().digest()).deleteOrphanedFiles();
   }
 

@@ -66,6 +66,9 @@ public final class CompareJob {
   /** Below this ratio of their Fano factors, trials of the network vary much less than recorded ones. */
   private static final double MIN_FANO_RATIO = 0.75;
 
+  /** Above this ratio, they vary much more. */
+  private static final double MAX_FANO_RATIO = 2;
+
   private static final int MAX_NAMES = 5;
 
   /** In the directory of a fit, this has a folder for each comparison with another recording. */
@@ -327,14 +330,19 @@ public final class CompareJob {
     return neurons.isEmpty() ? Optional.empty() : Optional.of(new Warning(Warning.Kind.WRONG_RATES, message));
   }
 
-  /** Warns if trials of the network vary much less than recorded ones. */
+  /** Warns if trials of the network vary much less than recorded ones, or much more. */
   static Optional<Warning> variability(Comparison comparison) {
     double model = Quantiles.of(comparison.model().fano()).median();
     double recorded = Quantiles.of(comparison.recorded().fano()).median();
+    if (model > MAX_FANO_RATIO * Math.max(1, recorded)) {
+      String excess = "Whole trials of the network vary more than recorded ones: the Fano factor of their spike counts is %.2f instead of "
+          + "%.2f. If it has trial currents, these match counts in 400 ms, but not in much longer windows.";
+      return Optional.of(new Warning(Warning.Kind.RUN, String.format(Locale.ROOT, excess, model, recorded)));
+    }
     String message = String.format(
         Locale.ROOT,
-        "Trials of the network vary less than recorded ones: the Fano factor of their spike counts is %.2f instead of %.2f. It has no slow "
-            + "changes of state, such as attention; judge it by mean rates, not by their spread.",
+        "Trials of the network vary less than recorded ones: the Fano factor of their spike counts is %.2f instead of %.2f. Judge it by "
+            + "mean rates, not by their spread.",
         model, recorded);
     return model < MIN_FANO_RATIO * recorded ? Optional.of(new Warning(Warning.Kind.LOW_VARIABILITY, message)) : Optional.empty();
   }

@@ -38,6 +38,9 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
   /** The options as texts by name, with their defaults. Seed and settings are left out, because they are compared as parameters. */
   static Map<String, String> fixedOptions(FitSpec spec) {
     FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS)));
+    if (resolved.hasVariability() == resolved.withVariability(null).hasVariability()) {
+      resolved = resolved.withVariability(null); // fingerprints of earlier releases lack this option
+    }
     Map<String, String> options = new TreeMap<>();
     Json.of(resolved).remove(List.of("loops", "seed", "set")).properties().forEach(option -> {
       String name = option.getKey();
@@ -59,7 +62,7 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
     LearnedRecording.requireSame(directory, provenance, recording, session);
     OptionalInt fold = LearnedRecording.heldOutFold(directory, provenance, recording, reporter);
     LearnedRecording.requireFold(directory, fold, given.fold());
-    FitSpec recorded = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT).withInputs(inputs);
+    FitSpec recorded = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT.withVariability(false)).withInputs(inputs);
     if (provenance.fit() != null) {
       requireOptions(recorded);
     } else if (contradiction(recorded).isPresent()) {
@@ -120,8 +123,15 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
               ? refusal("`no_couplings`", "was fitted with couplings")
               : refusal("couplings are requested", "was fitted with `no_couplings`"));
     }
+    if (given.variability() != null && given.hasVariability() != recorded.hasVariability()) {
+      return Optional.of(
+          given.hasVariability()
+              ? refusal("`variability`", "was fitted without trial currents")
+              : refusal("no trial currents are requested", "was fitted with `variability`"));
+    }
     Map<String, String> before = fixedOptions(recorded);
-    return fixedOptions(requested).entrySet().stream().filter(option -> !option.getValue().equals(before.get(option.getKey())))
+    return fixedOptions(requested.withVariability(null)).entrySet().stream()
+        .filter(option -> !option.getValue().equals(before.get(option.getKey())))
         .map(
             option -> refusal(
                 "`" + option.getKey() + "` " + option.getValue(), "was fitted with this value: " + before.get(option.getKey())))

@@ -2,15 +2,19 @@ package io.entrain.job;
 
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.parallel.Lazy;
+import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.Stimulation;
+import io.entrain.variability.RecordedVariability;
 import java.nio.IntBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +28,7 @@ final class Estimates {
   private final Path recording;
   private final int heldOutFold;
   private final Lazy<EstimatedRates> rates;
+  private final Lazy<Optional<RecordedVariability>> variability = new Lazy<>(this::measureVariability);
   private final Map<List<Object>, Lazy<CouplingEstimate>> couplings = new ConcurrentHashMap<>();
 
   /**
@@ -42,6 +47,18 @@ final class Estimates {
 
   Path recording() {
     return recording;
+  }
+
+  /** How the trials without stimulation vary; empty if there are too few single trials. */
+  Optional<RecordedVariability> variability() {
+    return variability.get();
+  }
+
+  private Optional<RecordedVariability> measureVariability() {
+    int undisturbed = ConversionAdvice.session(recording).undisturbedTasks();
+    return ConvertedRecording.hasTrials(recording)
+        ? RecordedVariability.of(rates().sessions(), trial -> trial.fold() != heldOutFold - 1 && trial.task() < undisturbed)
+        : Optional.empty();
   }
 
   /** The rates in the rows of the recording. */

@@ -11,6 +11,7 @@ import io.entrain.job.FitPlan.Stage;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.variability.RecordedVariability;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
     Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold))
         .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, fold, ownParameters)));
-    calibrate(prepared.plan);
+    calibrate(prepared.plan, fold);
     return prepared;
   }
 
@@ -150,13 +151,21 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
         .equals(plan.decisions(Stage.ESTIMATION).getFirst().get(EstimationStage.PARAMETERS));
   }
 
-  private void calibrate(FitPlan plan) {
+  private void calibrate(FitPlan plan, int fold) {
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
     CalibrationStage stage = new CalibrationStage(request.directory(), plan.spec().settings(), reporter);
     if (!plan.isComplete(Stage.CALIBRATION)) {
       List<Warning> warnings = new ArrayList<>();
+      Optional<RecordedVariability> variability = stage.needsVariability() ? estimates.apply(fold).variability() : Optional.empty();
+      if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability())) {
+        warnings.add(
+            new Warning(
+                Warning.Kind.LOW_VARIABILITY,
+                "`variability` has no effect: it needs about a dozen single training trials, and a network without static synapses"));
+      }
       stage.run(
           new CouplingFallback(message -> warnings.add(new Warning(Warning.Kind.COUPLINGS, message))),
+          variability,
           round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);

@@ -139,7 +139,7 @@ public final class InitJob {
       SharedInitialisation.requireNoCheckpoints(request.directory(), config);
       try {
         Result draft = stage.writeDraft(chosen, provenance.calibrated(new Provenance.Refinement(0, PLANNED_LOOPS, false, 0)));
-        stage.run(null, _ -> {});
+        stage.run(null, Optional.empty(), _ -> {});
         return draft;
       } finally {
         stage.discard();

@@ -19,9 +19,11 @@ import io.entrain.sweep.SweepFolder;
 import io.entrain.sweep.SweepListener;
 import io.entrain.sweep.SweepTable;
 import io.entrain.sweep.SweptParameter;
+import io.entrain.variability.RecordedVariability;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,9 @@ public final class SweepJob implements SweepListener {
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
-    BiConsumer<Path, GivenSettings> initialiser = (network, settings) -> initialise(network, options.with(settings), provenance);
+    Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
+    BiConsumer<Path, GivenSettings> initialiser =
+        (network, settings) -> initialise(network, options.with(settings), provenance, variability);
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
   }
 
@@ -113,7 +117,7 @@ public final class SweepJob implements SweepListener {
   }
 
   /** Each network has one thread, and reports nothing until it is trained. */
-  private static void initialise(Path network, InitOptions options, Provenance provenance) {
+  private static void initialise(Path network, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability) {
     JobContext.local(1, JobListener.NONE).run(silent -> {
       if (provenance.pilotRun() == null) {
         return InitJob.initialise(network, options, provenance, silent);
@@ -123,7 +127,7 @@ public final class SweepJob implements SweepListener {
         if (!calibration.hasDraft()) {
           calibration.writeDraft(options, provenance);
         }
-        calibration.run(null, _ -> {});
+        calibration.run(null, variability, _ -> {});
         calibration.discard();
         return network;
       }

@@ -2,28 +2,43 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.Entrain;
+import io.entrain.ExportOptions;
 import io.entrain.LearningCurve;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.linalg.Vectors;
+import io.entrain.network.NeuronRange;
 import io.entrain.parallel.Parallel;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.Recipe;
+import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.sweep.SweptParameter;
+import io.entrain.training.PilotRun;
+import io.entrain.training.TrialBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -97,7 +112,7 @@ class FitJobIT {
   }
 
   private void assertEqualTo(Path expected, FitJob.Result ofExpected, FitJob.Result result) {
-    for (String file : List.of("entrain.conf", "utarg.h5", "wpWeightIn.h5", "comparison-variance.csv", FitPlan.FILE)) {
+    for (String file : List.of("entrain.conf", "utarg.h5", "wpWeightIn.h5", "X_trial.h5", "comparison-variance.csv", FitPlan.FILE)) {
       assertThat(network().resolve(file)).hasSameBinaryContentAs(expected.resolve(file));
     }
     assertThat(digests(network())).isEqualTo(digests(expected));
@@ -118,6 +133,46 @@ class FitJobIT {
     assertThat(shared.resolve("network/wpPenalty.h5")).exists();
     assertThat(undisturbed.warnings()).anyMatch(warning -> warning.message().contains("weakened"));
     assertThat(undisturbed.evaluation().orElseThrow().comparison().orElseThrow().results().score().explained().value()).isGreaterThan(0.6);
+  }
+
+  @Test
+  void shouldKeepTheChoiceAgainstTrialCurrents() {
+    kill(SPEC.withLoops(2).withVariability(false), Reporter.PILOT_RUN, 1);
+
+    fit(FitSpec.DEFAULT);
+
+    assertThat(network().resolve("X_trial.h5")).doesNotExist();
+    assertThat(Recipe.of(network(), ConfigLoader.load(network()), 2).getLast()).contains("--no-variability");
+    assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withVariability(true))).hasMessageContaining("was fitted without trial currents");
+  }
+
+  @Test
+  void shouldGiveBothTrialsOfAPerturbationTheSameCurrentsAndPilotTrialsOppositeOnes() {
+    Experiment network = Experiment.read(ExperimentDirectory.open(shared.resolve("network")));
+    NeuronRange all = new NeuronRange(0, network.model().neurons());
+    BiFunction<TrialBatch, Integer, double[]> input = (batch, trial) -> batch.inputs(network, trial).constantInput(all).orElseThrow();
+    TrialBatch test = TrialBatch.of("test", 4, 1);
+    TrialBatch perturbed = new TrialBatch("test", test.trials(), new NeuronPerturbation(1, 2, new double[10], new BitSet()), List.of());
+    TrialBatch pilot = TrialBatch.of(PilotRun.STREAM, 4, 1);
+    double[] mean = new double[all.size()];
+    IntStream.range(0, 4).forEach(trial -> Vectors.addScaled(mean, input.apply(pilot, trial), 0.25));
+
+    assertThat(input.apply(perturbed, 2)).isEqualTo(input.apply(test, 2)).isNotEqualTo(input.apply(test, 3));
+    assertThat(mean).containsExactly(network.model().constants().synapses().externalInput(), within(1e-12));
+  }
+
+  @Test
+  void shouldExportTheTrialCurrentsOfATestTrialAndTheirModel() {
+    Experiment network = Experiment.read(ExperimentDirectory.open(shared.resolve("network")));
+    double[] input = TrialBatch.of("test", 1, 1).inputs(network, 0).constantInput(new NeuronRange(0, 10)).orElseThrow();
+
+    List<Path> files = Entrain.open(shared.resolve("network")).export(ExportOptions.to("sonata").into(temporary.resolve("exported")));
+
+    try (Hdf5File nodes = Hdf5File.open(files.stream().filter(file -> file.endsWith("nodes.h5")).findFirst().orElseThrow())) {
+      assertThat(nodes.doubles("nodes/network/0/dynamics_params/I_e")).isEqualTo(input)
+          .isNotEqualTo(nodes.doubles("nodes/network/0/external_mean"));
+      assertThat(nodes.doubles("nodes/network/0/external_private")).isEqualTo(network.trialCurrents().orElseThrow().privateDeviations());
+    }
   }
 
   /** {@code repeated}: the trainings that are still needed; the first one is the pilot run. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.LearningCurve;
+import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.fit.FitSpec;
 import java.io.IOException;
@@ -48,10 +49,46 @@ class FitQualityIT {
     return Entrain.convert(Files.writeString(folder.resolve("spikes.csv"), spikes), folder.resolve(name + ".h5"), options).file();
   }
 
+  private CompareJob.Result fit(String name, Path recording, FitSpec spec) {
+    FitJob.Request request = new FitJob.Request(folder.resolve(name), recording, spec.withSeed(1L));
+    return FitJob.run(request, JobContext.local(null, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow();
+  }
+
   private VarianceShare fit(String name, Path recording, int loops) {
-    FitJob.Request request = new FitJob.Request(folder.resolve(name), recording, FitSpec.DEFAULT.withSeed(1L).withLoops(loops));
-    return FitJob.run(request, JobContext.local(null, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow().results()
-        .score();
+    return fit(name, recording, FitSpec.DEFAULT.withLoops(loops)).results().score();
+  }
+
+  /** Fits 40 unconnected units with six spikes in a trial. A random sign raises the rates of half of them, and lowers those of the rest. */
+  private CompareJob.Result fitSharedInput(double changeHz) throws IOException {
+    int[] signs = new SplittableRandom(2).ints(400, 0, 2).toArray();
+    Path recording = record(
+        "session", 40, 1, signs.length,
+        (unit, _, trial, ms) -> 20 + 10 * Math.sin(2 * Math.PI * ms / TRIAL_MS + unit) + (signs[trial] == unit % 2 ? changeHz : -changeHz));
+    return fit("network", recording, FitSpec.DEFAULT.withLoops(30).withVariability(true));
+  }
+
+  /**
+   * The shared input adds a variance of 4 to that of 6 spikes, so the noise correlations are 0.4 or its negative. The first component has
+   * 39 times this in excess, and each of the next four lacks it once.
+   */
+  @Test
+  void shouldReproduceAKnownSharedVarianceAndNotTakeItForConnections() throws IOException {
+    CompareJob.Result fit = fitSharedInput(2 * 1000.0 / TRIAL_MS);
+
+    Variability.Measures network = fit.results().variability().orElseThrow().network();
+    assertThat(network.sharedVariance()).isCloseTo(35 * 0.4 / 40, within(0.07));
+    assertThat(network.fanoFactor()).isCloseTo(10 / 6.0, within(0.2));
+    assertThat(network.noiseCorrelationMatch()).isGreaterThan(0.9);
+    assertThat(fit.results().score().explained().value()).isGreaterThan(0.9);
+    assertThat(fit.singleTrials().orElseThrow()).matches(score -> score.exceedsChance() && !score.isDetermined());
+  }
+
+  @Test
+  void shouldAddNoSharedVarianceWhereThereIsNone() throws IOException {
+    Variability.Measures network = fitSharedInput(0).results().variability().orElseThrow().network();
+
+    assertThat(network.sharedVariance()).isCloseTo(0, within(0.015));
+    assertThat(network.fanoFactor()).isCloseTo(1, within(0.1));
   }
 
   private static double bump(double ms, double peakMs, double widthMs) {
@@ -85,7 +122,7 @@ class FitQualityIT {
             : usual.hz(unit, condition, repetition, ms);
     assertThat(fit("usual", record("usual", 10, 2, 30, usual), 8).explained().value()).isGreaterThan(0.6);
     assertThat(fit("changed", record("changed", 10, 2, 30, changed), 8).explained().value()).isNegative();
-    for (String file : List.of("entrain.conf", "utarg.h5", "wpWeightIn.h5")) {
+    for (String file : List.of("entrain.conf", "utarg.h5", "wpWeightIn.h5", "X_trial.h5")) {
       assertThat(folder.resolve("changed").resolve(file)).hasSameBinaryContentAs(folder.resolve("usual").resolve(file));
     }
     assertThat(digests("changed")).hasSize(8).isEqualTo(digests("usual"));

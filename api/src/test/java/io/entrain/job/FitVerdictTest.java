@@ -145,6 +145,13 @@ class FitVerdictTest {
   }
 
   @Test
+  void shouldSayThatWholeTrialsOfTheNetworkVaryTooMuch() {
+    Comparison tooVariable = new Comparison(
+        statistics(4.37), statistics(1.35), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(0), all(1)), 0);
+    assertThat(CompareJob.variability(tooVariable).orElseThrow().message()).contains("vary more", "4.37 instead of 1.35");
+  }
+
+  @Test
   void shouldNameNeuronsWhoseRateIsFarOff() {
     UnitNames units = new UnitNames(AttributeTable.ofRows(2));
     assertThat(CompareJob.wrongRates(new MeanRates(new double[] {5, 28.93}, new double[] {6, 0.2}), units).orElseThrow().message())

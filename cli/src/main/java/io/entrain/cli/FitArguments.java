@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.config.ConfigException;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.InitJob;
@@ -37,6 +38,15 @@ final class FitArguments {
   private boolean withCouplings;
 
   @Option(
+      names = "--variability",
+      description = "Add currents that vary between trials, so that simulated trials have the Fano factors and noise correlations of the "
+          + "recording (default: with tiled inputs).")
+  private boolean withVariability;
+
+  @Option(names = "--no-variability", description = "Leave out these currents. Simulated spikes are then nearly independent.")
+  private boolean withoutVariability;
+
+  @Option(
       names = "--events",
       paramLabel = "COLUMN",
       split = ",",
@@ -59,8 +69,11 @@ final class FitArguments {
   private @Nullable Integer loops;
 
   FitSpec spec(@Nullable Integer fold, @Nullable Long seed) {
+    if (withVariability && withoutVariability) {
+      throw new ConfigException("--variability: cannot be combined with --no-variability");
+    }
     return new FitSpec(
         fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops, seed,
-        settings.given().lines(), withCouplings);
+        settings.given().lines(), withCouplings, withVariability || withoutVariability ? withVariability : null);
   }
 }

@@ -102,7 +102,7 @@ class FitOnGpuIT {
     for (String phase : List.of("pilot run", "trials of the pilot run")) {
       assertThat(simulated.get(phase)).as("work of the GPU during the " + phase).hasSizeGreaterThan(1);
     }
-    for (String file : List.of("utarg.h5", "wpWeightIn.h5", "comparison-variance.csv")) {
+    for (String file : List.of("utarg.h5", "wpWeightIn.h5", "X_trial.h5", "comparison-variance.csv")) {
       assertThat(network.resolve(file)).hasSameBinaryContentAs(expected.resolve(file));
     }
     assertThat(digests(network)).isEqualTo(digests(expected));

@@ -58,7 +58,7 @@ final class ArchitectureTest {
     "io.entrain.recording", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training", "io.entrain.analysis",
     "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
     "io.entrain.fit", "io.entrain.migration", "io.entrain.provenance", "io.entrain.table", "io.entrain.report", "io.entrain.sweep",
-    "io.entrain.denoising", "io.entrain"
+    "io.entrain.denoising", "io.entrain.variability", "io.entrain"
   };
 
   /** Commands that write no results: they show parameters, check or measure this machine, or hand the Java API to the user. */
