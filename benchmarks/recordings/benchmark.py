@@ -29,6 +29,7 @@ def parse() -> argparse.Namespace:
     which.add_argument("--update", action="store_true", help="replaces the committed table and the figure; needs Matplotlib")
     parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), default=1, help="the held-out fold (default: %(default)s)")
     parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
+    parser.add_argument("--no-variability", dest="variability", action="store_false", help="fits without trial currents")
     parser.add_argument("--against", type=Path, default=COMMITTED, help="the table to compare with (default: the committed one)")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--processes", type=int, default=1, help="fits at a time, each on one thread (default: %(default)s)")
@@ -50,7 +51,7 @@ def main() -> int:
     table: results.Table = {}
     print(results.aligned("recording", results.SHOWN), flush=True)
     pool = ThreadPoolExecutor(options.processes)
-    fits = {name: Fit(RECORDINGS[name], options.fold, options.seed, entrain, data, folder) for name in options.only}
+    fits = {name: Fit(RECORDINGS[name], options.fold, options.seed, entrain, data, folder, options.variability) for name in options.only}
     try:
         for name, row in [(name, pool.submit(results.measure, fit)) for name, fit in fits.items()]:
             try:

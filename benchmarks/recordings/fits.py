@@ -28,6 +28,7 @@ class Fit:
     entrain: Path
     data: Path
     results: Path
+    variability: bool
 
     @property
     def converted(self) -> Path:
@@ -35,7 +36,7 @@ class Fit:
 
     @property
     def network(self) -> Path:
-        return self.converted.with_name(f"fold{self.fold}-seed{self.seed}")
+        return self.converted.with_name(f"fold{self.fold}-seed{self.seed}" + ("" if self.variability else "-no-variability"))
 
     def run(self) -> dict[str, Any]:
         """The result of `entrain fit`, and its cost. An interrupted fit begins again, so that all of its time is measured."""
@@ -46,7 +47,8 @@ class Fit:
                 source = self.recording.source(self.data, self.converted.parent)
                 self.command("convert", source, self.converted, *self.recording.options.split(), "--folds", FOLDS)
             shutil.rmtree(self.network, ignore_errors=True)
-            result = self.command("fit", self.network, self.converted, "--fold", self.fold, "--seed", self.seed, "--threads", 1)
+            options = ["--fold", self.fold, "--seed", self.seed, "--threads", 1, *([] if self.variability else ["--no-variability"])]
+            result = self.command("fit", self.network, self.converted, *options)
             stored.with_suffix(".tmp").write_text(json.dumps(result))
             stored.with_suffix(".tmp").replace(stored)
         return dict(json.loads(stored.read_text()))

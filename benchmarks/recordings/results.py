@@ -17,8 +17,11 @@ Table = dict[str, Row]
 
 DECIMALS = {
     "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
-    "error": 1, "rate_error": 1, "single_trials": 3, "seconds": 0, "cpu_seconds": 0, "memory_mb": 0}
+    "error": 1, "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
+    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0}
 SHOWN = ("psth", "reference", "denoised", "targets", "network", "rate_error", "single_trials", "cpu_seconds", "memory_mb")
+# The variability of a network matches that of its recording if all ratios are within these bounds.
+MATCHING = {"fano": (0.85, 1.15), "correlations": (0.75, math.inf), "shared": (0.6, 1.5)}
 NAME_WIDTH = 21
 COLUMN_WIDTH = 15
 
@@ -50,7 +53,24 @@ def scores(fit: Fit) -> Row:
         "network": percent("explained"), "error": percent("explained", "error"),
         "rate_error": reference.rate_error(trials, model_hz, fit.fold),
         "single_trials": single_trials[-1]["network"] if single_trials else math.nan,
+        "factor_control": single_trials[-1].get("factors", math.nan) if single_trials else math.nan, **variability(fit),
         "seconds": done["seconds"], "cpu_seconds": done["cpu_seconds"], "memory_mb": done["memory_mb"]}
+
+
+def variability(fit: Fit) -> Row:
+    """The measures of the network, divided by those of the held-out trials or by the ceiling."""
+    path = fit.network / "comparison-variability.csv"
+    if not path.exists():
+        return dict.fromkeys(MATCHING, math.nan)
+    with path.open(newline="") as file:
+        rows = {row["trials"]: row for row in csv.DictReader(file)}
+
+    def ratio(measure: str, trials: str) -> float:
+        return float(rows["network"][measure] or "nan") / float(rows[trials][measure] or "nan")
+
+    return {
+        "fano": ratio("fano_factor", "held out"), "correlations": ratio("noise_correlation_match", "training"),
+        "shared": ratio("shared_variance", "held out")}
 
 
 def text(column: str, value: float, sign: str = "") -> str:
@@ -66,7 +86,7 @@ def write(table: Table, path: Path) -> None:
 
 def read(path: Path) -> Table:
     with path.open(newline="") as file:
-        return {row["recording"]: {column: float(row[column] or "nan") for column in DECIMALS} for row in csv.DictReader(file)}
+        return {row["recording"]: {column: float(row.get(column) or "nan") for column in DECIMALS} for row in csv.DictReader(file)}
 
 
 def aligned(name: str, cells: Iterable[str]) -> str:
@@ -89,8 +109,13 @@ def summary(table: Table, earlier: Table) -> Iterable[str]:
         if gaps:
             worst = min(gaps, key=gaps.__getitem__)
             yield f"{column} minus reference: median {statistics.median(gaps.values()):+.1f}, lowest {gaps[worst]:+.1f} ({worst})"
+    measured = [name for name in table if not math.isnan(table[name]["shared"])]
+    other = [name for name in measured if not all(low <= table[name][column] <= high for column, (low, high) in MATCHING.items())]
+    yield f"the variability matches in {len(measured) - len(other)} of {len(measured)} measured cases, but not in: {', '.join(other) or 'none'}"
     both = [name for name in table if name in earlier and earlier[name]["fold"] == table[name]["fold"]]
     if both:
+        change = statistics.median(table[name]["network"] - earlier[name]["network"] for name in both)
+        yield f"network minus the earlier one: median {change:+.1f}"
         losses = [name for name in both if table[name]["network"] < earlier[name]["network"] - earlier[name]["error"]]
         yield f"networks that have lost more than a standard error: {', '.join(losses) or 'none'}"
         ratio = statistics.median(table[name]["cpu_seconds"] / earlier[name]["cpu_seconds"] for name in both)

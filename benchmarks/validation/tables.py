@@ -3,6 +3,7 @@
 import csv
 import math
 import re
+import statistics
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any, Iterable, Sequence
@@ -33,6 +34,7 @@ class Effect:
     high: float
     verdict: str
     reason: str
+    variability: int
 
     def is_right(self, of_glm: bool = False) -> bool:
         prediction = self.glm if of_glm else self.predicted
@@ -74,6 +76,19 @@ def by_kind(effects: list[Effect]) -> str:
         ] for kind, own in kinds.items()))
 
 
+def by_variability(effects: list[Effect]) -> str:
+    """The error is relative to the rate of the group, and leaves out driving, whose strength is arbitrary."""
+    def row(name: str, own: list[Effect]) -> list[str]:
+        errors = [abs(each.predicted - each.true) / each.rate for each in own if not each.question.startswith("drive")]
+        return [
+            name, fraction(not each.is_right() for each in own if each.verdict == "supported"),
+            fraction(not each.is_right() for each in own), f"{100 * statistics.median(errors):.1f} %"]
+
+    return table(["fit", "wrong among supported", "among all", "median error, of the rate"], (
+        row(name, [each for each in effects if each.variability == varies])
+        for varies, name in enumerate(["without trial currents", "with trial currents"])))
+
+
 def with_silenced_trials(effects: list[Effect]) -> str:
     without = {(each.teacher, each.seed, each.question, each.group): each for each in effects if not each.silenced_trials}
     rows = ((each, without[each.teacher, each.seed, each.question, each.group]) for each in effects if each.silenced_trials)
@@ -101,10 +116,12 @@ def draw(effects: list[Effect], file: Path) -> None:
 def write_page(results: list[Result], page: Path) -> None:
     """Replaces the table that follows each line such as <!-- summary -->, and the files that the page links to."""
     effects = [effect for result in results for effect in result.effects]
-    plain = [effect for effect in effects if not effect.silenced_trials]
-    shortfalls = sorted(100 * (result.psth - result.explained) for result in results)
+    of_default = [effect for effect in effects if effect.variability]
+    plain = [effect for effect in of_default if not effect.silenced_trials]
+    shortfalls = sorted(100 * (result.psth - result.explained) for result in results if result.effects[0].variability)
     tables = {
-        "summary": by_kind(plain), "silenced-trials": with_silenced_trials(effects),
+        "summary": by_kind(plain), "silenced-trials": with_silenced_trials(of_default),
+        "variability": by_variability([effect for effect in effects if not effect.silenced_trials]),
         "intervals": table(["", "result"], [
             ["supported effects whose interval of sampling noise contains the truth",
              fraction(each.low <= each.true <= each.high for each in plain if each.verdict == "supported")],

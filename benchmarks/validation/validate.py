@@ -1,6 +1,6 @@
 """Fits networks to simulated teachers, predicts perturbations of them, and writes the results into docs/explanation/validation.md.
 
-Needs gcc, NumPy, h5py and Matplotlib, and about 20 minutes of processor time for each seed.
+Needs gcc, NumPy, h5py and Matplotlib, and about 90 minutes of processor time for each seed.
 Results stay in the folder, so that the same call continues.
 """
 
@@ -28,6 +28,8 @@ from teachers import TEACHERS
 ROOT = Path(__file__).resolve().parents[2]
 SILENCED_TRIALS = 40
 WITH_SILENCED_TRIALS = ("hidden-driver", "relay-sparse", "apart-strong")
+# The fit weakens the loops of this teacher most, so it is recorded with further seeds, which follow the largest one.
+WITH_FURTHER_SEEDS, FURTHER_SEEDS = "attractor", 3
 GLM_DRIVE_HZ = 4.0
 FROM, TO = (f"{ms}ms" for ms in PERTURBED_MS)
 
@@ -37,6 +39,7 @@ class Case:
     teacher: str
     seed: int
     silenced_trials: int
+    variability: bool
     entrain: Path
     folder: Path
 
@@ -58,7 +61,8 @@ def predict(case: Case, asked: list[Question]) -> tuple[dict[str, Any], list[dic
     stimulations = ["--stimulations", "stimulations.csv"] if case.silenced_trials else []
     window = f"--window={WINDOW_MS[0]}ms:{WINDOW_MS[1]}ms"
     case.run("convert", "session.h5", "converted.h5", "--align", "cue", window, "--by", "side", "--folds", 5, *stimulations)
-    fit = case.run("fit", "network", "converted.h5", "--seed", 1, "--threads", 1, "--format", "svg")[-1]
+    variability = "--variability" if case.variability else "--no-variability"
+    fit = case.run("fit", "network", "converted.h5", variability, "--seed", 1, "--threads", 1, "--format", "svg")[-1]
     return fit["score"], case.run("perturb", "network", "--perturbations", "perturbations.csv", "-n", 20, "--threads", 1, "--no-plot")
 
 
@@ -78,7 +82,7 @@ def compare(case: Case, network: Network, glm: PoissonGlm, question: Question, p
         predicted, low, high = (round(row[name], 3) for name in ("change_hz", "low_hz", "high_hz"))
         effects.append(Effect(
             case.teacher, case.seed, case.silenced_trials, question.kind, f"{question.option} {question.text}", row["group"], rate, true,
-            of_glm, predicted, low, high, row["verdict"], row["reason"]))
+            of_glm, predicted, low, high, row["verdict"], row["reason"], int(case.variability)))
     return effects
 
 
@@ -107,7 +111,7 @@ def validate(case: Case) -> Result:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="for recordings, networks and results")
-    parser.add_argument("--seeds", type=int, nargs="+", default=[81], help="of the teachers (default: %(default)s)")
+    parser.add_argument("--seeds", type=int, nargs="+", default=[91], help="of the teachers (default: %(default)s)")
     parser.add_argument("--teachers", nargs="+", choices=TEACHERS, default=list(TEACHERS), metavar="NAME", help="default: all")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--page", type=Path, default=ROOT / "docs/explanation/validation.md", help="the page whose tables are replaced")
@@ -115,7 +119,11 @@ def main() -> None:
     options = parser.parse_args()
     runs = [(teacher, seed, 0) for teacher in options.teachers for seed in options.seeds]
     runs += [(teacher, options.seeds[0], SILENCED_TRIALS) for teacher in WITH_SILENCED_TRIALS if teacher in options.teachers]
-    cases = [Case(*run, options.entrain.resolve(), options.folder.resolve() / "-".join(map(str, run))) for run in runs]
+    if WITH_FURTHER_SEEDS in options.teachers:
+        runs += [(WITH_FURTHER_SEEDS, max(options.seeds) + 1 + i, 0) for i in range(FURTHER_SEEDS)]
+    cases = [
+        Case(*run, varies, options.entrain.resolve(), options.folder.resolve() / ("-".join(map(str, run)) + "-variability" * varies))
+        for varies in (False, True) for run in runs]
     subprocess.run([options.entrain.resolve(), "--version"], check=True)  # builds a checkout before several processes need it
     with ProcessPoolExecutor(options.processes) as pool:
         write_page(list(pool.map(validate, cases)), options.page)
