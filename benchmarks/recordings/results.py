@@ -111,7 +111,7 @@ def summary(table: Table, earlier: Table) -> Iterable[str]:
             yield f"{column} minus reference: median {statistics.median(gaps.values()):+.1f}, lowest {gaps[worst]:+.1f} ({worst})"
     measured = [name for name in table if not math.isnan(table[name]["shared"])]
     other = [name for name in measured if not all(low <= table[name][column] <= high for column, (low, high) in MATCHING.items())]
-    yield f"the variability matches in {len(measured) - len(other)} of {len(measured)} measured cases, but not in: {', '.join(other) or 'none'}"
+    yield f"the variability matches in {len(measured) - len(other)} of {len(measured)} cases, but not in: {', '.join(other) or 'none'}"
     both = [name for name in table if name in earlier and earlier[name]["fold"] == table[name]["fold"]]
     if both:
         change = statistics.median(table[name]["network"] - earlier[name]["network"] for name in both)

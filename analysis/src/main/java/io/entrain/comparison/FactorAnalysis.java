@@ -35,9 +35,9 @@ public record FactorAnalysis(double[][] standardised) {
    * shrunk to the variance that new samples would have along it (Donoho, Gavish and Johnstone 2018, for the Frobenius norm).
    */
   public double[][] loadings(double degreesOfFreedom) {
-    long neurons = Arrays.stream(standardised).filter(row -> Vectors.dot(row, row) > 0).count();
+    int neurons = (int) Arrays.stream(standardised).filter(row -> Vectors.dot(row, row) > 0).count();
     double aspect = neurons / degreesOfFreedom;
-    double remaining = (double) neurons;
+    double remaining = neurons;
     List<double[]> loadings = new ArrayList<>();
     for (double[] axis : leadingAxes((int) Math.min(MAX_FACTORS, Math.min(neurons, degreesOfFreedom) / 3))) {
       double eigenvalue = varianceAlong(axis);

@@ -1,9 +1,9 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.simulation;
 
-import io.entrain.network.NeuronRange;
 import io.entrain.config.TimeConfig;
 import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.synapse.FloatNeuronArrays;
 import io.entrain.synapse.FloatSynapticCurrents;
