@@ -3,6 +3,7 @@ package io.entrain.conversion;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.linalg.BitSets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -60,7 +61,7 @@ public record StimulatedTrials(String name, String trials, String units, String 
   BitSet stimulated(AttributeTable table) {
     boolean[] matching =
         units.matches("[\\w.-]+(\\s*,\\s*[\\w.-]+)+|\\d+") && table.has("id") ? ofIds(table) : table.matching(option(), units);
-    return IntStream.range(0, matching.length).filter(unit -> matching[unit]).collect(BitSet::new, BitSet::set, BitSet::or);
+    return BitSets.of(IntStream.range(0, matching.length).filter(unit -> matching[unit]));
   }
 
   /** Refuses a stimulation of none of the units that are used, or of all of them. */

@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -62,7 +63,7 @@ final class JointObservation {
   }
 
   private static BitSet bits(int count, IntPredicate set) {
-    return IntStream.range(0, count).filter(set).collect(BitSet::new, BitSet::set, BitSet::or);
+    return BitSets.of(IntStream.range(0, count).filter(set));
   }
 
   /** A quantile of a bin over all neurons and the trials in which they were observed. */

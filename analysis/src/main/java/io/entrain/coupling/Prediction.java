@@ -1,9 +1,9 @@
 package io.entrain.coupling;
 
+import io.entrain.linalg.BitSets;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         alternatives.stream().map(_ -> new Timescales(empty(trials.length, targets.length), empty(trials.length, targets.length))).toList();
     List<List<Inputs>> inputs = alternatives.stream().map(weights -> weights.stream().map(Inputs::of).toList()).toList();
     IntStream sources = inputs.stream().flatMap(List::stream).flatMap(each -> Arrays.stream(each.sources)).flatMapToInt(Arrays::stream);
-    int[] needed = IntStream.concat(Arrays.stream(targets), sources).collect(BitSet::new, BitSet::set, BitSet::or).stream().toArray();
+    int[] needed = BitSets.of(IntStream.concat(Arrays.stream(targets), sources)).stream().toArray();
     Parallel.forEach(trials.length, trial -> {
       double[][] actual = new double[expected.neurons()][];
       Arrays.stream(needed).forEach(neuron -> actual[neuron] = expected.fluctuation(trials[trial], neuron));

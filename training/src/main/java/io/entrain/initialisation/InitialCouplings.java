@@ -2,6 +2,7 @@ package io.entrain.initialisation;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
@@ -30,7 +31,7 @@ public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, Bit
   public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory) {
     this(
         weights, penalty, excitatory,
-        Collections.nCopies(weights.length, IntStream.range(0, weights.length).collect(BitSet::new, BitSet::set, BitSet::or)));
+        Collections.nCopies(weights.length, BitSets.of(IntStream.range(0, weights.length))));
   }
 
   /** Those with which a network has begun, which {@link io.entrain.experiment.ExperimentFiles#hasCouplings} must say that it had. */
