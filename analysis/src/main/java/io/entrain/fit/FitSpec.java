@@ -98,6 +98,11 @@ public record FitSpec(
     return Objects.requireNonNullElse(variability, inputs == null || inputs == Inputs.TILED);
   }
 
+  /** Whether {@link #variability} is left open, or names its default. */
+  public boolean hasDefaultVariability() {
+    return hasVariability() == withVariability(null).hasVariability();
+  }
+
   public FitSpec withFold(@Nullable Integer other) {
     return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability);
   }

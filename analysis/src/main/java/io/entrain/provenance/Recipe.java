@@ -68,7 +68,7 @@ public final class Recipe {
   private static String fit(Provenance provenance, FitSpec fit, @Nullable Integer loops) {
     ObjectNode options = Json.of(fit).retain("events", "predict", "excitatory", "no_couplings")
         .put("fold", provenance.heldOutFold()).put("nloops", loops);
-    if (fit.hasVariability() != fit.withVariability(null).hasVariability()) {
+    if (!fit.hasDefaultVariability()) {
       options.put(fit.hasVariability() ? "variability" : "no_variability", true);
     }
     String recording = SafeText.shellWord(Objects.requireNonNull(provenance.recording()).file());

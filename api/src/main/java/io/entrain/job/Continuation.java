@@ -38,7 +38,7 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
   /** The options as texts by name, with their defaults. Seed and settings are left out, because they are compared as parameters. */
   static Map<String, String> fixedOptions(FitSpec spec) {
     FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS)));
-    if (resolved.hasVariability() == resolved.withVariability(null).hasVariability()) {
+    if (resolved.hasDefaultVariability()) {
       resolved = resolved.withVariability(null); // fingerprints of earlier releases lack this option
     }
     Map<String, String> options = new TreeMap<>();
