@@ -12,6 +12,15 @@ public interface FloatGainSolver extends GainState {
   }
 
   /**
+   * Does this partition's part of the next update in the covariances that it shares with others. All of them must have returned before one
+   * calls {@link #update}.
+   *
+   * @param sources as {@link FloatPlasticSynapses#sources}
+   * @param traces spike traces of all neurons; not modified
+   */
+  default void prepare(int[] sources, float[] traces) {}
+
+  /**
    * Computes the gain of a batch of neurons, then takes the new traces into account: {@code k = P r; P = P - k k' / (1 + r'k)}.
    *
    * @param batch batch of neurons

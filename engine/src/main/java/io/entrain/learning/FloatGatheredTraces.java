@@ -11,6 +11,8 @@ final class FloatGatheredTraces implements FloatInputTraces {
   private final LaneLayout layout;
   private final int[] sources;
   private final float[][] vectors;
+  /** Whether all neurons share one lane. The traces in the other lanes then stay 0. */
+  private final boolean single;
   private float[] traces = new float[0];
 
   /** The batch of the first vector; -1 if there is none in this update. */
@@ -25,6 +27,7 @@ final class FloatGatheredTraces implements FloatInputTraces {
     vectors = new float[together][];
     layout = synapses.layout();
     sources = synapses.sources();
+    single = layout.batches() == 1 && layout.members(1) == 0;
     int length = FloatPackedKernel.vectorLength(layout.maxInputs());
     Arrays.setAll(vectors, _ -> new float[length]);
   }
@@ -52,6 +55,12 @@ final class FloatGatheredTraces implements FloatInputTraces {
     int[] neurons = sources;
     int at = layout.offset(batch);
     int length = layout.inputs(batch) * LaneLayout.LANES;
+    if (single) {
+      for (int i = 0; i < length; i += LaneLayout.LANES) {
+        vector[FloatPackedKernel.BEGIN + i] = values[neurons[at + i]];
+      }
+      return;
+    }
     for (int i = 0; i < length; i++) {
       vector[FloatPackedKernel.BEGIN + i] = values[neurons[at + i]];
     }

@@ -4,13 +4,12 @@ package io.entrain.learning;
 import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /**
  * Covariances P that many neurons share, so that there are few of them. {@link FloatCovariance} computes 16 side by side, which would be
- * mostly zeros here. This class stores each as a square, row by row, and computes the elements of a row side by side. Both round at the
- * same places in the same order: the bits are the same. Not thread-safe.
- *
- * <p>Each row is a separate array: then the compiler uses vector instructions.
+ * mostly zeros here. This class stores each as a {@link FloatCovarianceMatrix}, which the partitions of a process may share. Both round
+ * at the same places in the same order: the bits are the same. Not thread-safe.
  */
 public final class FloatSharedCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
@@ -20,28 +19,36 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
   /** With more lanes in use, less is computed with all of them side by side. */
   private static final int MOST_LANES = 4;
 
-  /** Rows of P of each lane in use, at index {@code 16 batch + lane}; others are empty. */
-  private final float[][][] squares;
+  /** P of each lane in use, at index {@code 16 batch + lane}; others are empty. */
+  private final FloatCovarianceMatrix[] matrices;
+  /** The rank of this partition among those that share each P. */
+  private final int[] ranks;
 
   private final float[][][] pending;
   private final int[] steps;
   private final float[] x;
   private final float[] y;
+  private final int[] active;
 
+  /** Covariances that no other partition shares. */
   public FloatSharedCovariance(LaneLayout layout) {
-    this(layout, DEPTH);
+    this(layout, local -> new FloatCovarianceMatrix(layout.inDegree(local)));
   }
 
-  private FloatSharedCovariance(LaneLayout layout, int depth) {
+  /** {@code ofNeuron}: the P of a neuron of the range. */
+  public FloatSharedCovariance(LaneLayout layout, IntFunction<FloatCovarianceMatrix> ofNeuron) {
     super(layout);
-    squares = new float[layout.batches() * LANES][][];
-    pending = new float[squares.length][][];
-    for (int slot = 0; slot < squares.length; slot++) {
-      int n = inputs(slot);
-      squares[slot] = new float[n][n];
-      pending[slot] = new float[depth][n];
+    matrices = new FloatCovarianceMatrix[layout.batches() * LANES];
+    ranks = new int[matrices.length];
+    pending = new float[matrices.length][][];
+    for (int slot = 0; slot < matrices.length; slot++) {
+      boolean used = layout.members(slot) > 0;
+      matrices[slot] = used ? ofNeuron.apply(layout.neuron(slot / LANES, slot % LANES, 0)) : new FloatCovarianceMatrix(0);
+      ranks[slot] = matrices[slot].join();
+      pending[slot] = new float[DEPTH][matrices[slot].rows.length];
     }
-    steps = new int[squares.length];
+    steps = new int[matrices.length];
+    active = new int[layout.maxInputs()];
     x = new float[layout.maxInputs()];
     y = new float[layout.maxInputs()];
   }
@@ -60,10 +67,22 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
     return true;
   }
 
-  private int inputs(int slot) {
-    int batch = slot / LANES;
-    int lane = slot % LANES;
-    return layout.members(batch, lane) == 0 ? 0 : layout.inDegree(layout.neuron(batch, lane, 0));
+  @Override
+  public boolean needsInitialValue(int local) {
+    return firstEqual(local) == local && ranks[layout.laneIndex(local)] == 0;
+  }
+
+  @Override
+  public void prepare(int[] sources, float[] traces) {
+    for (int slot = 0; slot < matrices.length; slot++) {
+      if (matrices[slot].isDivided()) {
+        int first = layout.offset(slot / LANES) + slot % LANES;
+        for (int input = 0; input < matrices[slot].rows.length; input++) {
+          x[input] = traces[sources[first + input * LANES]];
+        }
+        multiply(slot);
+      }
+    }
   }
 
   @Override
@@ -76,7 +95,7 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
     Arrays.fill(k, BEGIN, BEGIN + layout.inputs(batch) * LANES, 0);
     for (int lane = 0; lane < LANES; lane++) {
       int slot = batch * LANES + lane;
-      int n = squares[slot].length;
+      int n = matrices[slot].rows.length;
       if (n > 0) {
         for (int input = 0; input < n; input++) {
           x[input] = r[BEGIN + input * LANES + lane];
@@ -91,47 +110,26 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   /** Computes y = P x, and defers the update of P. */
   private void update(int slot) {
-    float[][] square = squares[slot];
+    if (!matrices[slot].isDivided()) {
+      multiply(slot);
+    }
     float[][] updates = pending[slot];
-    if (steps[slot] == DEPTH) {
-      apply(square, updates);
-      steps[slot] = 0;
-    }
-    multiply(square, x, y);
+    int n = matrices[slot].rows.length;
+    System.arraycopy(matrices[slot].product, 0, y, 0, n);
     for (int step = 0; step < steps[slot]; step++) {
-      add(updates[step], -sum(updates[step], x, 0, square.length), y, square.length);
+      FloatCovarianceMatrix.add(updates[step], -sum(updates[step], x, 0, n), y, 0, n);
     }
-    float scale = (float) Math.sqrt(1 / sum(x, y, 1, square.length));
-    scale(y, scale, updates[steps[slot]++], square.length);
+    float scale = (float) Math.sqrt(1 / sum(x, y, 1, n));
+    scale(y, scale, updates[steps[slot]++], n);
   }
 
-  /** {@code y = P x}; adds the products in the order of the inputs. */
-  private static void multiply(float[][] square, float[] x, float[] y) {
-    int n = square.length;
-    Arrays.fill(y, 0, n, 0);
-    int row = 0;
-    for (; row + 4 <= n; row += 4) {
-      addFour(square[row], square[row + 1], square[row + 2], square[row + 3], x, row, y, n);
-    }
-    for (; row < n; row++) {
-      add(square[row], x[row], y, n);
-    }
-  }
-
-  private static void addFour(float[] p0, float[] p1, float[] p2, float[] p3, float[] x, int row, float[] y, int n) {
-    float x0 = x[row];
-    float x1 = x[row + 1];
-    float x2 = x[row + 2];
-    float x3 = x[row + 3];
-    for (int i = 0; i < n; i++) {
-      y[i] = Math.fma(p3[i], x3, Math.fma(p2[i], x2, Math.fma(p1[i], x1, Math.fma(p0[i], x0, y[i]))));
-    }
-  }
-
-  /** {@code y = y + factor p}. */
-  private static void add(float[] p, float factor, float[] y, int n) {
-    for (int i = 0; i < n; i++) {
-      y[i] = Math.fma(p[i], factor, y[i]);
+  /** Multiplies the columns of this partition by x. Pending updates are applied if there is no room for another one. */
+  private void multiply(int slot) {
+    if (steps[slot] == DEPTH) {
+      matrices[slot].applyAndMultiply(ranks[slot], pending[slot], x, y);
+      steps[slot] = 0;
+    } else {
+      matrices[slot].multiply(ranks[slot], x, y, active);
     }
   }
 
@@ -150,31 +148,14 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
     }
   }
 
-  /** {@code P = P - sum q q'} over all pending vectors q, oldest first. */
-  private static void apply(float[][] square, float[][] updates) {
-    for (int row = 0; row < square.length; row++) {
-      applyToRow(square[row], updates[0], updates[1], updates[2], updates[3], row);
-    }
-  }
-
-  private static void applyToRow(float[] p, float[] q0, float[] q1, float[] q2, float[] q3, int row) {
-    float f0 = -q0[row];
-    float f1 = -q1[row];
-    float f2 = -q2[row];
-    float f3 = -q3[row];
-    for (int i = 0; i < p.length; i++) {
-      p[i] = Math.fma(q3[i], f3, Math.fma(q2[i], f2, Math.fma(q1[i], f1, Math.fma(q0[i], f0, p[i]))));
-    }
-  }
-
   @Override
   public void columns(int batch, int first, int row, int end, float[] columns) {
     for (int i = 0; i < (end - row) * FloatPackedKernel.WIDTH; i++) {
       int slot = batch * LANES + i % LANES;
       int a = row + i / FloatPackedKernel.WIDTH;
       int b = first + i % FloatPackedKernel.WIDTH / LANES;
-      int n = squares[slot].length;
-      float value = a < n && b < n ? squares[slot][a][b] : 0;
+      int n = matrices[slot].rows.length;
+      float value = a < n && b < n ? matrices[slot].rows[a][b] : 0;
       for (int step = 0; a < n && b < n && step < steps[slot]; step++) {
         value = Math.fma(-pending[slot][step][a], pending[slot][step][b], value);
       }
@@ -184,11 +165,11 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   @Override
   public void flush() {
-    for (int slot = 0; slot < squares.length; slot++) {
+    for (int slot = 0; slot < matrices.length; slot++) {
       for (int unused = steps[slot]; unused < DEPTH; unused++) {
         Arrays.fill(pending[slot][unused], 0);
       }
-      apply(squares[slot], pending[slot]);
+      matrices[slot].applyAndMultiply(ranks[slot], pending[slot], x, y); // the product is not used
       steps[slot] = 0;
     }
   }
@@ -196,23 +177,23 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
   @Override
   public long bytes() {
     long numbers = 0;
-    for (float[][] square : squares) {
-      numbers += (long) square.length * square.length;
+    for (FloatCovarianceMatrix matrix : matrices) {
+      numbers += (long) matrix.rows.length * matrix.rows.length;
     }
     return numbers * Float.BYTES;
   }
 
   @Override
   public LearnedRows allocateCopy() {
-    return new FloatSharedCovariance(layout, 0);
+    return new FloatSharedCovariance(layout);
   }
 
   @Override
   public void copyTo(LearnedRows blank) {
     FloatSharedCovariance other = (FloatSharedCovariance) blank;
-    for (int slot = 0; slot < squares.length; slot++) {
-      for (int row = 0; row < squares[slot].length; row++) {
-        System.arraycopy(squares[slot][row], 0, other.squares[slot][row], 0, squares[slot].length);
+    for (int slot = 0; slot < matrices.length; slot++) {
+      for (int row = 0; row < matrices[slot].rows.length; row++) {
+        System.arraycopy(matrices[slot].rows[row], 0, other.matrices[slot].rows[row], 0, matrices[slot].rows.length);
       }
     }
   }
@@ -222,7 +203,7 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
     float[] values = ((RealArray.Float32) target).values();
     int next = at;
     for (int row = 0; row < layout.inDegree(local); row++) {
-      System.arraycopy(squares[layout.laneIndex(local)][row], 0, values, next, row + 1);
+      System.arraycopy(matrices[layout.laneIndex(local)].rows[row], 0, values, next, row + 1);
       next += row + 1;
     }
   }
@@ -230,7 +211,7 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
   @Override
   public void set(int local, RealArray source, int at, int length) {
     float[] values = ((RealArray.Float32) source).values();
-    float[][] square = squares[layout.laneIndex(local)];
+    float[][] square = matrices[layout.laneIndex(local)].rows;
     int next = at;
     for (int row = 0; row < layout.inDegree(local); row++) {
       for (int column = 0; column <= row; column++) {

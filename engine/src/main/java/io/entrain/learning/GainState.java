@@ -13,6 +13,11 @@ public interface GainState extends LearnedRows {
     return numerics.byRows() ? FloatRowCovariance.DEPTH : FloatPackedKernel.PENDING_STEPS;
   }
 
+  /** Whether the initial P of a neuron with plastic inputs must be set. This is done once for all neurons that share it. */
+  default boolean needsInitialValue(int local) {
+    return firstEqual(local) == local;
+  }
+
   /** Applies all pending updates. Since this rounds, call it at fixed points only, that is, at the end of a loop. */
   void flush();
 }

@@ -20,17 +20,12 @@ public final class InputLists {
   /** For each list, the index in the range of its first neuron. */
   final int[] firstNeuron;
 
-  private final SynapseTable table;
-  private final Sharing sharing;
-
   /** Compares the neurons of {@code range}; {@code table} must have a row for each of them. */
   public InputLists(SynapseTable table, NeuronRange range, Sharing sharing) {
-    this.table = table;
-    this.sharing = sharing;
     listOfNeuron = new int[range.size()];
     int[] counts = new int[range.size()];
     int[] first = new int[range.size()];
-    Map<Row, Integer> known = new HashMap<>();
+    Map<Key, Integer> known = new HashMap<>();
     int lists = 0;
     for (int i = 0; i < range.size(); i++) {
       int neuron = range.from() + i;
@@ -38,7 +33,7 @@ public final class InputLists {
         listOfNeuron[i] = -1;
         continue;
       }
-      Integer list = !sharing.possible() ? null : known.putIfAbsent(new Row(neuron), lists);
+      Integer list = !sharing.possible() ? null : known.putIfAbsent(new Key(table, sharing, neuron), lists);
       if (list == null) {
         first[lists] = i;
         list = lists++;
@@ -70,13 +65,17 @@ public final class InputLists {
     return listOfNeuron.clone();
   }
 
-  /** The inputs of a neuron as a key. */
-  private final class Row {
+  /** The inputs of a neuron. Two neurons of one table have equal keys if they can share a P. */
+  public static final class Key {
+    private final SynapseTable table;
+    private final Sharing sharing;
     private final int begin;
     private final int end;
     private final int hash;
 
-    Row(int neuron) {
+    public Key(SynapseTable table, Sharing sharing, int neuron) {
+      this.table = table;
+      this.sharing = sharing;
       begin = table.begin(neuron);
       end = table.end(neuron);
       int sum = 1;
@@ -93,12 +92,12 @@ public final class InputLists {
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Row row
+      return other instanceof Key row
           && Arrays.equals(table.partners(), begin, end, table.partners(), row.begin, row.end)
           && (!sharing.sameSigns() || hasSameSigns(row));
     }
 
-    private boolean hasSameSigns(Row row) {
+    private boolean hasSameSigns(Key row) {
       for (int input = sharing.feedForward(); input < end - begin; input++) {
         if (Math.signum(table.weights().get(begin + input)) != Math.signum(table.weights().get(row.begin + input))) {
           return false;

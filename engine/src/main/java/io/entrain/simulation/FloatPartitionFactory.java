@@ -1,13 +1,19 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.simulation;
 
+import io.entrain.learning.FloatCovarianceMatrix;
+import io.entrain.learning.FloatGainSolver;
 import io.entrain.learning.FloatPlasticSynapses;
+import io.entrain.learning.InputLists;
 import io.entrain.learning.LaneLayout;
 import io.entrain.learning.Sharing;
 import io.entrain.network.NeuronRange;
+import io.entrain.network.SynapseTable;
 import io.entrain.synapse.FloatSpikeTraces;
 import io.entrain.synapse.FloatStaticSynapses;
 import io.entrain.synapse.TraceUpdater;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Creates partitions in single precision. */
@@ -15,6 +21,7 @@ final class FloatPartitionFactory implements PartitionFactory {
   private final NetworkModel model;
   private final Sharing sharing;
   private final FloatSpikeTraces traces;
+  private final Map<InputLists.Key, FloatCovarianceMatrix> covariances = new ConcurrentHashMap<>();
 
   FloatPartitionFactory(NetworkModel model, Sharing sharing) {
     this.model = model;
@@ -25,8 +32,17 @@ final class FloatPartitionFactory implements PartitionFactory {
   @Override
   public TrainablePartition forTraining(NeuronRange range, int index) {
     FloatPlasticSynapses plasticSynapses = plasticSynapses(range);
-    return new FloatTrainablePartition(
-        model, range, staticSynapses(range), plasticSynapses, GainSolvers.floatSolver(model, plasticSynapses), traces);
+    FloatGainSolver solver = GainSolvers.floatSolver(model, plasticSynapses, local -> covariance(range.from() + local));
+    return new FloatTrainablePartition(model, range, staticSynapses(range), plasticSynapses, solver, traces);
+  }
+
+  /** The P of a neuron, which is one object for all partitions that have neurons with its inputs. */
+  private FloatCovarianceMatrix covariance(int neuron) {
+    SynapseTable table = model.plasticSynapses();
+    int inputs = table.end(neuron) - table.begin(neuron);
+    return sharing.possible()
+        ? covariances.computeIfAbsent(new InputLists.Key(table, sharing, neuron), _ -> new FloatCovarianceMatrix(inputs))
+        : new FloatCovarianceMatrix(inputs);
   }
 
   @Override

@@ -100,6 +100,13 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
   }
 
   @Override
+  public void prepareLearning() {
+    long begin = System.nanoTime();
+    solver.prepare(plasticSynapses().sources(), traces.values());
+    learningNanos += System.nanoTime() - begin;
+  }
+
+  @Override
   public void learn(int step, TrainablePartition partner) {
     long begin = System.nanoTime();
     if (bounds != null) {

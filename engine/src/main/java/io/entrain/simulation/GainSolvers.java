@@ -2,6 +2,7 @@ package io.entrain.simulation;
 
 import io.entrain.config.CovarianceConfig;
 import io.entrain.learning.DoubleCovariance;
+import io.entrain.learning.DoubleCovarianceMatrix;
 import io.entrain.learning.DoubleGainSolver;
 import io.entrain.learning.DoubleHistorySolver;
 import io.entrain.learning.DoublePackedKernel;
@@ -10,6 +11,7 @@ import io.entrain.learning.DoubleQuantizedCovariance;
 import io.entrain.learning.DoubleRowCovariance;
 import io.entrain.learning.DoubleSharedCovariance;
 import io.entrain.learning.FloatCovariance;
+import io.entrain.learning.FloatCovarianceMatrix;
 import io.entrain.learning.FloatGainSolver;
 import io.entrain.learning.FloatHistorySolver;
 import io.entrain.learning.FloatPackedKernel;
@@ -27,14 +29,15 @@ import io.entrain.learning.WidenedCovariance;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the solver for each combination of the precisions of state and P, with the initial covariances P. */
 final class GainSolvers {
   private GainSolvers() {}
 
-  /** Creates the solver for a state in single precision. */
-  static FloatGainSolver floatSolver(NetworkModel model, FloatPlasticSynapses synapses) {
+  /** Creates the solver for a state in single precision. {@code shared}: the P of a neuron, in case it is stored as a square. */
+  static FloatGainSolver floatSolver(NetworkModel model, FloatPlasticSynapses synapses, IntFunction<FloatCovarianceMatrix> shared) {
     LaneLayout layout = synapses.layout();
     return switch (model.numerics().covariance()) {
       case CovarianceConfig.FromHistory(int updates) -> new FloatHistorySolver(synapses, penalties(model), updates);
@@ -42,7 +45,7 @@ final class GainSolvers {
           initialised(model, layout, new FloatRowCovariance(synapses, (float) model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> FloatSharedCovariance.suits(layout)
-            ? new FloatSharedCovariance(layout)
+            ? new FloatSharedCovariance(layout, shared)
             : new FloatCovariance(layout, FloatPackedKernel.create());
         case FLOAT64 -> new WidenedCovariance(layout, new DoubleCovariance(layout, DoublePackedKernel.create()));
         case FLOAT16, INT32, INT16 -> new FloatQuantizedCovariance(layout, FloatPackedKernel.create(), stored);
@@ -51,7 +54,7 @@ final class GainSolvers {
   }
 
   /** Creates the solver for a state in double precision. */
-  static DoubleGainSolver doubleSolver(NetworkModel model, DoublePlasticSynapses synapses) {
+  static DoubleGainSolver doubleSolver(NetworkModel model, DoublePlasticSynapses synapses, IntFunction<DoubleCovarianceMatrix> shared) {
     LaneLayout layout = synapses.layout();
     return switch (model.numerics().covariance()) {
       case CovarianceConfig.FromHistory(int updates) -> new DoubleHistorySolver(synapses, penalties(model), updates);
@@ -60,7 +63,7 @@ final class GainSolvers {
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> new NarrowedCovariance(layout, new FloatCovariance(layout, FloatPackedKernel.create()));
         case FLOAT64 -> DoubleSharedCovariance.suits(layout)
-            ? new DoubleSharedCovariance(layout)
+            ? new DoubleSharedCovariance(layout, shared)
             : new DoubleCovariance(layout, DoublePackedKernel.create());
         case FLOAT16, INT32, INT16 -> new DoubleQuantizedCovariance(layout, DoublePackedKernel.create(), stored);
       });
@@ -84,7 +87,7 @@ final class GainSolvers {
     @Nullable RealArray covariance = null;
     for (int local = 0; local < layout.range().size(); local++) {
       int n = layout.inDegree(local);
-      if (n == 0 || layout.firstMember(local) != local) {
+      if (n == 0 || !solver.needsInitialValue(local)) {
         continue;
       }
       double[] signs = new double[n];

@@ -241,6 +241,10 @@ final class Lockstep implements LocalSpikes {
     private void learn(int step, int end) {
       awaitOthers();
       for (int partition = thread; partition < end; partition++) {
+        trainable(partition).prepareLearning();
+      }
+      awaitOthers();
+      for (int partition = thread; partition < end; partition++) {
         trainable(partition).learn(step, trainable(partitions.size() - 1 - partition));
       }
       awaitOthers();

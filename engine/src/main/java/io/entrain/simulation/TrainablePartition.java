@@ -5,6 +5,9 @@ public interface TrainablePartition extends Partition {
   /** Updates the spike traces of the range to the beginning of {@code step}. No other thread may read them during the call. */
   void advanceTraces(int step);
 
+  /** Computes its part of each P that it shares with other partitions. No partition may learn before all of them have returned. */
+  default void prepareLearning() {}
+
   /**
    * Updates P and the weights at the beginning of {@code step}, and then takes over what is left of the same work in {@code partner}. No
    * partition may advance before all of them have returned. Partitions on devices learn in {@link #advance} instead.

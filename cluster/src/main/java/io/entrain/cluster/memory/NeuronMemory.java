@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * How many neurons of a network fit into the heap of a node.
  *
  * @param bytes memory that a neuron needs
- * @param threadBytes memory that each thread needs for any number of them: one covariance P, however many neurons share it
+ * @param threadBytes memory that each thread needs for any number of them: at most one covariance P, however many neurons share it
  */
 public record NeuronMemory(long bytes, long threadBytes) {
   /** Heap that a node needs without neurons. */
