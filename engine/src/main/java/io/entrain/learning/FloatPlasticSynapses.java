@@ -220,8 +220,17 @@ public final class FloatPlasticSynapses implements LearnedRows {
   @Override
   public void copy(int local, RealArray target, int at) {
     float[] values = ((RealArray.Float32) target).values();
-    for (int input = 0; input < layout.inDegree(local); input++) {
-      values[at + input] = limited(weights[weight(local, input)], sources[layout.index(local, input)]);
+    int n = layout.inDegree(local);
+    if (n == 0) {
+      return;
+    }
+    int first = weight(local, 0);
+    int stride = matrices.columns(matrices.matrix(local));
+    for (int input = 0; input < n; input++) {
+      values[at + input] = weights[first + input * stride];
+    }
+    for (int input = 0; haveLimits() && input < n; input++) {
+      values[at + input] = limited(values[at + input], sources[layout.index(local, input)]);
     }
   }
 
