@@ -1,7 +1,6 @@
 package io.entrain.learning;
 
-import org.ejml.data.DMatrixRMaj;
-import org.ejml.dense.row.CommonOps_DDRM;
+import io.entrain.linalg.CholeskyInverse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,16 +66,15 @@ public record InitialCovariance(InputPenalties penalties, @Nullable ChangePenalt
   private void invert(int[] sources, double[] weights, ChangePenalty penalty, double[] triangle) {
     int feedForward = penalties.feedForward();
     int n = weights.length - feedForward;
-    DMatrixRMaj sum = new DMatrixRMaj(n, n);
+    double[][] matrix = new double[n][n];
     for (int row = 0; row < n; row++) {
       for (int column = 0; column < n; column++) {
         boolean sameSign = weights[feedForward + row] * weights[feedForward + column] > 0;
         double own = (row == column ? penalties.penlambda() : 0) + (sameSign ? penalties.penmu() : 0);
-        sum.set(row, column, own + penalty.between(sources[feedForward + row], sources[feedForward + column]));
+        matrix[row][column] = own + penalty.between(sources[feedForward + row], sources[feedForward + column]);
       }
     }
-    DMatrixRMaj inverse = new DMatrixRMaj(n, n);
-    if (n > 0 && !CommonOps_DDRM.invertSPD(sum, inverse)) {
+    if (!CholeskyInverse.invert(matrix)) {
       throw new IllegalArgumentException("the penalty on changes of weights is not positive semidefinite");
     }
     int at = 0;
@@ -85,7 +83,7 @@ public record InitialCovariance(InputPenalties penalties, @Nullable ChangePenalt
         if (column < feedForward) {
           triangle[at++] = row == column ? 1 / penalties.penlamFF() : 0;
         } else {
-          triangle[at++] = inverse.get(row - feedForward, column - feedForward);
+          triangle[at++] = matrix[row - feedForward][column - feedForward];
         }
       }
     }
