@@ -57,8 +57,8 @@ final class Lockstep implements LocalSpikes {
       TimeConfig time,
       int pendingUpdates) {
     this(
-        partitions, remote, feedForward, remoteTraces, time, new ThreadChoice(time.learningInterval()),
-        ThreadChoice.forLearning(time.learningInterval(), time.targetRows(), pendingUpdates));
+        partitions, remote, feedForward, remoteTraces, time, new ThreadChoice(time.learningInterval()).within(time.steps()),
+        ThreadChoice.forLearning(time.learningInterval(), time.targetRows(), pendingUpdates).within(time.steps()));
   }
 
   /** As the other constructor, with the choices of the number of partitions per thread. */

@@ -53,6 +53,7 @@ class ThreadChoice {
   }
 
   private final int fewestSteps;
+  private int mostSteps = MOST_STEPS;
   private int steps;
   private boolean shared;
   private Phase phase = Phase.USUAL;
@@ -90,6 +91,12 @@ class ThreadChoice {
     return new ThreadChoice(learningInterval, updatesOfTrial >= Phase.values().length * period ? period : 1);
   }
 
+  /** Keeps measurements so short that two comparisons fit into a trial. One that is longer than a trial would never end. */
+  ThreadChoice within(int stepsOfTrial) {
+    mostSteps = Math.min(MOST_STEPS, stepsOfTrial / (2 * Phase.values().length));
+    return this;
+  }
+
   /** Partitions per thread in the next steps: 1 or 2. */
   int partitionsPerThread() {
     return shared ? 2 : 1;
@@ -108,7 +115,7 @@ class ThreadChoice {
   void measured(int count, long nanos, double waiting) {
     double perStep = (double) nanos / count;
     allMeasurements++;
-    steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, Math.max(1, MOST_STEPS / fewestSteps));
+    steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, Math.max(1, mostSteps / fewestSteps));
     switch (phase) {
       case USUAL -> {
         usual = perStep;

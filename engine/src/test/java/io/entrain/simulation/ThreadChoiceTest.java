@@ -119,4 +119,13 @@ class ThreadChoiceTest {
     measure(6 * MICROSECOND, 0);
     assertThat(choice.steps()).isEqualTo(2000);
   }
+
+  @Test
+  void shouldEndItsMeasurementsWithinShortTrials() {
+    ThreadChoice brief = new ThreadChoice(20).within(1200);
+
+    brief.measured(20, 20_000, 0);
+
+    assertThat(brief.steps()).isEqualTo(200);
+  }
 }
