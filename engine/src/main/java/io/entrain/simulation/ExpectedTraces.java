@@ -1,5 +1,6 @@
 package io.entrain.simulation;
 
+import io.entrain.config.TimeConfig;
 import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 
@@ -8,6 +9,7 @@ import java.util.Arrays;
  * {@link io.entrain.config.FeedForwardTraces#EXPECTED}. Not thread-safe.
  */
 public final class ExpectedTraces {
+  private final TimeConfig time;
   private final int firstStep;
   private final int delay;
   private final double[] decay;
@@ -20,7 +22,8 @@ public final class ExpectedTraces {
 
   public ExpectedTraces(NetworkModel model) {
     SynapseConstants constants = model.constants().synapses();
-    firstStep = model.time().silentSteps() + 1;
+    time = model.time();
+    firstStep = time.silentSteps() + 1;
     delay = constants.delaySteps();
     decay = new double[model.feedForward()];
     gain = new double[decay.length];
@@ -42,7 +45,10 @@ public final class ExpectedTraces {
   /** Returns the traces at the beginning of {@code step}, 1/ms: one for each feed-forward neuron, valid until the next call. */
   public double[] advanceTo(int step, TrialInputs inputs) {
     while (reached < step - 1 - delay) {
-      inputs.expectedSpikes(++reached, spikes);
+      reached++;
+      if (reached == firstStep || time.feedForwardRow(reached) != time.feedForwardRow(reached - 1)) {
+        inputs.expectedSpikes(reached, spikes);
+      }
       for (int neuron = 0; neuron < values.length; neuron++) {
         values[neuron] = values[neuron] * decay[neuron] + spikes[neuron] * gain[neuron];
       }

@@ -172,6 +172,9 @@ class FloatPartition implements Partition, RangeView {
   /** Most of the time goes into waiting for memory, so the lists of both kinds of synapses are requested before any is used. */
   @Override
   public final void deliver(int step, SpikeList list) {
+    if (list.size() == 0) {
+      return;
+    }
     int slot = step % delay;
     if (kind != TrialKind.INITIAL) {
       plasticDelivery.prefetch(list);

@@ -107,7 +107,7 @@ public final class RandomTrialInputs implements TrialInputs {
   private RegularSpikes regularSpikes() {
     double[] phases = new double[firing.length];
     uniforms.draw(trial, 0, phases);
-    return new RegularSpikes(time, tables.feedForwardRates(), phases);
+    return new RegularSpikes(time, tables.feedForwardRates(), tables.activeInputs().get(), phases);
   }
 
   private static NeuronPerturbation holding(ExperimentConfig config, Stimulation stimulation) {

@@ -12,6 +12,7 @@ import io.entrain.network.NeuronTable;
 final class RegularSpikes {
   private final TimeConfig time;
   private final NeuronTable ratesHz;
+  private final int[] candidates;
   private final double[] initialPhases;
   private final double[] phases;
 
@@ -22,13 +23,15 @@ final class RegularSpikes {
   private int row = -1;
   private int lastStep = Integer.MAX_VALUE;
 
-  RegularSpikes(TimeConfig time, NeuronTable ratesHz, double[] initialPhases) {
+  /** {@code candidates}: all neurons that ever have a rate above 0, ascending. */
+  RegularSpikes(TimeConfig time, NeuronTable ratesHz, int[] candidates, double[] initialPhases) {
     this.time = time;
     this.ratesHz = ratesHz;
+    this.candidates = candidates;
     this.initialPhases = initialPhases;
     phases = new double[initialPhases.length];
-    active = new int[phases.length];
-    increments = new double[phases.length];
+    active = new int[candidates.length];
+    increments = new double[candidates.length];
   }
 
   /** Writes the neurons that fire in a step, ascending, and returns their number. Steps may come in any order; ascending is fastest. */
@@ -53,7 +56,7 @@ final class RegularSpikes {
     row = next;
     activeCount = 0;
     RealArray rates = ratesHz.rows()[row];
-    for (int neuron = 0; neuron < phases.length; neuron++) {
+    for (int neuron : candidates) {
       if (rates.get(neuron) > 0) {
         active[activeCount] = neuron;
         increments[activeCount++] = Math.min(1, rates.get(neuron) * time.dtMs() / 1000);

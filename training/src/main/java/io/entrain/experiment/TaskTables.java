@@ -1,9 +1,13 @@
 package io.entrain.experiment;
 
 import io.entrain.input.TrialCurrents;
+import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
+import io.entrain.parallel.Lazy;
 import io.entrain.recording.Stimulation;
+import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -13,10 +17,16 @@ import java.util.stream.IntStream;
  * @param feedForwardRates rates of the feed-forward neurons in Hz, with the rows of {@link io.entrain.config.TimeConfig#feedForwardRow}
  * @param stimulation neurons that were stimulated in the recording, and are held at their targets; empty: none
  * @param trialCurrents the currents that vary between trials, of all neurons and in double precision; empty: none
+ * @param activeInputs the feed-forward neurons that ever have a rate above 0, ascending. Those of other tasks are often silent
  */
 public record TaskTables(
     TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation,
-    Optional<TrialCurrents> trialCurrents) {
+    Optional<TrialCurrents> trialCurrents, Supplier<int[]> activeInputs) {
+  private TaskTables(
+      TaskStimulus stimulus, NeuronTable targets, NeuronTable rates, Optional<Stimulation> stimulation, Optional<TrialCurrents> currents) {
+    this(stimulus, targets, rates, stimulation, currents, new Lazy<>(() -> activeColumns(rates)));
+  }
+
   /** A task without trial currents. */
   public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation) {
     this(stimulus, targets, feedForwardRates, stimulation, Optional.empty());
@@ -27,6 +37,18 @@ public record TaskTables(
     this(stimulus, targets, feedForwardRates, Optional.empty());
   }
 
+  private static int[] activeColumns(NeuronTable rates) {
+    BitSet active = new BitSet();
+    for (RealArray row : rates.rows()) {
+      for (int column = 0; column < row.length(); column++) {
+        if (row.get(column) > 0) {
+          active.set(column);
+        }
+      }
+    }
+    return active.stream().toArray();
+  }
+
   /** The same task with other rates of the feed-forward neurons. */
   public TaskTables with(NeuronTable rates) {
     return new TaskTables(stimulus, targets, rates, stimulation, trialCurrents);
@@ -34,12 +56,12 @@ public record TaskTables(
 
   /** The same task with trial currents. */
   public TaskTables with(TrialCurrents currents) {
-    return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents));
+    return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents), activeInputs);
   }
 
   /** The same task with other targets. */
   public TaskTables withTargets(NeuronTable others) {
-    return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents);
+    return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents, activeInputs);
   }
 
   /** Whether a neuron is held at its target for a part of the trial, so that its own synaptic current need not follow it. */
