@@ -23,7 +23,7 @@ final class VectorSingleNormalKernel implements SingleNormalKernel {
   private static final long LOW = 0xFFFFFFFFL;
 
   /** Number of pairs of words in a chunk, two per block; a multiple of every vector length. */
-  private static final int CAPACITY = 128;
+  private static final int CAPACITY = 512;
 
   /** The passes over a chunk, in order. They are called from one call site, so that the compiler does not inline them in one method. */
   private static final Pass[] PASSES = {
