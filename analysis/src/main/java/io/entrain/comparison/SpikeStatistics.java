@@ -44,7 +44,9 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     double[] unknown = new double[rates.length];
     Arrays.fill(unknown, Double.NaN);
     boolean counted = Arrays.stream(counts).flatMapToDouble(Arrays::stream).noneMatch(n -> Math.abs(n - Math.rint(n)) >= ROUNDING);
-    double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, tasks)).toArray() : unknown;
+    List<int[]> ofTasks = IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(0))
+        .mapToObj(task -> IntStream.range(0, tasks.length).filter(trial -> tasks[trial] == task).toArray()).toList();
+    double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, ofTasks)).toArray() : unknown;
     return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, tasks));
   }
 
@@ -88,11 +90,10 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     return cv;
   }
 
-  private static double fano(double[] counts, int[] tasks) {
-    return IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(0))
-        .mapToDouble(task -> {
-          double[] own = IntStream.range(0, counts.length).filter(trial -> tasks[trial] == task && !Double.isNaN(counts[trial]))
-              .mapToDouble(i -> counts[i]).toArray();
+  private static double fano(double[] counts, List<int[]> trialsOfTasks) {
+    return trialsOfTasks.stream()
+        .mapToDouble(trials -> {
+          double[] own = Arrays.stream(trials).mapToDouble(trial -> counts[trial]).filter(count -> !Double.isNaN(count)).toArray();
           double mean = mean(own);
           double squares = Arrays.stream(own).map(count -> (count - mean) * (count - mean)).sum();
           return own.length < 2 || mean == 0 ? Double.NaN : squares / (own.length - 1) / mean;

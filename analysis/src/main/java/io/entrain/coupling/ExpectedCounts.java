@@ -117,6 +117,11 @@ final class ExpectedCounts {
     return Arrays.stream(fittedTrials()).mapToObj(trials.counts()::get).toList();
   }
 
+  /** Number of bins of a trial. */
+  int bins() {
+    return trials.bins();
+  }
+
   /** Number of bins of the fitted trials, without those that the expected responses take up. */
   double fluctuatingBins() {
     return (fittedTrials().length - components.size()) * (double) trials.bins();

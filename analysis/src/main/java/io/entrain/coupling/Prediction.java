@@ -20,9 +20,16 @@ import java.util.stream.IntStream;
 record Prediction(double[][] squares, double[][] ofPredicted, double[][] products) {
   /** Bins of a window, 240 ms: about as long as perturbations. */
   private static final int WINDOW_BINS = 24;
+  /** Short trials are joined up to this length, because short loops hardly use vector instructions. */
+  private static final int JOINED_BINS = 128;
 
   /** The predictions of one set of weights for single bins, and for the sums in windows of {@link #WINDOW_BINS}. */
-  record Timescales(Prediction inBins, Prediction inWindows) {}
+  record Timescales(Prediction inBins, Prediction inWindows) {
+    private void set(int trial, int target, double[] fluctuation, double[] prediction) {
+      inBins.set(trial, target, fluctuation, prediction);
+      inWindows.set(trial, target, windowSums(fluctuation, WINDOW_BINS), windowSums(prediction, WINDOW_BINS));
+    }
+  }
 
   /**
    * Predicts some of the trials with alternative weights. The fluctuations and their traces take most of the time, and are computed once.
@@ -37,25 +44,29 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     List<List<Inputs>> inputs = alternatives.stream().map(weights -> weights.stream().map(Inputs::of).toList()).toList();
     IntStream sources = inputs.stream().flatMap(List::stream).flatMap(each -> Arrays.stream(each.sources)).flatMapToInt(Arrays::stream);
     int[] needed = BitSets.of(IntStream.concat(Arrays.stream(targets), sources)).stream().toArray();
-    Parallel.forEach(trials.length, trial -> {
-      double[][] actual = new double[expected.neurons()][];
-      Arrays.stream(needed).forEach(neuron -> actual[neuron] = expected.fluctuation(trials[trial], neuron));
+    int bins = expected.bins();
+    int together = Math.max(1, JOINED_BINS / bins);
+    Parallel.forEach(Math.ceilDiv(trials.length, together), chunk -> {
+      int first = chunk * together;
+      int[] own = Arrays.copyOfRange(trials, first, Math.min(first + together, trials.length));
+      double[][][] actual = new double[expected.neurons()][][];
+      for (int neuron : needed) {
+        actual[neuron] = Arrays.stream(own).mapToObj(trial -> expected.fluctuation(trial, neuron)).toArray(double[][]::new);
+      }
       Map<Double, double[][]> traces = new HashMap<>();
       for (int i = 0; i < targets.length; i++) {
-        if (!expected.observes(trials[trial], targets[i])) {
-          continue;
-        }
-        double[] fluctuation = actual[targets[i]];
-        double[] inWindows = windowSums(fluctuation, WINDOW_BINS);
-        double[] predicted = new double[fluctuation.length];
         for (int alternative = 0; alternative < inputs.size(); alternative++) {
-          Arrays.fill(predicted, 0);
+          double[] predicted = new double[own.length * bins];
           for (Inputs part : inputs.get(alternative)) {
-            double[][] ofSources = traces.computeIfAbsent(part.tauMs, tauMs -> traces(actual, needed, tauMs));
+            double[][] ofSources = traces.computeIfAbsent(part.tauMs, tauMs -> joinedTraces(actual, needed, tauMs));
             RowSums.add(predicted, ofSources, part.sources[i], part.factors[i], 0, part.sources[i].length);
           }
-          predictions.get(alternative).inBins.set(trial, i, fluctuation, predicted);
-          predictions.get(alternative).inWindows.set(trial, i, inWindows, windowSums(predicted, WINDOW_BINS));
+          for (int trial = 0; trial < own.length; trial++) {
+            if (expected.observes(own[trial], targets[i])) {
+              double[] ofTrial = Arrays.copyOfRange(predicted, trial * bins, (trial + 1) * bins);
+              predictions.get(alternative).set(first + trial, i, actual[targets[i]][trial], ofTrial);
+            }
+          }
         }
       }
     });
@@ -72,12 +83,18 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     products[trial][target] = Vectors.dot(prediction, fluctuation);
   }
 
-  private static double[][] traces(double[][] fluctuations, int[] neurons, double tauMs) {
+  /** The traces of each neuron, trial after trial. {@code fluctuations}: {@code [neuron][trial][bin]}. */
+  private static double[][] joinedTraces(double[][][] fluctuations, int[] neurons, double tauMs) {
     SpikeTrace trace = new SpikeTrace(tauMs);
     double[][] traces = new double[fluctuations.length][];
     for (int neuron : neurons) {
-      traces[neuron] = fluctuations[neuron].clone();
-      trace.apply(traces[neuron]);
+      int bins = fluctuations[neuron][0].length;
+      traces[neuron] = new double[fluctuations[neuron].length * bins];
+      for (int trial = 0; trial < fluctuations[neuron].length; trial++) {
+        double[] ofTrial = fluctuations[neuron][trial].clone();
+        trace.apply(ofTrial);
+        System.arraycopy(ofTrial, 0, traces[neuron], trial * bins, bins);
+      }
     }
     return traces;
   }

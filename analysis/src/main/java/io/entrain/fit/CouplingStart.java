@@ -17,6 +17,7 @@ import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SharedPlasticWiring;
+import io.entrain.parallel.Parallel;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import java.nio.IntBuffer;
@@ -134,9 +135,7 @@ public final class CouplingStart {
     Map<BitSet, int[]> shared = new HashMap<>();
     SparseMatrix initial =
         weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new));
-    for (int neuron = 0; neuron < initial.size(); neuron++) {
-      addSurplus(initial.values()[neuron], initial.columns()[neuron], held);
-    }
+    Parallel.forEach(initial.size(), neuron -> addSurplus(initial.values()[neuron], initial.columns()[neuron], held));
     double updates = (double) loops * config.time().targetRows();
     SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
     return new Block(initial, penalty(covariance, held, STRENGTH * updates), warnings);

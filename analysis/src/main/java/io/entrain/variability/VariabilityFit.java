@@ -1,9 +1,11 @@
 package io.entrain.variability;
 
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.TaskTables;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
@@ -32,8 +34,8 @@ public final class VariabilityFit {
 
   private final RecordedVariability recorded;
   private final RicciardiTransfer[] cells;
-  private final SynapseTable synapses;
-  private final double retained;
+  /** The mean current of each synapse within a session, for each Hz of its source. Only those that are not 0 are stored. */
+  private final SparseMatrix couplings;
   private final double hzPerCount;
 
   /** The input with which each cell has its mean rate. */
@@ -54,13 +56,25 @@ public final class VariabilityFit {
   public VariabilityFit(RecordedVariability recorded, RicciardiTransfer[] cells, SynapseTable synapses, double retained) {
     this.recorded = recorded;
     this.cells = cells;
-    this.synapses = synapses;
-    this.retained = retained;
+    couplings = couplings(synapses, retained, recorded.sessions());
     hzPerCount = 1000 / recorded.windowMs();
     inputs = ofNeurons(i -> cells[i].meanInput(Math.min(recorded.means()[i] * hzPerCount, cells[i].rate(MAX_INPUT))));
     double[] own = ofNeurons(i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
     strengths = missingStrengths(own);
     variances = ofNeurons(i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));
+  }
+
+  private static SparseMatrix couplings(SynapseTable synapses, double retained, int[] sessions) {
+    SparseMatrix couplings = new SparseMatrix(new int[sessions.length][], new double[sessions.length][]);
+    int[] sources = synapses.partners();
+    Parallel.forEach(sessions.length, target -> {
+      int[] kept = IntStream.range(synapses.begin(target), synapses.end(target))
+          .filter(i -> synapses.weights().get(i) != 0 && sources[i] < sessions.length && sessions[sources[i]] == sessions[target])
+          .toArray();
+      couplings.columns()[target] = Arrays.stream(kept).map(i -> sources[i]).toArray();
+      couplings.values()[target] = Arrays.stream(kept).mapToDouble(i -> retained * synapses.weights().get(i) / 1000).toArray();
+    });
+    return couplings;
   }
 
   /** Synapses spread the private variance of each neuron to others, which accounts for a part of each factor. */
@@ -88,7 +102,11 @@ public final class VariabilityFit {
       double[] next = readout.clone();
       for (int target = 0; target < next.length; target++) {
         double gain = total[target] * slopes[target];
-        forEachSource(target, (source, weight) -> next[source] += gain * weight);
+        int[] sources = couplings.columns()[target];
+        double[] weights = couplings.values()[target];
+        for (int i = 0; i < sources.length; i++) {
+          next[sources[i]] += gain * weights[i];
+        }
       }
       total = next;
     }
@@ -114,7 +132,11 @@ public final class VariabilityFit {
         Parallel.map(cells.length, i -> AveragedTransfer.withVariance(cells[i], inputs[i], variances[i] * hzPerCount * hzPerCount));
     TrialCurrents currents = currents(transfers);
     double[] external = network.model().constants().synapses().externalInput();
-    return network.withTasks(task -> task.with(currents).withTargets(compensated(task.targets(), transfers, external)));
+    List<List<double[]>> columns = Parallel.map(cells.length, i -> compensated(network.tasks(), i, transfers.get(i), external[i]));
+    return new Experiment(network.config(), network.model(), Parallel.map(network.tasks().size(), task -> {
+      TaskTables tables = network.tasks().get(task);
+      return tables.with(currents).withTargets(withColumns(tables.targets(), columns.stream().map(own -> own.get(task)).toList()));
+    }));
   }
 
   /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */
@@ -132,18 +154,26 @@ public final class VariabilityFit {
         currents.privateDeviations()[i] = Math.sqrt(Math.max(0, deviation * deviation - squares(shared)));
       }
     });
-    Parallel.forEach(
-        cells.length, i -> forEachSource(i, (source, weight) -> Vectors.addScaled(currents.loadings()[i], changesHz[source], -weight)));
+    Parallel.forEach(cells.length, target -> {
+      for (int i = 0; i < couplings.columns()[target].length; i++) {
+        Vectors.addScaled(currents.loadings()[target], changesHz[couplings.columns()[target][i]], -couplings.values()[target][i]);
+      }
+    });
     return currents;
   }
 
-  private static NeuronTable compensated(NeuronTable targets, List<AveragedTransfer> transfers, double[] external) {
-    int rows = targets.rows().length;
-    List<double[]> columns = Parallel.map(
-        transfers.size(),
-        i -> transfers.get(i).compensated(IntStream.range(0, rows).mapToDouble(row -> targets.get(row, i) + external[i]).toArray()));
-    return new NeuronTable(targets.neurons(), IntStream.range(0, rows).mapToObj(row -> {
-      double[] values = IntStream.range(0, columns.size()).mapToDouble(i -> columns.get(i)[row] - external[i]).toArray();
+  /** The targets of a neuron in each task. All tasks are converted together, because they need the same points of the transfer function. */
+  private static List<double[]> compensated(List<TaskTables> tasks, int neuron, AveragedTransfer transfer, double external) {
+    int rows = tasks.getFirst().targets().rows().length;
+    double[] inputs = transfer.compensated(
+        IntStream.range(0, tasks.size() * rows).mapToDouble(i -> tasks.get(i / rows).targets().get(i % rows, neuron) + external).toArray());
+    Arrays.setAll(inputs, i -> inputs[i] - external);
+    return IntStream.range(0, tasks.size()).mapToObj(task -> Arrays.copyOfRange(inputs, task * rows, (task + 1) * rows)).toList();
+  }
+
+  private static NeuronTable withColumns(NeuronTable targets, List<double[]> columns) {
+    return new NeuronTable(targets.neurons(), IntStream.range(0, targets.rows().length).mapToObj(row -> {
+      double[] values = columns.stream().mapToDouble(column -> column[row]).toArray();
       return RealArray.copyOf(targets.rows()[row].precision(), values, values.length);
     }).toArray(RealArray[]::new));
   }
@@ -152,21 +182,6 @@ public final class VariabilityFit {
   private double[] loadings(int neuron) {
     double[] ofSession = strengths[recorded.sessions()[neuron]];
     return IntStream.range(0, FACTORS).mapToDouble(factor -> Math.sqrt(ofSession[factor]) * recorded.loadings()[neuron][factor]).toArray();
-  }
-
-  /** Receives a synapse, with its mean current for each Hz of its source. */
-  @FunctionalInterface
-  private interface SynapseVisitor {
-    void visit(int source, double weight);
-  }
-
-  private void forEachSource(int target, SynapseVisitor visitor) {
-    for (int synapse = synapses.begin(target); synapse < synapses.end(target); synapse++) {
-      int source = synapses.partners()[synapse];
-      if (source < cells.length && recorded.sessions()[source] == recorded.sessions()[target]) {
-        visitor.visit(source, retained * synapses.weights().get(synapse) / 1000);
-      }
-    }
   }
 
   private double[] ofNeurons(IntToDoubleFunction value) {
