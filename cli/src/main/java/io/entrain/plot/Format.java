@@ -119,6 +119,7 @@ public enum Format {
       float height = (float) figure.heightPt();
       PdfBoxGraphics2D canvas = new PdfBoxGraphics2D(document, width, height);
       canvas.setFontTextDrawer(text);
+      canvas.setImageEncoder(new PdfImageEncoder());
       canvas.addRenderingHints(Theme.HINTS);
       drawing.draw(canvas, figure.area());
       canvas.dispose();

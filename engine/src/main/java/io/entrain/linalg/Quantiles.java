@@ -12,7 +12,13 @@ public final class Quantiles {
 
   /** Sorts values, of which some may be NaN. {@code values} is not modified. */
   public static Quantiles of(double[] values) {
-    return new Quantiles(Arrays.stream(values).filter(value -> !Double.isNaN(value)).sorted().toArray());
+    double[] sorted = values.clone();
+    Arrays.sort(sorted); // NaN comes last
+    int count = sorted.length;
+    while (count > 0 && Double.isNaN(sorted[count - 1])) {
+      count--;
+    }
+    return new Quantiles(count == sorted.length ? sorted : Arrays.copyOf(sorted, count));
   }
 
   /** Number of values that are defined. */

@@ -2,6 +2,7 @@ package io.entrain.metrics;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -21,6 +22,7 @@ public record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
     int bins = results.tasks().get(task).rows();
     double[] sum = new double[bins];
     double[] squares = new double[bins];
+    UnaryOperator<double[]> smoothing = kernel.forSparseSeries(bins, binMs / MS_PER_SECOND);
     for (TestResults.Trial trial : results.tasks().get(task).trials()) {
       double[] hz = new double[bins];
       for (int step : trial.spikeSteps()[neuron]) {
@@ -29,7 +31,7 @@ public record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
           hz[bin] += MS_PER_SECOND / binMs;
         }
       }
-      double[] smooth = kernel.smoothWithin(hz, binMs / MS_PER_SECOND);
+      double[] smooth = smoothing.apply(hz);
       for (int bin = 0; bin < bins; bin++) {
         sum[bin] += smooth[bin];
         squares[bin] += smooth[bin] * smooth[bin];

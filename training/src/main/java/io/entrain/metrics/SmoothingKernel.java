@@ -2,6 +2,7 @@ package io.entrain.metrics;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * A kernel that smooths rates over time.
@@ -60,6 +61,36 @@ public record SmoothingKernel(Shape shape, double widthS) {
     Arrays.fill(padded, Double.NaN);
     System.arraycopy(series, 0, padded, reach, series.length);
     return smooth(padded, binWidthS);
+  }
+
+  /**
+   * Smooths many series of this length, without NaN, as {@link #smoothWithin} does. Bins with 0 take no time, which suits the spikes of
+   * single trials.
+   */
+  public UnaryOperator<double[]> forSparseSeries(int bins, double binWidthS) {
+    double[] weights = weights(binWidthS, reach(binWidthS));
+    double[] ones = new double[bins];
+    Arrays.fill(ones, 1);
+    double[] totals = convolve(ones, weights);
+    return series -> {
+      double[] smoothed = convolve(series, weights);
+      for (int i = 0; i < bins; i++) {
+        smoothed[i] /= totals[i];
+      }
+      return smoothed;
+    };
+  }
+
+  private static double[] convolve(double[] series, double[] weights) {
+    int reach = weights.length / 2;
+    double[] sums = new double[series.length];
+    for (int bin = 0; bin < series.length; bin++) {
+      int end = series[bin] == 0 ? 0 : Math.min(series.length, bin + reach + 1);
+      for (int i = Math.max(0, bin - reach); i < end; i++) {
+        sums[i] += weights[bin - i + reach] * series[bin];
+      }
+    }
+    return sums;
   }
 
   private double[] weights(double binWidthS, int reach) {
