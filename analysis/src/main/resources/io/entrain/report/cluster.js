@@ -21,9 +21,9 @@ const Runs = ({ runs, ...rest }) => {
       <summary>${counted(ended.length, "run")} that ended</summary><${RunTable} runs=${ended} ...${rest} /></details>`}`;
 };
 
-/** Estimated from the last loop. */
+/** Estimated from the last loop, unless that was the slow first one. */
 const timeLeft = ({ state, last_loop, completed_loop, last_loop_result }) => state === "running" && last_loop_result
-  && completed_loop < last_loop
+  && completed_loop > 1 && completed_loop < last_loop
   && html`<br /><span class="soft">${duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds)} left</span>`;
 
 /** Who submitted a run, and who stopped or cancelled it. Nothing if no personal token was used. */

@@ -19,6 +19,7 @@ final class ProgressDisplay implements AutoCloseable {
   private final Screen screen;
   private @Nullable ProgressBar bar;
   private @Nullable ProgressLines lines;
+  private TimeLeft left = new TimeLeft();
   private String phase = "";
 
   ProgressDisplay(Screen screen) {
@@ -40,9 +41,11 @@ final class ProgressDisplay implements AutoCloseable {
     }
     if (bar == null || !phase.equals(this.phase)) {
       close();
-      bar = bar(phase, total);
+      left = new TimeLeft();
+      bar = bar(phase, total, left);
       this.phase = phase;
     }
+    left.advanced(done, System.nanoTime());
     if (done > bar.getCurrent()) {
       bar.stepTo(done);
     }
@@ -71,10 +74,11 @@ final class ProgressDisplay implements AutoCloseable {
     screen.drawBar("");
   }
 
-  private ProgressBar bar(String phase, long total) {
+  private ProgressBar bar(String phase, long total, TimeLeft estimate) {
     return new ProgressBarBuilder()
         .setTaskName(phase)
         .setInitialMax(total)
+        .setEtaFunction(_ -> estimate.until(total))
         .setStyle(ProgressBarStyle.ASCII)
         .setUpdateIntervalMillis(UPDATE_MS)
         .setConsumer(new DelegatingProgressBarConsumer(screen::drawBar, WIDTH))

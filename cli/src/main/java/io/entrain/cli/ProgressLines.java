@@ -21,6 +21,7 @@ final class ProgressLines implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("entrain-progress").factory());
   private String phase = "";
+  private TimeLeft left = new TimeLeft();
   private long phaseStart;
   private long done;
   private long total;
@@ -43,22 +44,21 @@ final class ProgressLines implements AutoCloseable {
       phase = current;
       phaseStart = System.nanoTime();
       done = 0;
+      left = new TimeLeft();
     }
+    left.advanced(finished, System.nanoTime());
     done = Math.max(done, finished);
     total = steps;
   }
 
   private synchronized Status status() {
-    return new Status(phase, done, total, text(phase, done, total, Duration.ofNanos(System.nanoTime() - phaseStart)));
+    return new Status(phase, done, total, text(phase, done, total, Duration.ofNanos(System.nanoTime() - phaseStart), left));
   }
 
   /** What is done, and the time left; if that is not known, the time since the beginning. */
-  static String text(String phase, long done, long total, Duration elapsed) {
+  static String text(String phase, long done, long total, Duration elapsed, TimeLeft left) {
     String steps = total > 1 ? phase + ": " + done + " of " + total : phase;
-    return steps
-        + (done == 0 || done >= total
-            ? ", for " + RunText.time(elapsed)
-            : ", " + RunText.time(elapsed.multipliedBy(total - done).dividedBy(done)) + " left");
+    return steps + left.until(total).map(time -> ", " + RunText.time(time) + " left").orElse(", for " + RunText.time(elapsed));
   }
 
   @Override

@@ -54,6 +54,9 @@ final class RunText {
     if (!run.path("state").asText().equals("running") || loop.isMissingNode() || loop.isNull() || !job(run).isEmpty()) {
       return "";
     }
+    if (run.path("completed_loop").asInt() <= 1) {
+      return ""; // the first loop is slow, because code is compiled in it
+    }
     int left = run.path("last_loop").asInt() - run.path("completed_loop").asInt();
     return time(Duration.ofMillis(Math.round(1000 * left * loop.path("elapsed_seconds").asDouble())));
   }

@@ -20,8 +20,14 @@ class ProgressLinesTest {
   }
 
   @Test
-  void shouldEstimateTheTimeLeft() {
-    assertThat(ProgressLines.text("trials", 5, 20, Duration.ofSeconds(30))).isEqualTo("trials: 5 of 20, 1m30s left");
-    assertThat(ProgressLines.text("trials", 20, 20, Duration.ofSeconds(30))).isEqualTo("trials: 20 of 20, for 30s");
+  void shouldEstimateTheTimeLeftWithoutTheFirstStep() {
+    TimeLeft left = new TimeLeft();
+    left.advanced(0, 0);
+    left.advanced(1, Duration.ofSeconds(22).toNanos());
+    assertThat(ProgressLines.text("trials", 1, 20, Duration.ofSeconds(22), left)).isEqualTo("trials: 1 of 20, for 22s");
+    left.advanced(5, Duration.ofSeconds(46).toNanos());
+    assertThat(ProgressLines.text("trials", 5, 20, Duration.ofSeconds(46), left)).isEqualTo("trials: 5 of 20, 1m30s left");
+    left.advanced(20, Duration.ofSeconds(50).toNanos());
+    assertThat(ProgressLines.text("trials", 20, 20, Duration.ofSeconds(50), left)).isEqualTo("trials: 20 of 20, for 50s");
   }
 }
