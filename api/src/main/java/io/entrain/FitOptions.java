@@ -77,7 +77,7 @@ public final class FitOptions {
     return this;
   }
 
-  /** Trains at most up to this loop; by default, about 50 loops for each task. */
+  /** Trains at most up to this loop; by default, 20 to 50 loops for each task. */
   public FitOptions loops(int number) {
     loops = number;
     return this;

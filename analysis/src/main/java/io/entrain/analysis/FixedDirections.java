@@ -20,13 +20,14 @@ public final class FixedDirections {
    */
   public static double of(
       double[] triangle, int[] sources, double[] initialWeights, InputPenalties penalties, @Nullable ChangePenalty changes) {
+    double feedForward = penalties.penlamFF() * (changes == null ? 1 : changes.feedForwardFactor());
     double left = 0;
     int at = 0;
     for (int row = 0; row < initialWeights.length; row++) {
       for (int column = 0; column <= row; column++) {
         double p = triangle[at++];
         if (row == column) {
-          left += p * (row < penalties.feedForward() ? penalties.penlamFF() : penalties.penlambda());
+          left += p * (row < penalties.feedForward() ? feedForward : penalties.penlambda());
         }
         if (column >= penalties.feedForward() && initialWeights[row] * initialWeights[column] > 0) {
           left += (row == column ? 1 : 2) * p * penalties.penmu();

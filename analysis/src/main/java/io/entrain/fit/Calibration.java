@@ -11,12 +11,15 @@ import io.entrain.fit.CouplingFallback.Removal;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
+import io.entrain.parallel.Lazy;
 import io.entrain.parallel.Parallel;
 import io.entrain.training.PilotRun;
 import io.entrain.variability.RecordedVariability;
 import io.entrain.variability.VariabilityErrors;
 import io.entrain.variability.VariabilityFit;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Calibration {
   private static final int MAX_LOOPS = 20;
+  /** Without couplings or stimulations, little is left to learn after a {@link RegressionStart}. */
+  private static final int MAX_REGRESSED_LOOPS = 4;
   /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
   private static final int MAX_BALANCED_LOOPS = 50;
 
@@ -79,6 +84,9 @@ public final class Calibration {
   private final RicciardiTransfer[] transfers;
   private final List<float[]> targetHz;
   private final Optional<RecordedVariability> variability;
+  private final Lazy<RegressionStart> regression;
+  /** The changes of the targets that each pilot run has led to, which all later runs need again. */
+  private final IdentityHashMap<PilotErrors, List<float[]>> changes = new IdentityHashMap<>();
 
   /**
    * One pilot run.
@@ -123,6 +131,7 @@ public final class Calibration {
     transfers = TargetPlan.transfers(draft.config(), sigmas);
     double[] external = draft.model().constants().synapses().externalInput();
     targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
+    regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
   }
 
   /** Whether the targets of a network with these parameters can be calibrated. */
@@ -132,8 +141,12 @@ public final class Calibration {
 
   /** The last loop of a pilot run, if the training will have this number of loops. */
   public int lastLoop(int plannedLoops) {
-    int limit = (isBalanced() ? MAX_BALANCED_LOOPS : MAX_LOOPS) * draft.trainedTasks().size();
-    return repeatsWholeTraining(draft) ? plannedLoops : Math.min(plannedLoops, limit);
+    if (repeatsWholeTraining(draft)) {
+      return plannedLoops;
+    }
+    boolean regressed = RegressionStart.suits(draft.config()) && !draft.hasStimulations();
+    int unbalanced = regressed ? MAX_REGRESSED_LOOPS : MAX_LOOPS;
+    return Math.min(plannedLoops, (isBalanced() ? MAX_BALANCED_LOOPS : unbalanced) * draft.trainedTasks().size());
   }
 
   /**
@@ -201,7 +214,7 @@ public final class Calibration {
       Experiment once = network(Removal.NONE, List.of(counted.run(Removal.NONE, List.of())));
       // Only the mean rates are corrected again: the errors in single rows that are left cannot be learned, and would raise the rates.
       double[] biases = pilot.apply(new Round(2, "none", 1, () -> once)).biases();
-      return new Result(corrected(once, targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, _ -> 0), 2);
+      return new Result(corrected(once, changes(targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, _ -> 0)), 2);
     }
     CouplingFallback.Choice choice = fallback == null || draft.model().changePenalty() == null
         ? CouplingFallback.Choice.of(Removal.NONE, counted)
@@ -228,22 +241,42 @@ public final class Calibration {
       network = TonicWeights.addTo(network, targetHz);
     }
     for (PilotErrors errors : corrections) {
-      network = corrected(network, errors.excessHz(), errors.biases(), errors::measuredBias);
+      network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors.excessHz(), errors.biases(), errors::measuredBias)));
     }
-    if (variability.isEmpty()) {
-      return network;
+    if (variability.isPresent()) {
+      VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), CouplingStart.RETAINED);
+      corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
+      network = TonicWeights.addTo(fit.addTo(network), targetHz);
     }
-    VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), CouplingStart.RETAINED);
-    corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
-    return TonicWeights.addTo(fit.addTo(network), targetHz);
+    return RegressionStart.suits(draft.config()) ? regression.get().addTo(network) : network;
   }
 
-  private Experiment corrected(Experiment network, List<float[]> excess, double[] biases, IntToDoubleFunction included) {
-    return new Experiment(draft.config(), network.model(), IntStream.range(0, targetHz.size()).mapToObj(task -> {
+  private Experiment corrected(Experiment network, List<float[]> ofTasks) {
+    return new Experiment(draft.config(), network.model(), Parallel.map(ofTasks.size(), task -> {
       TaskTables tables = network.tasks().get(task);
-      float[] excessHz = withWholeBias(excess.get(task), targetHz.get(task), biases, included);
-      return tables.withTargets(refined(tables.targets(), targetHz.get(task), excessHz, transfers));
-    }).toList());
+      return tables.withTargets(changed(tables.targets(), ofTasks.get(task)));
+    }));
+  }
+
+  /** The changes of the targets of each task, {@code [row * neurons + neuron]}. */
+  private List<float[]> changes(List<float[]> excess, double[] biases, IntToDoubleFunction included) {
+    int neurons = transfers.length;
+    double[] external = draft.model().constants().synapses().externalInput();
+    double[] lowest = Arrays.stream(transfers).mapToDouble(transfer -> transfer.meanInput(MIN_RATE_HZ)).toArray();
+    return IntStream.range(0, targetHz.size()).mapToObj(task -> {
+      NeuronTable targets = draft.tasks().get(task).targets();
+      float[] wantedHz = targetHz.get(task);
+      float[] excessHz = withWholeBias(excess.get(task), wantedHz, biases, included);
+      float[] result = new float[wantedHz.length];
+      Parallel.forEach(targets.rows().length, row -> {
+        for (int neuron = 0; neuron < neurons; neuron++) {
+          int i = row * neurons + neuron;
+          double needed = wantedHz[i] > MIN_RATE_HZ ? targets.get(row, neuron) + external[neuron] : lowest[neuron];
+          result[i] = (float) change(transfers[neuron], needed, lowest[neuron], wantedHz[i] + excessHz[i]);
+        }
+      });
+      return result;
+    }).toList();
   }
 
   /**
@@ -271,23 +304,21 @@ public final class Calibration {
     return rates;
   }
 
-  private static NeuronTable refined(NeuronTable targets, float[] targetHz, float[] excess, RicciardiTransfer[] transfers) {
-    int neurons = transfers.length;
-    RealArray[] rows = Parallel.map(targets.rows().length, row -> {
+  private static NeuronTable changed(NeuronTable targets, float[] changes) {
+    int neurons = targets.neurons().size();
+    RealArray[] rows = IntStream.range(0, targets.rows().length).mapToObj(row -> {
       double[] values = new double[neurons];
-      for (int neuron = 0; neuron < neurons; neuron++) {
-        int i = row * neurons + neuron;
-        values[neuron] = targets.get(row, neuron) + change(transfers[neuron], targetHz[i], targetHz[i] + excess[i]);
-      }
+      Arrays.setAll(values, neuron -> targets.get(row, neuron) + changes[row * neurons + neuron]);
       return RealArray.copyOf(targets.rows()[row].precision(), values, neurons);
     }).toArray(RealArray[]::new);
     return new NeuronTable(targets.neurons(), rows);
   }
 
-  private static double change(RicciardiTransfer transfer, double targetHz, double modelHz) {
-    double needed = transfer.meanInput(Math.max(MIN_RATE_HZ, targetHz));
+  /** {@code needed}, {@code lowest}: the inputs for the rate to be learned, and for the lowest rate that counts. */
+  private static double change(RicciardiTransfer transfer, double needed, double lowest, double modelHz) {
     // An enlarged excess can exceed the highest rate that a neuron can have.
-    double reached = transfer.meanInput(Math.clamp(modelHz, MIN_RATE_HZ, transfer.rate(needed + MAX_CHANGE / STEP_SIZE)));
+    double reached =
+        modelHz <= MIN_RATE_HZ ? lowest : transfer.meanInput(Math.min(modelHz, transfer.rate(needed + MAX_CHANGE / STEP_SIZE)));
     return Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
   }
 }

@@ -2,7 +2,6 @@ package io.entrain.fit;
 
 import io.entrain.comparison.Outliers;
 import io.entrain.files.SafeText;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -60,8 +59,7 @@ public record CouplingFallback(Consumer<String> warnings) {
           weights[synapse] = from < count && removes(from, to) ? 0 : plastic.weights().get(synapse);
         }
       }
-      return new SynapseTable(
-          plastic.rows(), plastic.offsets(), plastic.partners(), RealArray.copyOf(plastic.weights().precision(), weights, weights.length));
+      return plastic.withWeights(weights);
     }
   }
 

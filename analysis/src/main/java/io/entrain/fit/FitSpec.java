@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param predict stimulations that the network does not learn, but predicts
  * @param excitatory condition on the neurons that excite others; by default the recording decides
  * @param noCouplings whether only mean responses are learned, not how neurons influence each other in single trials
- * @param loops the last loop that is trained at most; by default about 50 for each task
+ * @param loops the last loop that is trained at most; by default 20 to 50 for each task
  * @param seed by default that of the parameters, or a random one
  * @param set parameters besides those in {@code entrain.conf}, each written like a line of this file
  * @param couplings whether the request takes back a recorded {@code noCouplings}. It is never stored

@@ -1,10 +1,12 @@
 package io.entrain.fit;
 
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -26,15 +28,15 @@ public final class LongSteps {
   public static String addTo(String parameters, RatesToLearn rates, GivenSettings given, Path directory) {
     boolean fast = rates.tablesHz().stream().anyMatch(table -> IntStream.range(0, table.length).anyMatch(i -> table[i] > HIGHEST_HZ));
     String longer = parameters + ConfigTemplate.STEPS.text();
-    return !fast && isValid(longer, given, directory) ? longer : parameters;
+    return !fast && parse(longer, given, directory).isPresent() ? longer : parameters;
   }
 
-  private static boolean isValid(String parameters, GivenSettings given, Path directory) {
+  /** The experiment of a parameter file with these settings; empty if they break a rule. */
+  static Optional<ExperimentConfig> parse(String parameters, GivenSettings given, Path directory) {
     try {
-      ConfigLoader.parse("seed = 1\n" + parameters + String.join("\n", given.lines()), directory);
-      return true;
+      return Optional.of(ConfigLoader.parse("seed = 1\n" + parameters + String.join("\n", given.lines()), directory).experiment());
     } catch (ConfigException _) {
-      return false; // if the step is not the cause, the problem is reported when the file is read
+      return Optional.empty(); // if the settings are the cause, the problem is reported when the file is read
     }
   }
 }

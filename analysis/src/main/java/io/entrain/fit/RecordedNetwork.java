@@ -142,23 +142,31 @@ public final class RecordedNetwork {
    * @param excitatory number of excitatory neurons; empty: not known
    */
   public static String parameters(RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory) {
-    return parameters(all, inputs, couplings, excitatory, CUE_DECAYS_MS.getFirst());
+    return parameters(all, inputs, couplings, excitatory, CUE_DECAYS_MS.getFirst(), 1);
   }
 
   private static String parameters(
-      RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, double cueDecayMs) {
+      RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, double cueDecayMs, double training) {
     RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
     RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory, cueDecayMs);
-    String recurrent = network.recurrent(ratesHz) + network.window();
+    String recurrent = network.recurrent(ratesHz, training) + network.window();
     return inputs == Inputs.NONE
         ? recurrent
         : recurrent + new EventInputs(rates, inputs, network.decayMs).parameters(recurrent);
   }
 
+  /**
+   * The parameter file of a network with tiled inputs and couplings that is trained for a fraction of the usual number of loops. Its
+   * penalty is smaller in proportion, so that learning changes the couplings as much.
+   */
+  public static String forShortTraining(RatesToLearn rates, SessionCouplings couplings, OptionalInt excitatory, double fraction) {
+    return parameters(rates, Inputs.TILED, Optional.of(couplings), excitatory, CUE_DECAYS_MS.getFirst(), fraction);
+  }
+
   /** The parameter files of networks without couplings whose synapses are slow enough to bridge cues; the usual one comes first. */
   public static List<String> bridgingCues(RatesToLearn rates, OptionalInt excitatory) {
-    return CUE_DECAYS_MS.stream().map(decayMs -> parameters(rates, Inputs.CUES, Optional.empty(), excitatory, decayMs)).toList();
+    return CUE_DECAYS_MS.stream().map(decayMs -> parameters(rates, Inputs.CUES, Optional.empty(), excitatory, decayMs, 1)).toList();
   }
 
   /** Whether a network has cues, and synapses that are as slow as in {@link #bridgingCues}. Couplings are too fast for them. */
@@ -166,7 +174,7 @@ public final class RecordedNetwork {
     return inputs(config) == Inputs.CUES && decayMs >= Collections.min(CUE_DECAYS_MS);
   }
 
-  private String recurrent(List<float[]> ratesHz) {
+  private String recurrent(List<float[]> ratesHz, double training) {
     int neurons = rates.neurons();
     int fromExcitatory = Math.min(excitatory, maxInputs);
     int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
@@ -180,7 +188,7 @@ public final class RecordedNetwork {
     values.put("group", String.valueOf(neurons));
     values.put("decay", ms(decayMs));
     int inputs = Math.min(sources, fromExcitatory + fromInhibitory);
-    values.put("penalty", rounded(penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
+    values.put("penalty", rounded(training * penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
     values.put("external", rounded(externalInput(ratesHz, config), 2));

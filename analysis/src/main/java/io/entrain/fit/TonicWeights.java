@@ -1,7 +1,6 @@
 package io.entrain.fit;
 
 import io.entrain.experiment.Experiment;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
@@ -41,9 +40,7 @@ final class TonicWeights {
         }
       }
     });
-    return network.withPlasticSynapses(
-        new SynapseTable(
-            plastic.rows(), plastic.offsets(), sources, RealArray.copyOf(plastic.weights().precision(), weights, weights.length)));
+    return network.withPlasticSynapses(plastic.withWeights(weights));
   }
 
   /** The rate of a feed-forward neuron if it is the same at all times and in all tasks; otherwise 0. */

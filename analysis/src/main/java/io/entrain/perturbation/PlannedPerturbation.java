@@ -37,6 +37,9 @@ import java.util.stream.IntStream;
  */
 record PlannedPerturbation(
     PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last) {
+  /** The default of {@code stim_off}. */
+  private static final double LONGEST_REST_MS = 1000;
+
   /**
    * Finds neurons and steps.
    *
@@ -71,8 +74,8 @@ record PlannedPerturbation(
     if (controls) {
       ControlSets.requirePossible(neurons, population);
     }
-    int first = choice.fromMs() == null ? 1 : time.stimOffStep() + time.steps(choice.fromMs()) + 1;
-    int last = choice.toMs() == null ? time.steps() : time.stimOffStep() + time.steps(choice.toMs());
+    int first = choice.fromMs() == null ? 1 : stepsUntil(choice.fromMs(), time, 0) + 1;
+    int last = choice.toMs() == null ? time.steps() : stepsUntil(choice.toMs(), time, 1);
     if (first < 1 || last > time.steps() || first > last) {
       String window = trials.map(
           known -> "; the recorded trials last from %s to %s ms after %s"
@@ -83,6 +86,16 @@ record PlannedPerturbation(
               .formatted(choice, -time.stimOffMs(), time.trainDurationMs(), window));
     }
     return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last);
+  }
+
+  /**
+   * The steps of a trial up to a time. A network that has its inputs from the first step on only rests before its targets, and a fit
+   * simulates no more of this than it needs. So earlier times count as the beginning of its trial, where the result is {@code least}.
+   */
+  private static int stepsUntil(double timeMs, TimeConfig time, int least) {
+    int steps = time.stimOffStep() + time.steps(timeMs);
+    boolean rests = time.leadInMs() > 0 && time.silentSteps() == 0;
+    return rests && timeMs >= -LONGEST_REST_MS ? Math.max(least, steps) : steps;
   }
 
   private static PlannedPerturbation ofInputs(

@@ -148,4 +148,15 @@ class PerturbationRunnerTest {
     assertThatThrownBy(() -> test(new Change.Silence("10%"), 100.0, 300.0, pairs(2, 1))).isInstanceOf(ConfigException.class)
         .hasMessage("silence 10% from 100 ms to 300 ms: must be between -40.0 and 200.0 ms after the end of the stimulus");
   }
+
+  @Test
+  void shouldBeginWithTheTrialIfTheNetworkWouldOnlyHaveRestedBefore() throws IOException {
+    new SmallExperiment(directory, "sig = 0.3, LX = 5, wpX = 2, lead_in = 40 ms").init();
+    Change half = new Change.Silence("50%");
+
+    assertThat(test(half, -800.0, 100.0, pairs(2, 1)).tasks()).usingRecursiveComparison()
+        .withComparatorForType(Double::compare, Double.class)
+        .isEqualTo(test(half, -40.0, 100.0, pairs(2, 1)).tasks());
+    assertThatThrownBy(() -> test(half, -1200.0, 100.0, pairs(2, 1))).hasMessageContaining("must be between");
+  }
 }

@@ -140,9 +140,8 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
 
   private static int plannedLoops(Provenance.Refinement planned, Experiment draft) {
     int tasks = draft.trainedTasks().size();
-    return planned.loopsPerTask() == FitJob.MAX_LOOPS_PER_TASK && Calibration.repeatsWholeTraining(draft)
-        ? FitJob.defaultLastLoop(tasks)
-        : Math.max(1, planned.loopsPerTask()) * tasks;
+    int loopsPerTask = Math.max(1, planned.loopsPerTask());
+    return Calibration.repeatsWholeTraining(draft) ? new TrainingSchedule(tasks, loopsPerTask).lastLoop() : loopsPerTask * tasks;
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, int plannedLoops, ExperimentConfig config) {

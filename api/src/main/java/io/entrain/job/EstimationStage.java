@@ -10,6 +10,7 @@ import io.entrain.fit.CandidateNetwork;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.LongSteps;
+import io.entrain.fit.ShortLeadIn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
@@ -41,10 +43,12 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
     String denoising = rates.denoise(reporter).orElse("none");
     RecordedCouplings couplings = new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter);
-    int loopsPerTask = spec.loops() == null ? FitJob.MAX_LOOPS_PER_TASK : Math.ceilDiv(spec.loops(), conditions);
+    Integer loopsPerTask = spec.loops() == null ? null : (Integer) Math.ceilDiv(spec.loops(), conditions);
     if (!Files.exists(parameterFile())) {
-      List<String> candidates = couplings.candidates(rates, Objects.requireNonNull(spec.inputs()), spec.settings(), directory).stream()
-          .map(text -> LongSteps.addTo(text, rates, spec.settings(), directory)).toList();
+      List<String> candidates =
+          couplings.candidates(rates, Objects.requireNonNull(spec.inputs()), spec.settings(), directory, true).stream()
+              .map(text -> LongSteps.addTo(text, rates, spec.settings(), directory))
+              .map(text -> ShortLeadIn.addTo(text, spec.settings(), directory)).toList();
       writeParameters(candidates.getFirst());
       if (candidates.size() > 1 && Calibration.isPossible(config())) {
         List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings, loopsPerTask)).toList();
@@ -62,8 +66,8 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
 
   private record Draft(InitJob.Result result, boolean coupled) {}
 
-  /** Stores the network of the present parameter file. */
-  private Draft writeDraft(EstimatedRates rates, RecordedCouplings couplings, int loopsPerTask, Reporter listener) {
+  /** Stores the network of the present parameter file. {@code loopsPerTask}: null for the default. */
+  private Draft writeDraft(EstimatedRates rates, RecordedCouplings couplings, @Nullable Integer loopsPerTask, Reporter listener) {
     FitSpec spec = plan.spec();
     int fold = Objects.requireNonNull(spec.fold());
     ExperimentConfig config = config();
@@ -71,17 +75,19 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     InitSources sources = rates.write(estimated)
         ? InitSources.ofRates(estimated, null, spec.excitatory())
         : InitSources.ofRates(estimates.recording(), fold == 0 ? null : fold, spec.excitatory());
+    int ifCoupled = Objects.requireNonNullElse(loopsPerTask, TrainingSchedule.defaultLoopsPerTask(config, false));
     InitOptions options =
-        couplings.addTo(SourceResolver.resolve(sources).with(listener.context().threadsFor(config)), config, loopsPerTask, listener);
+        couplings.addTo(SourceResolver.resolve(sources).with(listener.context().threadsFor(config)), config, ifCoupled, listener);
+    boolean coupled = options.wiring().couplings().isPresent();
+    int planned =
+        Objects.requireNonNullElse(loopsPerTask, TrainingSchedule.defaultLoopsPerTask(config, !coupled && couplings.hasStimulations()));
     Provenance provenance = new Provenance(
         null, null, sources, new Provenance.Recording(estimates.recording(), plan.recording()), fold, spec,
-        new Provenance.Refinement(rates.afterMs(), loopsPerTask, false, 0), null, null);
-    return new Draft(
-        new CalibrationStage(directory, spec.settings(), listener).writeDraft(options, provenance),
-        options.wiring().couplings().isPresent());
+        new Provenance.Refinement(rates.afterMs(), planned, false, 0), null, null);
+    return new Draft(new CalibrationStage(directory, spec.settings(), listener).writeDraft(options, provenance), coupled);
   }
 
-  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings, int loopsPerTask) {
+  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings, @Nullable Integer loopsPerTask) {
     writeParameters(parameters);
     return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
       boolean coupled = writeDraft(rates, couplings, loopsPerTask, quiet).coupled;

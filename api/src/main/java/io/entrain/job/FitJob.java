@@ -6,6 +6,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.RunLock;
 import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
@@ -14,14 +15,11 @@ import io.entrain.simulation.Backend;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Trains a network on a recording and scores it in held-out trials. Its stages are estimation, calibration, training and evaluation; a fit
@@ -29,18 +27,6 @@ import org.jspecify.annotations.Nullable;
  * complete fit is neither trained nor simulated again: its stored trials give the same scores.
  */
 public final class FitJob {
-  /** Numbers of loops for each task. */
-  static final int MAX_LOOPS_PER_TASK = 50;
-  private static final int VALIDATION_INTERVAL = 10;
-
-  /** Early stopping, in numbers of validations: training ends if the last ones explain no more of the targets than this in addition. */
-  private static final int MIN_VALIDATIONS = 2;
-  private static final int PATIENCE = 2;
-  private static final double MIN_IMPROVEMENT = 0.005;
-
-  /** More than other trainings take, because the least improvement is small. */
-  private static final int VALIDATION_TRIALS = 10;
-
   /**
    * What to fit. In a directory with a trained network, an option that contradicts the recorded one is refused.
    *
@@ -145,31 +131,14 @@ public final class FitJob {
 
   private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan) {
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    TrainOptions options = trainOptions(tasks, plan.spec().loops(), ProvenanceFile.read(directory.path()).needsLastLoop());
+    Provenance provenance = ProvenanceFile.read(directory.path());
+    TrainOptions options = TrainingSchedule.of(provenance, directory.loaded().experiment(), tasks, tasks > session.undisturbedTasks())
+        .options(plan.spec().loops(), provenance.needsLastLoop());
     TrainJob.Request training = new TrainJob.Request(directory.path(), options, true);
     if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, reporter.context());
     }
     reporter.report(new TrainJob.Started(training));
     return new TrainJob.Result(List.of(), true, Backend.processors(), List.of());
-  }
-
-  /** No multiple of the tasks, so that the validated loops have each condition in its turn. */
-  private static int validationInterval(int tasks) {
-    return tasks == 1 ? VALIDATION_INTERVAL : VALIDATION_INTERVAL * tasks - 1;
-  }
-
-  /** The last loop unless the user sets a limit. It is a validated one. */
-  static int defaultLastLoop(int tasks) {
-    return MAX_LOOPS_PER_TASK / VALIDATION_INTERVAL * validationInterval(tasks);
-  }
-
-  private static TrainOptions trainOptions(int tasks, @Nullable Integer maxLoops, boolean toLastLoop) {
-    int interval = validationInterval(tasks);
-    int lastLoop = Objects.requireNonNullElse(maxLoops, defaultLastLoop(tasks));
-    return new TrainOptions(
-        lastLoop, 1, true, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0,
-        new TrainOptions.ValidationInterval(Math.min(interval, lastLoop), VALIDATION_TRIALS),
-        new TrainOptions.Patience(PATIENCE * interval, toLastLoop ? lastLoop : MIN_VALIDATIONS * interval, MIN_IMPROVEMENT));
   }
 }

@@ -157,7 +157,7 @@ public final class InitJob {
     Inputs inputs = request.inputs();
     if (estimates.isPresent()) {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
-      return couplings.map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory()).getFirst())
+      return couplings.map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory(), false).getFirst())
           .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
     }
     Double bin = request.bin();

@@ -87,15 +87,20 @@ final class RecordedCouplings {
 
   /** Estimates couplings, and returns the parameters of the networks that may learn the rates, the usual one first. There are several
    * only with cues, which most networks cannot bridge with the fast synapses of their couplings.
+   *
+   * @param calibrated whether pilot runs follow, as in a fit
    */
-  List<String> candidates(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory) {
+  List<String> candidates(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory, boolean calibrated) {
     estimate(OptionalDouble.empty());
     if (determined.isEmpty() && excitatory == null) {
       warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them, select them with `excitatory`");
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
-    Optional<String> coupled = determined.map(found -> RecordedNetwork.parameters(rates, inputs, Optional.of(found), count));
+    Optional<String> coupled = determined.map(
+        found -> calibrated && inputs == RecordedNetwork.Inputs.TILED
+            ? RecordedNetwork.forShortTraining(rates, found, count, TrainingSchedule.FRACTION_AFTER_REGRESSION)
+            : RecordedNetwork.parameters(rates, inputs, Optional.of(found), count));
     if (coupled.isPresent() && !allowsCouplings(coupled.get(), settings, directory)) {
       warn("a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
       coupled = Optional.empty();
@@ -154,6 +159,11 @@ final class RecordedCouplings {
     SessionTrials session = SessionTrials.of(estimates.recording(), ConversionAdvice.session(estimates.recording())).getFirst();
     return estimate(session, CouplingStart.tauMs(config, simultaneous)).ifDetermined()
         .map(found -> CouplingWeights.weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config))));
+  }
+
+  /** Whether trials with stimulations are among those to be learned. */
+  boolean hasStimulations() {
+    return !stimulations.isEmpty();
   }
 
   private String area(int neuron) {

@@ -65,7 +65,7 @@ final class FitArguments {
       names = {"-n", "--nloops"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Train for at most N loops (default: about 50 for each task).")
+      description = "Train for at most N loops (default: 20 to 50 for each task).")
   private @Nullable Integer loops;
 
   FitSpec spec(@Nullable Integer fold, @Nullable Long seed) {

@@ -32,7 +32,7 @@ final class QuickstartCommand extends BaseCommand {
       names = {"-n", "--nloops"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Number of loops to train (default: 100; with --recording, at most 50 for each kind of trial).")
+      description = "Number of loops to train (default: 100; with --recording, at most 20 for each kind of trial).")
   private @Nullable Integer loops;
 
   @Option(

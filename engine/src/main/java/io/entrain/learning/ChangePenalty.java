@@ -8,8 +8,14 @@ import io.entrain.linalg.SparseMatrix;
  *
  * @param elements those of A, with a row and a column for each presynaptic neuron. A is symmetric, and positive semidefinite among the
  *     plastic inputs of each neuron. A sparse matrix needs only the elements between such inputs, and only in its upper triangle
+ * @param feedForwardFactor multiplies {@code penlamFF}. It is above 1 if the initial feed-forward weights are estimates, too
  */
-public record ChangePenalty(SparseMatrix elements) {
+public record ChangePenalty(SparseMatrix elements, double feedForwardFactor) {
+  /** A penalty that leaves feed-forward weights to {@code penlamFF}. */
+  public ChangePenalty(SparseMatrix elements) {
+    this(elements, 1);
+  }
+
   /** {@code matrix}: all elements of A; not copied. */
   public ChangePenalty(double[][] matrix) {
     this(SparseMatrix.dense(matrix));

@@ -81,7 +81,7 @@ public record InitialCovariance(InputPenalties penalties, @Nullable ChangePenalt
     for (int row = 0; row < weights.length; row++) {
       for (int column = 0; column <= row; column++) {
         if (column < feedForward) {
-          triangle[at++] = row == column ? 1 / penalties.penlamFF() : 0;
+          triangle[at++] = row == column ? 1 / (penalties.penlamFF() * penalty.feedForwardFactor()) : 0;
         } else {
           triangle[at++] = matrix[row - feedForward][column - feedForward];
         }

@@ -39,4 +39,9 @@ public record SynapseTable(NeuronRange rows, int[] offsets, int[] partners, Real
   public int synapses() {
     return partners.length;
   }
+
+  /** The same synapses with other weights, which are rounded to the precision of the present ones. */
+  public SynapseTable withWeights(double[] others) {
+    return new SynapseTable(rows, offsets, partners, RealArray.copyOf(weights.precision(), others, others.length));
+  }
 }

@@ -3,6 +3,7 @@ package io.entrain.learning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.linalg.SparseMatrix;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
 import org.junit.jupiter.api.Test;
@@ -68,5 +69,15 @@ class InitialCovarianceTest {
         assertThat(triangle[at++]).isCloseTo(penalty.get(p, q), within(1e-14));
       }
     }
+  }
+
+  @Test
+  void shouldMultiplyOnlyThePenaltyOnFeedForwardWeights() {
+    double[] triangle = new double[3];
+    ChangePenalty penalty = new ChangePenalty(SparseMatrix.dense(new double[1][1]), 10);
+
+    new InitialCovariance(new InputPenalties(1, 4, 0.5, 0), penalty).fill(new int[] {1, 0}, new double[2], triangle);
+
+    assertThat(triangle).containsExactly(new double[] {1 / 40.0, 0, 2}, within(1e-14));
   }
 }

@@ -14,11 +14,13 @@ final class ChangePenaltyFile {
   private static final String DENSE = "wpPenalty";
   private static final String COLUMNS = "wpPenaltyIndex";
   private static final String VALUES = "wpPenaltyValues";
+  private static final String FACTOR = "feedforward_factor";
 
   private ChangePenaltyFile() {}
 
   static Hdf5Writer add(Hdf5Writer writer, ChangePenalty penalty) {
     SparseMatrix elements = penalty.elements();
+    writer.attribute("/", FACTOR, penalty.feedForwardFactor());
     return elements.isDense()
         ? writer.array(DENSE, elements.values())
         : writer.ragged(COLUMNS, elements.columns()).ragged(VALUES, elements.values());
@@ -26,13 +28,17 @@ final class ChangePenaltyFile {
 
   /** @throws DataFileException if the file does not contain a penalty for so many neurons */
   static ChangePenalty read(Hdf5File file, int neurons) {
+    double factor = file.hasAttribute("/", FACTOR) ? file.number("/", FACTOR) : 1;
+    if (!(factor > 0 && Double.isFinite(factor))) {
+      throw new DataFileException(file.path(), "attribute " + FACTOR + " = " + factor, "must be a number above 0; run init again");
+    }
     if (file.exists(COLUMNS + "/offsets")) {
-      return new ChangePenalty(sparse(file, neurons));
+      return new ChangePenalty(sparse(file, neurons), factor);
     }
     if (!Arrays.equals(file.shape(DENSE), new long[] {neurons, neurons})) {
       throw invalid(file, DENSE, "must have the shape " + neurons + " x " + neurons);
     }
-    return new ChangePenalty(file.array(double[][].class, DENSE, neurons, neurons));
+    return new ChangePenalty(SparseMatrix.dense(file.array(double[][].class, DENSE, neurons, neurons)), factor);
   }
 
   private static SparseMatrix sparse(Hdf5File file, int neurons) {

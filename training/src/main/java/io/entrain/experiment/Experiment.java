@@ -226,6 +226,11 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return of(config, model.constants(), model.staticSynapses(), plastic, model.changePenalty(), tasks);
   }
 
+  /** The same experiment with another penalty on changes of the weights. */
+  public Experiment with(ChangePenalty penalty) {
+    return of(config, model.constants(), model.staticSynapses(), model.plasticSynapses(), penalty, tasks);
+  }
+
   /** The same experiment with a change to each task. */
   public Experiment withTasks(UnaryOperator<TaskTables> change) {
     return new Experiment(config, model, tasks.stream().map(change).toList());
@@ -253,7 +258,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
       tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(row -> ExperimentDigest.of(row, rates)));
       ChangePenalty penalty = model.changePenalty();
       if (penalty != null) {
-        inputs.add(row -> ExperimentDigest.of(row, penalty.elements()));
+        inputs.add(row -> ExperimentDigest.of(row, penalty.elements()) + Double.doubleToLongBits(penalty.feedForwardFactor() - 1));
       }
       List<Stimulation> stimulations = tasks.stream().flatMap(task -> task.stimulation().stream()).toList();
       if (!stimulations.isEmpty()) {

@@ -6,6 +6,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.network.SynapseTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -14,14 +15,15 @@ public final class ExperimentCopy {
   /** The files that are written anew. Those of the parameters and the provenance contain paths. */
   private static final Set<String> REPLACED = Set.of(
       ExperimentFiles.PLASTIC_INDEX, ExperimentFiles.PLASTIC_WEIGHTS, ExperimentFiles.TARGETS, ExperimentFiles.PARAMETERS,
-      GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE, ExperimentFiles.TRIAL_CURRENTS);
+      GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE, ExperimentFiles.TRIAL_CURRENTS,
+      ExperimentFiles.CHANGE_PENALTY);
 
   private ExperimentCopy() {}
 
   /**
    * Writes the copy, all or nothing. The caller must hold the lock of the target.
    *
-   * @param changed the experiment of the original, with other targets, plastic weights and trial currents
+   * @param changed the experiment of the original, with other targets, plastic weights, penalty and trial currents
    * @param otherFiles writes files that become valid together with the copy
    * @throws ConfigException if the parameters of the two directories differ
    */
@@ -36,6 +38,7 @@ public final class ExperimentCopy {
       files.writePlastic(plastic, SharedInputs.of(changed.config(), plastic));
       files.writeRows(ExperimentFiles.TARGETS, "utarg", changed.tasks().stream().map(TaskTables::targets).toList(), "");
       changed.trialCurrents().ifPresent(currents -> TrialCurrentsFile.write(files, currents));
+      Optional.ofNullable(changed.model().changePenalty()).ifPresent(files::writeChangePenalty);
       files.writeParameters(target.loaded());
       otherFiles.accept(files);
       return target;

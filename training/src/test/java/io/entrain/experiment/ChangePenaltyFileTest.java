@@ -68,4 +68,14 @@ class ChangePenaltyFileTest {
     NeuronTable table = new NeuronTable(new NeuronRange(0, 3), Arrays.stream(MATRIX).map(RealArray.Float64::new).toArray(RealArray[]::new));
     assertThat(ExperimentDigest.of(7, SparseMatrix.dense(MATRIX))).isEqualTo(ExperimentDigest.of(7, table));
   }
+
+  @Test
+  void shouldKeepTheFactorOfFeedForwardWeightsAndRefuseAnInvalidOne() {
+    try (Hdf5File file = written(new ChangePenalty(SPARSE.elements(), 5000))) {
+      assertThat(ChangePenaltyFile.read(file, 3).feedForwardFactor()).isEqualTo(5000);
+    }
+    try (Hdf5File file = written(new ChangePenalty(SPARSE.elements(), 0))) {
+      assertThatThrownBy(() -> ChangePenaltyFile.read(file, 3)).hasMessageContaining("feedforward_factor = 0");
+    }
+  }
 }

@@ -18,7 +18,9 @@ public enum ConfigTemplate {
   /** Feed-forward neurons that respond to events, to be added to {@link #RECORDING}. */
   EVENTS,
   /** Longer time steps, to be added to {@link #RECORDING}. */
-  STEPS;
+  STEPS,
+  /** A shorter time before the targets, to be added to {@link #EVENTS}. */
+  SETTLING;
 
   /** Column in which comments begin. */
   private static final int COMMENTS = 33;

@@ -1,0 +1,38 @@
+package io.entrain.fit;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.LifConfig;
+import io.entrain.config.NeuronValues;
+import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.config.loading.GivenSettings;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** Shortens the time before the targets in a network with tiled inputs. It has no stimulus, and needs this time only to settle. */
+public final class ShortLeadIn {
+  /** In time constants of the plastic current. Couplings make a network settle several times as slowly as a single synapse. */
+  private static final double TIME_CONSTANTS = 10;
+  private static final double SHORTEST_MS = 200;
+
+  private ShortLeadIn() {}
+
+  /**
+   * Adds a shorter lead-in to a parameter file, unless the network settles too slowly for it, or the settings need the usual one.
+   *
+   * @param given settings that will be used with the file
+   * @param directory where the file will be
+   */
+  public static String addTo(String parameters, GivenSettings given, Path directory) {
+    return LongSteps.parse(parameters, given, directory).filter(RegressionStart::suits).flatMap(ShortLeadIn::leadInMs)
+        .map(leadInMs -> parameters + ConfigTemplate.SETTLING.text(Map.of("duration", RecordedNetwork.ms(leadInMs))))
+        .filter(shorter -> LongSteps.parse(shorter, given, directory).isPresent()).orElse(parameters);
+  }
+
+  private static Optional<Double> leadInMs(ExperimentConfig config) {
+    return config.dynamics().cell() instanceof LifConfig
+        && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
+            ? Optional.of(Math.max(SHORTEST_MS, TIME_CONSTANTS * tauMs)).filter(leadInMs -> leadInMs < config.time().stimOffMs())
+            : Optional.empty();
+  }
+}

@@ -1,0 +1,30 @@
+package io.entrain.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.fit.FitSpec;
+import io.entrain.provenance.Provenance;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TrainingScheduleTest {
+  private static final ExperimentConfig TILED = ConfigLoader.parse("""
+      seed = 1, K = 0, sig = 0.65, LX = 30
+      feedforward_rates { plugin = io.entrain.input.EventResponses, args { events = go, go = 0 ms, responses = tiled } }
+      """, Path.of("")).experiment();
+
+  /** The third row is a fit that release 0.5.0 has begun. In the last two, a fit with a limit is continued without one. */
+  @ParameterizedTest
+  @CsvSource({"0.6.0, , 20, false, 80", "0.5.0, 8, 2, false, 195", "0.6.0, , 50, false, 195", "0.6.0, 8, 2, false, 80",
+    "0.6.0, 8, 2, true, 195"})
+  void shouldTrainAsLongAsWasPlanned(String release, Integer limit, int planned, boolean stimulated, int lastLoop) {
+    Provenance provenance = new Provenance(
+        "entrain " + release, 1L, null, null, 1, FitSpec.DEFAULT.withLoops(limit), new Provenance.Refinement(0, planned, true, 1), null,
+        null);
+
+    assertThat(TrainingSchedule.of(provenance, TILED, 4, stimulated).lastLoop()).isEqualTo(lastLoop);
+  }
+}
