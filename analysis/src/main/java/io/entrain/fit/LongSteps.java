@@ -1,12 +1,8 @@
 package io.entrain.fit;
 
-import io.entrain.config.ConfigException;
-import io.entrain.config.ExperimentConfig;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -28,15 +24,6 @@ public final class LongSteps {
   public static String addTo(String parameters, RatesToLearn rates, GivenSettings given, Path directory) {
     boolean fast = rates.tablesHz().stream().anyMatch(table -> IntStream.range(0, table.length).anyMatch(i -> table[i] > HIGHEST_HZ));
     String longer = parameters + ConfigTemplate.STEPS.text();
-    return !fast && parse(longer, given, directory).isPresent() ? longer : parameters;
-  }
-
-  /** The experiment of a parameter file with these settings; empty if they break a rule. */
-  static Optional<ExperimentConfig> parse(String parameters, GivenSettings given, Path directory) {
-    try {
-      return Optional.of(ConfigLoader.parse("seed = 1\n" + parameters + String.join("\n", given.lines()), directory).experiment());
-    } catch (ConfigException _) {
-      return Optional.empty(); // if the settings are the cause, the problem is reported when the file is read
-    }
+    return !fast && RecordedNetwork.parse(longer, given, directory).isPresent() ? longer : parameters;
   }
 }

@@ -8,6 +8,7 @@ import io.entrain.config.PluginConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.input.EventResponses;
@@ -167,6 +168,15 @@ public final class RecordedNetwork {
   /** The parameter files of networks without couplings whose synapses are slow enough to bridge cues; the usual one comes first. */
   public static List<String> bridgingCues(RatesToLearn rates, OptionalInt excitatory) {
     return CUE_DECAYS_MS.stream().map(decayMs -> parameters(rates, Inputs.CUES, Optional.empty(), excitatory, decayMs, 1)).toList();
+  }
+
+  /** The experiment of a parameter file with these settings; empty if they break a rule. */
+  public static Optional<ExperimentConfig> parse(String parameters, GivenSettings given, Path directory) {
+    try {
+      return Optional.of(ConfigLoader.parse("seed = 1\n" + parameters + String.join("\n", given.lines()), directory).experiment());
+    } catch (ConfigException _) {
+      return Optional.empty(); // if the settings are the cause, the problem is reported when the file is read
+    }
   }
 
   /** Whether a network has cues, and synapses that are as slow as in {@link #bridgingCues}. Couplings are too fast for them. */

@@ -79,7 +79,7 @@ public final class RegressionStart {
 
   /** Whether a fit with these parameters begins with the regression: tiled inputs can provide the whole current, with any weights. */
   public static boolean suits(ExperimentConfig config) {
-    return RecordedNetwork.isToldTheTask(config) && config.dynamics().synapses().k() == 0 && !config.dynamics().learning().bounds().exist();
+    return RecordedNetwork.isToldTheTask(config) && Calibration.isPossible(config) && !config.dynamics().learning().bounds().exist();
   }
 
   private static List<Sample> samples(Experiment draft, TaskTables task) {

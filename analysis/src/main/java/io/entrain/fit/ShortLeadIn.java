@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class ShortLeadIn {
   /** In time constants of the plastic current. Couplings make a network settle several times as slowly as a single synapse. */
   private static final double TIME_CONSTANTS = 10;
-  private static final double SHORTEST_MS = 200;
+  private static final double MIN_LEAD_IN_MS = 200;
 
   private ShortLeadIn() {}
 
@@ -24,15 +24,15 @@ public final class ShortLeadIn {
    * @param directory where the file will be
    */
   public static String addTo(String parameters, GivenSettings given, Path directory) {
-    return LongSteps.parse(parameters, given, directory).filter(RegressionStart::suits).flatMap(ShortLeadIn::leadInMs)
+    return RecordedNetwork.parse(parameters, given, directory).filter(RegressionStart::suits).flatMap(ShortLeadIn::leadInMs)
         .map(leadInMs -> parameters + ConfigTemplate.SETTLING.text(Map.of("duration", RecordedNetwork.ms(leadInMs))))
-        .filter(shorter -> LongSteps.parse(shorter, given, directory).isPresent()).orElse(parameters);
+        .filter(shorter -> RecordedNetwork.parse(shorter, given, directory).isPresent()).orElse(parameters);
   }
 
   private static Optional<Double> leadInMs(ExperimentConfig config) {
     return config.dynamics().cell() instanceof LifConfig
         && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
-            ? Optional.of(Math.max(SHORTEST_MS, TIME_CONSTANTS * tauMs)).filter(leadInMs -> leadInMs < config.time().stimOffMs())
+            ? Optional.of(Math.max(MIN_LEAD_IN_MS, TIME_CONSTANTS * tauMs)).filter(leadInMs -> leadInMs < config.time().stimOffMs())
             : Optional.empty();
   }
 }

@@ -38,7 +38,7 @@ import java.util.stream.IntStream;
 record PlannedPerturbation(
     PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last) {
   /** The default of {@code stim_off}. */
-  private static final double LONGEST_REST_MS = 1000;
+  private static final double MAX_REST_MS = 1000;
 
   /**
    * Finds neurons and steps.
@@ -95,7 +95,7 @@ record PlannedPerturbation(
   private static int stepsUntil(double timeMs, TimeConfig time, int least) {
     int steps = time.stimOffStep() + time.steps(timeMs);
     boolean rests = time.leadInMs() > 0 && time.silentSteps() == 0;
-    return rests && timeMs >= -LONGEST_REST_MS ? Math.max(least, steps) : steps;
+    return rests && timeMs >= -MAX_REST_MS ? Math.max(least, steps) : steps;
   }
 
   private static PlannedPerturbation ofInputs(

@@ -30,6 +30,6 @@ class ShortLeadInTest {
 
     String parameters = ShortLeadIn.addTo(usual, given, Path.of(""));
 
-    assertThat(LongSteps.parse(parameters, given, Path.of("")).orElseThrow().time().stimOffMs()).isEqualTo(expectedMs);
+    assertThat(RecordedNetwork.parse(parameters, given, Path.of("")).orElseThrow().time().stimOffMs()).isEqualTo(expectedMs);
   }
 }

@@ -2,9 +2,7 @@ package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
-import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
@@ -111,12 +109,8 @@ final class RecordedCouplings {
   }
 
   private boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
-    try {
-      String text = "seed = 1\n" + parameters + String.join("\n", settings.lines());
-      return CouplingStart.tauMs(ConfigLoader.parse(text, directory).experiment(), simultaneous).isPresent();
-    } catch (ConfigException _) {
-      return true; // the error is reported, with its place, when the file and the settings are read
-    }
+    return RecordedNetwork.parse(parameters, settings, directory).map(config -> CouplingStart.tauMs(config, simultaneous).isPresent())
+        .orElse(true); // the error is reported, with its place, when the file and the settings are read
   }
 
   /**

@@ -53,7 +53,7 @@ class ThreadChoice {
   }
 
   private final int fewestSteps;
-  private int mostSteps = MOST_STEPS;
+  private int maxSteps = MOST_STEPS;
   private int steps;
   private boolean shared;
   private Phase phase = Phase.USUAL;
@@ -93,7 +93,7 @@ class ThreadChoice {
 
   /** Keeps measurements so short that two comparisons fit into a trial. One that is longer than a trial would never end. */
   ThreadChoice within(int stepsOfTrial) {
-    mostSteps = Math.min(MOST_STEPS, stepsOfTrial / (2 * Phase.values().length));
+    maxSteps = Math.min(MOST_STEPS, stepsOfTrial / (2 * Phase.values().length));
     return this;
   }
 
@@ -115,7 +115,7 @@ class ThreadChoice {
   void measured(int count, long nanos, double waiting) {
     double perStep = (double) nanos / count;
     allMeasurements++;
-    steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, Math.max(1, mostSteps / fewestSteps));
+    steps = fewestSteps * Math.clamp((long) (NANOS / (perStep * fewestSteps)), 1, Math.max(1, maxSteps / fewestSteps));
     switch (phase) {
       case USUAL -> {
         usual = perStep;

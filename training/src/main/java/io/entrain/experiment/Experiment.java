@@ -258,6 +258,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
       tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(row -> ExperimentDigest.of(row, rates)));
       ChangePenalty penalty = model.changePenalty();
       if (penalty != null) {
+        // A factor of 1 adds nothing, so that networks that were stored without one keep their digest.
         inputs.add(row -> ExperimentDigest.of(row, penalty.elements()) + Double.doubleToLongBits(penalty.feedForwardFactor() - 1));
       }
       List<Stimulation> stimulations = tasks.stream().flatMap(task -> task.stimulation().stream()).toList();

@@ -36,6 +36,7 @@ public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, Bit
 
   /** Those with which a network has begun, which {@link io.entrain.experiment.ExperimentFiles#hasCouplings} must say that it had. */
   public static InitialCouplings of(Experiment experiment) {
+    // The feed-forward weights are left out, and so is the factor of their penalty.
     ChangePenalty penalty = new ChangePenalty(Objects.requireNonNull(experiment.model().changePenalty()).elements());
     SynapseTable synapses = experiment.model().plasticSynapses();
     int neurons = experiment.model().neurons();
