@@ -41,6 +41,7 @@ static void multiply_add(void) {
   float sums[SUMS];
   for (int i = 0; i < SUMS; i++) sums[i] = x[i];
   for (int round = 0; round < ROUNDS; round++)
+#pragma GCC unroll 20 // keeps the sums in registers
     for (int i = 0; i < SUMS; i++) sums[i] = sums[i] * 0.5f + 1;
   for (int i = 0; i < SUMS; i++) y[i] = sums[i];
 }
