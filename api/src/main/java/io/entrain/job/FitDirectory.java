@@ -54,11 +54,8 @@ final class FitDirectory {
   /** To catch mistyped paths, a directory without any work may have only the recording, hidden files, and these other ones. */
   static void requireNoOtherFiles(Path directory, Path recording, Predicate<Path> expected) {
     if (DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Empty) {
-      NewParameterFile.requireEmpty(directory, expected.or(file -> {
-        String name = String.valueOf(file.getFileName());
-        return EARLY_FILES.contains(name) || name.startsWith(".")
-            || file.toAbsolutePath().normalize().equals(recording.toAbsolutePath().normalize());
-      }));
+      Predicate<Path> early = file -> EARLY_FILES.contains(String.valueOf(file.getFileName()));
+      NewParameterFile.requireEmpty(directory, expected.or(early).or(NewParameterFile.filesOfNewJob(List.of(recording))));
     }
   }
 

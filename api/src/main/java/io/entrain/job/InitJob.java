@@ -106,7 +106,7 @@ public final class InitJob {
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
     }
-    if (NewParameterFile.writeIfMissing(directory, this::parameters)) {
+    if (NewParameterFile.writeIfMissing(directory, this::parameters, NewParameterFile.filesOfNewJob(request.sources().files()))) {
       String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
       String description = bin != null || estimates.isPresent() ? "for the recording" : "with default parameters" + hint;
       reporter.report(new ParametersCreated(parameters, description, List.of()));

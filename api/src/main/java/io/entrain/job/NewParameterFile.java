@@ -10,6 +10,7 @@ import io.entrain.files.IoFailures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,23 +19,24 @@ import java.util.stream.Stream;
 public final class NewParameterFile {
   private NewParameterFile() {}
 
-  /** As {@link #writeIfMissing(Path, Supplier)}, with the text of a template. */
+  /** As {@link #writeIfMissing(Path, Supplier, Predicate)}, with the text of a template. */
   public static boolean writeIfMissing(Path directory, ConfigTemplate template) {
-    return writeIfMissing(directory, template::text);
+    return writeIfMissing(directory, template::text, _ -> false);
   }
 
   /**
    * Writes the file unless it exists, and returns whether it was written. Creates the directory and its parents.
    *
    * @param text asked for only if the file is missing
+   * @param expected the files that the directory may have
    * @throws ConfigException if the directory has other content
    */
-  static boolean writeIfMissing(Path directory, Supplier<String> text) {
+  static boolean writeIfMissing(Path directory, Supplier<String> text, Predicate<Path> expected) {
     Path file = directory.resolve(ConfigLoader.FILE_NAME);
     if (Files.exists(file)) {
       return false;
     }
-    requireEmpty(directory, _ -> false);
+    requireEmpty(directory, expected);
     String content = text.get();
     Directories.create(directory);
     AtomicFile.writeText(file, content);
@@ -48,6 +50,12 @@ public final class NewParameterFile {
           "%s: contains other files, but no %s; give a new directory, or create this file (it can be empty)"
               .formatted(directory, ConfigLoader.FILE_NAME));
     }
+  }
+
+  /** What a new directory has if a cluster has created it for a job: hidden files, the events, and the files that the job reads. */
+  static Predicate<Path> filesOfNewJob(List<Path> inputs) {
+    return file -> String.valueOf(file.getFileName()).startsWith(".") || file.endsWith("events.jsonl")
+        || inputs.stream().anyMatch(input -> input.toAbsolutePath().normalize().equals(file.toAbsolutePath().normalize()));
   }
 
   /** Whether a directory has no files. */
