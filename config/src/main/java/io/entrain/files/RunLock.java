@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunLock.class);
+  /** System property with the name that other processes see for this machine. A job sets it to the name of its node. */
+  public static final String NODE_PROPERTY = "entrain.lock.node";
+
   private static final String NAME = "run.lock";
 
   /**
@@ -70,10 +73,7 @@ public final class RunLock implements AutoCloseable {
   public static RunLock acquire(Path dataDirectory, LockOwner owner, Consumer<String> warnings) {
     Path directory = realPath(dataDirectory);
     synchronized (HELD) {
-      RunLock held = HELD.get(key(directory));
-      if (held != null) {
-        throw locked(directory, held.owner.toString());
-      }
+      requireNotHeld(directory);
       RunLock lock = lock(directory, owner, warnings);
       HELD.put(key(directory), lock);
       return lock;
@@ -88,9 +88,37 @@ public final class RunLock implements AutoCloseable {
    */
   public static RunLock forCommand(Path dataDirectory, Consumer<String> warnings) {
     try {
-      return acquire(dataDirectory, LockOwner.here("this machine", Instant.now()), warnings);
+      return acquire(dataDirectory, LockOwner.here(System.getProperty(NODE_PROPERTY, "this machine"), Instant.now()), warnings);
     } catch (RunLockedException e) {
       throw new ConfigException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Does some work while no other process has the lock. This writes nothing, so it also works on a full disk.
+   *
+   * @throws RunLockedException if another process holds the lock
+   */
+  public static void withoutWriting(Path dataDirectory, Runnable work) {
+    Path directory = realPath(dataDirectory);
+    Path file = directory.resolve(NAME);
+    synchronized (HELD) {
+      requireNotHeld(directory);
+      try (FileChannel channel = Files.exists(file) ? FileChannel.open(file, StandardOpenOption.WRITE) : null) {
+        if (channel != null && lockedByOther(channel, directory, LOG::warn)) {
+          throw locked(directory, describeOwner(file));
+        }
+        work.run();
+      } catch (IOException e) {
+        throw failure(directory, e);
+      }
+    }
+  }
+
+  private static void requireNotHeld(Path directory) {
+    RunLock held = HELD.get(key(directory));
+    if (held != null) {
+      throw locked(directory, held.owner.toString());
     }
   }
 

@@ -8,6 +8,7 @@ import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
@@ -31,7 +32,6 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
-import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
 import io.entrain.plugin.PluginLoader;
@@ -153,17 +153,25 @@ final class RunQueue {
           "%s: is in use by run %s; wait for its end, or cancel it".formatted(name, user.get().entry().id()));
     }
     String trash = TRASH + "/" + UUID.randomUUID();
-    Directories.create(root.resolve(TRASH));
-    try (RunLock _ = RunLock.acquire(root.resolve(directory), LockOwner.here(settings.node(), Instant.now()), LOG::warn)) {
-      Files.move(root.resolve(directory), root.resolve(trash), StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw IoFailures.writing(root.resolve(directory), e);
-    }
+    RunLock.withoutWriting(root.resolve(directory), () -> moveToTrash(root.resolve(directory), root.resolve(trash)));
     List<RunId> ended =
         runs.stream().map(RunRegistry.RunStatus::entry).filter(run -> RunDependencies.isIn(run, directory)).map(RunEntry::id).toList();
     registry.index().remove(ended);
     ended.forEach(this::forget);
     return new ControlProtocol.Removed(ended.size(), trash);
+  }
+
+  /** On a full disk, there may be no room for the entry in the trash. The files are then deleted at once. */
+  private static void moveToTrash(Path directory, Path trash) {
+    try {
+      Files.createDirectories(Directories.of(trash));
+      Files.move(directory, trash, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      if (FailureKind.of(e) != FailureKind.STORAGE_FULL) {
+        throw IoFailures.writing(directory, e);
+      }
+      Directories.remove(directory);
+    }
   }
 
   /** Records that a run has failed, although this cannot be written to its data directory. */

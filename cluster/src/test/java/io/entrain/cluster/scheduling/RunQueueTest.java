@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.cluster.placement.Wait;
+import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunCommand;
+import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.SubmittedRun;
+import io.entrain.files.RunLock;
+import io.entrain.files.RunLockedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunQueueTest {
@@ -120,5 +128,32 @@ class RunQueueTest {
     assertThatThrownBy(() -> queue.change(lost, RunCommand.STOP, "")).hasMessageContaining("cannot stop a run that is lost");
     queue.change(lost, RunCommand.RESUME, "");
     assertThat(QueuedRuns.next(queue).map(RunEntry::id)).contains(entry.id());
+  }
+
+  @Test
+  void shouldNotLetAJobOvertakeAnEarlierRunOfItsDirectory() {
+    RunEntry first = QueuedRuns.submit(root, "1");
+    RunQueue queue = QueuedRuns.queue(root);
+    queue.submit(new ControlProtocol.Submit("urgent", "1", RunOptions.of(new Job.Test(2, null, null, null, null, true, null)), 9, null));
+    assertThat(queue.candidates(List.of()).wanting()).containsExactly(first);
+    queue.postpone(first);
+    assertThat(queue.candidates(List.of()).wanting()).isEmpty();
+  }
+
+  /** Writing to this device fails as on a full disk. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldRemoveADirectoryWhoseLockCannotBeWritten() throws IOException {
+    Path directory = Files.createDirectory(root.resolve("old"));
+    Files.createSymbolicLink(directory.resolve("run.lock"), Path.of("/dev/full"));
+    assertThat(QueuedRuns.queue(root).remove("old", Set.of())).isInstanceOf(ControlProtocol.Removed.class);
+    assertThat(directory).doesNotExist();
+  }
+
+  @Test
+  void shouldNotRemoveADirectoryThatACommandHasLocked() throws IOException {
+    try (RunLock _ = RunLock.forCommand(Files.createDirectory(root.resolve("used")), _ -> {})) {
+      assertThatThrownBy(() -> QueuedRuns.queue(root).remove("used", Set.of())).isInstanceOf(RunLockedException.class);
+    }
   }
 }
