@@ -46,8 +46,8 @@ for %%c in (quickstart fit cross-validate plan init import train test perturb sw
 )
 rem Checksums, encryption and large recordings are fast only with the second compiler.
 for %%c in (submit fetch convert inspect) do if "%COMMAND%"=="%%c" set "PROFILE=-XX:+TieredCompilation"
-rem A node that runs out of memory must exit, so that its supervisor can restart it.
-if "%COMMAND%"=="node" set "MEMORY=%MEMORY% -XX:+ExitOnOutOfMemoryError"
+rem A node leaves as much memory to its job as it takes. If it runs out of memory, it must exit, so that its supervisor can restart it.
+if "%COMMAND%"=="node" set "MEMORY=-XX:MaxRAMPercentage=40 -XX:+ExitOnOutOfMemoryError"
 rem The JVM does not start with two garbage collectors.
 if defined ENTRAIN_JAVA_OPTS echo %ENTRAIN_JAVA_OPTS%| findstr /r /c:"+Use[A-Za-z0-9]*GC" >nul && set "COLLECTOR="
 "%JDK%\bin\java.exe" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true ^

@@ -12,6 +12,9 @@ x-node: &node
   restart: on-failure
   # Must be longer than --grace, which must be longer than a loop and a checkpoint.
   stop_grace_period: 120s
+  # Three nodes and their jobs share the memory of this machine.
+  environment:
+    ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=13
   read_only: true
   # The library for GPUs is loaded from /tmp.
   tmpfs: ["/tmp:exec", /home/entrain]

@@ -83,6 +83,8 @@ start() {
   mkdir -p "$root"
   root=$(cd "$root" && pwd)
   "$entrain" --version >/dev/null # builds on first use, once
+  # The nodes and their jobs share the memory of this machine.
+  export ENTRAIN_JAVA_OPTS="-XX:MaxRAMPercentage=$((nodes < 40 ? 40 / nodes : 1)) ${ENTRAIN_JAVA_OPTS:-}"
   for i in $(seq "$nodes"); do
     join=$join${join:+,}127.0.0.1:$((25520 + i - 1))
   done

@@ -90,6 +90,16 @@ class RecipesTest {
     assertThat(kind("PodDisruptionBudget").path("spec").path("minAvailable").asInt()).isGreaterThan(set.path("replicas").asInt() / 2);
   }
 
+  /** A job gets as much heap as its node, and both may take 80 % of the memory. */
+  @Test
+  void shouldLeaveMemoryForTheJobOfEachNode() throws IOException {
+    assertThat(HERE.resolve("systemd/entrain@.service")).content().contains("\nOOMPolicy=continue", "\nKillMode=mixed");
+    for (String file : List.of("compose.yaml", "compose.gpu.yaml")) {
+      int percent = Integer.parseInt(value(Files.readString(HERE.resolve(file)), "-XX:MaxRAMPercentage="));
+      assertThat(2 * percent * yaml(file).getFirst().path("services").size()).as(file).isLessThanOrEqualTo(80);
+    }
+  }
+
   /** The service may write only to these directories. A node also creates its certificates beside the token. */
   @Test
   @DisabledOnOs(OS.WINDOWS)

@@ -3,6 +3,7 @@ package io.entrain.cluster.node;
 import com.typesafe.config.Config;
 import io.entrain.cluster.job.JobHardware;
 import io.entrain.cluster.link.LinkSettings;
+import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.cluster.placement.PlacementSettings;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.run.RetryPolicy;
@@ -77,13 +78,14 @@ public record NodeSettings(
    * @param shards preferred number of shards
    * @param gpus GPUs that take the place of the threads
    * @param plugins folder with source files of plugins
-   * @param jobHeapBytes heap of the process of a job; 0: as much as the node has
+   * @param jobHeapBytes heap of the process of a job; 0: as {@link HeapBudget} says
    */
   public record Simulation(int threads, int shards, GpuUse gpus, Optional<Path> plugins, long jobHeapBytes) {
     /** A job that may use all processors chooses its number of threads, because a small network is faster with few. */
     public JobHardware forJobs() {
       return new JobHardware(
-          threads < Runtime.getRuntime().availableProcessors() ? threads : null, gpus.count(), gpus.ids(), gpus.required(), jobHeapBytes);
+          threads < Runtime.getRuntime().availableProcessors() ? threads : null, gpus.count(), gpus.ids(), gpus.required(),
+          HeapBudget.ofThisProcess().jobHeapBytes(jobHeapBytes));
     }
   }
 
