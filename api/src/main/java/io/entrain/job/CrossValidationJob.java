@@ -24,7 +24,6 @@ import io.entrain.recording.TrialEvents;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,11 +102,14 @@ public final class CrossValidationJob {
   private final Reporter reporter;
   private final AtomicInteger steps = new AtomicInteger();
   private final Map<Fit, FoldOutcome> outcomes = new ConcurrentHashMap<>();
+  private final IntFunction<EstimatedRates> rates;
+  private @Nullable Task lastTask;
 
   private CrossValidationJob(Request request, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
     directory = request.directory();
+    rates = EstimatedRates.ofFolds(request.recording());
   }
 
   public static Result run(Request request, JobContext context) {
@@ -116,21 +117,11 @@ public final class CrossValidationJob {
     return context.run(reporter -> new CrossValidationJob(request, reporter).run());
   }
 
-  /** Makes a share of the fits of a cross-validation that a process on another node has begun, and leaves their outcomes for it. */
-  public static void runShare(Request request, Share share, JobContext context) {
-    context.run(reporter -> {
-      CrossValidationJob job = new CrossValidationJob(request, reporter);
-      Path directory = request.directory();
-      VisibilityTimeout.SHARED.waitUntil(() -> DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study);
-      CrossValidationPlan plan = CrossValidationPlan.read(directory).orElseThrow();
-      List<Fit> fits = share.of(plan.fits(directory));
-      job.readOutcomes(fits, plan);
-      job.fitAll(fits, plan);
-      return job;
-    });
-  }
-
   private Result run() {
+    if (reporter.context().otherNodes().haveBegunJob()) {
+      VisibilityTimeout.SHARED.waitUntil(() -> DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study);
+      return complete(CrossValidationPlan.read(directory).orElseThrow());
+    }
     Session session = ConversionAdvice.session(request.recording());
     if (LearnedRecording.folds(session) < 2 || !ConvertedRecording.hasTrials(request.recording())) {
       throw new ConfigException(request.recording() + ": has no trials in folds; convert it with `folds` 5");
@@ -150,14 +141,22 @@ public final class CrossValidationJob {
     plan.write(directory);
     reporter.report(
         new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
+    plan.fits(directory).forEach(fit -> outcome(fit, plan).ifPresent(outcome -> reporter.report(new FitEnded(outcome.score()))));
     try {
-      fitOnAllNodes(plan);
+      return complete(plan);
     } catch (ConfigException e) {
       if (plan.trainedFits(directory).isEmpty()) { // otherwise a wrong option would be kept when the user leaves it out
         earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
       }
       throw e;
     }
+  }
+
+  /** Makes the fits that are missing, and writes the tables. */
+  private Result complete(CrossValidationPlan plan) {
+    Fits fits = new Fits(plan);
+    reporter.context().otherNodes().distribute(fits);
+    fitHere(fits.all.stream().filter(fit -> outcome(fit, plan).isEmpty()).toList(), plan.spec());
     Result result = result(plan);
     if (result.complete()) {
       AtomicFile.writeText(directory.resolve(SUMMARY), Json.of(result).put("format_version", 1).toPrettyString() + "\n");
@@ -189,58 +188,53 @@ public final class CrossValidationJob {
     return new CrossValidationPlan(stored.spec().withLoops(spec.loops()).withSettings(settings), folds, seeds, stored.recording());
   }
 
-  private void fitOnAllNodes(CrossValidationPlan plan) {
-    List<Fit> fits = plan.fits(directory);
-    readOutcomes(fits, plan);
-    fits.stream().filter(outcomes::containsKey).map(outcomes::get).forEach(outcome -> reporter.report(new FitEnded(outcome.score())));
-    if (outcomes.size() == fits.size()) {
-      return;
-    }
-    OtherNodes others = reporter.context().otherNodes();
-    Share share = others.divide(fits.size());
-    fitAll(share.of(fits), plan);
-    if (share.count() > 1 && !reporter.stopRequested()) {
-      others.gather();
-      readOutcomes(fits, plan);
-      fitAll(fits, plan);
-    }
+  private Optional<FoldOutcome> outcome(Fit fit, CrossValidationPlan plan) {
+    return Optional.ofNullable(outcomes.computeIfAbsent(fit, _ -> FoldOutcome.stored(fit, plan.spec().loops()).orElse(null)));
   }
 
-  private void readOutcomes(List<Fit> fits, CrossValidationPlan plan) {
-    fits.forEach(fit -> FoldOutcome.stored(fit, plan.spec().loops()).ifPresent(outcome -> outcomes.put(fit, outcome)));
-  }
-
-  private void fitAll(List<Fit> all, CrossValidationPlan plan) {
-    List<Fit> fits = all.stream().filter(fit -> !outcomes.containsKey(fit)).toList();
-    // A task that is taken from the queue releases the estimates of its fold when it ends.
-    Queue<Task> tasks = tasks(fits);
+  private void fitHere(List<Fit> fits, FitSpec spec) {
+    Queue<Fit> waiting = new ConcurrentLinkedQueue<>(fits);
     int lanes = Math.clamp(fits.size(), 1, sideBySide());
     JobContext context = reporter.context().sharedBy(lanes).with(new FitListener(fits.size()));
     Parallel.forEach(lanes, _ -> {
-      for (Task task = tasks.poll(); task != null && !reporter.stopRequested(); task = tasks.poll()) {
-        Path own = task.fit.directory();
-        boolean isNew = !Files.exists(own);
+      for (Task task = next(waiting); task != null && !reporter.stopRequested(); task = next(waiting)) {
         try {
-          fit(task, plan.spec(), context);
+          fitOrRemove(task, spec, context);
         } catch (CancellationException _) {
           return;
         } catch (RuntimeException | Error e) {
-          tasks.clear();
-          if (isNew && e instanceof ConfigException && DirectoryIdentity.of(own) instanceof DirectoryIdentity.Network) {
-            Directories.remove(own); // the fit was refused, so this has only the copy of the parameters
-          }
+          waiting.clear();
           throw e;
         }
       }
     });
   }
 
-  private Queue<Task> tasks(List<Fit> fits) {
-    IntFunction<EstimatedRates> rates = EstimatedRates.ofFolds(request.recording());
-    Map<Integer, Estimates> estimates = new HashMap<>();
-    return fits.stream()
-        .map(fit -> new Task(fit, estimates.computeIfAbsent(fit.fold(), fold -> new Estimates(request.recording(), fold, rates))))
-        .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+  private synchronized @Nullable Task next(Queue<Fit> waiting) {
+    Fit fit = waiting.poll();
+    return fit == null ? null : task(fit);
+  }
+
+  /** Consecutive fits of a fold share its estimates. Those of earlier folds are released when their fits end. */
+  private synchronized Task task(Fit fit) {
+    Estimates estimates =
+        lastTask != null && lastTask.fit.fold() == fit.fold() ? lastTask.estimates : new Estimates(request.recording(), fit.fold(), rates);
+    lastTask = new Task(fit, estimates);
+    return lastTask;
+  }
+
+  /** A new fit that is refused leaves no directory, which would have only the copy of the parameters. */
+  private void fitOrRemove(Task task, FitSpec spec, JobContext context) {
+    Path own = task.fit.directory();
+    boolean isNew = !Files.exists(own);
+    try {
+      fit(task, spec, context);
+    } catch (ConfigException e) {
+      if (isNew && DirectoryIdentity.of(own) instanceof DirectoryIdentity.Network) {
+        Directories.remove(own);
+      }
+      throw e;
+    }
   }
 
   /** The number of fits that the threads and the heap allow at the same time. GPUs take one after the other. */
@@ -289,6 +283,42 @@ public final class CrossValidationJob {
         FoldScore.overFolds(scores, FoldScore::fold, FoldScore::denoisedBaseline),
         FoldScore.overFolds(scores, FoldScore::fold, score -> score.explained() - score.denoisedBaseline()),
         complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings());
+  }
+
+  /** The fits as tasks for a cluster. */
+  private final class Fits implements JobTasks {
+    private final CrossValidationPlan plan;
+    private final List<Fit> all;
+
+    Fits(CrossValidationPlan plan) {
+      this.plan = plan;
+      all = plan.fits(directory);
+    }
+
+    @Override
+    public List<String> names() {
+      return all.stream().map(fit -> String.valueOf(fit.directory().getFileName())).toList();
+    }
+
+    @Override
+    public int groupSize() {
+      return plan.seeds();
+    }
+
+    @Override
+    public int slots() {
+      return sideBySide();
+    }
+
+    @Override
+    public boolean isComplete(int task) {
+      return outcome(all.get(task), plan).isPresent();
+    }
+
+    @Override
+    public void run(int task, int concurrency) {
+      fitOrRemove(task(all.get(task)), plan.spec(), reporter.context().sharedBy(concurrency).with(new FitListener(all.size())));
+    }
   }
 
   /** Counts the stages of the fits, and cancels them when the job is to stop. Their warnings are merged at the end. */

@@ -54,6 +54,11 @@ public record JobContext(
     return new JobContext(threads, gpus, trainer, listener, jobs, others, otherNodes);
   }
 
+  /** The same with one thread. */
+  JobContext onOneThread() {
+    return new JobContext(1, gpus, trainer, listener, 1, devices, otherNodes);
+  }
+
   /** The context of each of this number of jobs that run side by side. */
   JobContext sharedBy(int number) {
     return new JobContext(threads, gpus, trainer, listener, jobs * number, devices, otherNodes);

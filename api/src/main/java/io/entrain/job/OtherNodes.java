@@ -14,11 +14,16 @@ public interface OtherNodes {
     return null;
   }
 
-  /** Divides independent networks among the free nodes, and returns the share of this process. The others begin with theirs at once. */
-  default Share divide(int networks) {
-    return Share.ALL;
+  /** Whether a process on another node has begun the job, so that this one starts with its tasks. */
+  default boolean haveBegunJob() {
+    return false;
   }
 
-  /** Waits until the other nodes have ended their shares. They may have left networks that need several nodes. */
-  default void gather() {}
+  /**
+   * Runs tasks together with the other nodes. This returns in one process only, which must run the tasks that are still not complete and
+   * collect the results. Without other nodes, it returns at once.
+   *
+   * @throws java.util.concurrent.CancellationException if the job was stopped, or goes on without this process
+   */
+  default void distribute(JobTasks tasks) {}
 }

@@ -1,11 +1,9 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.files.RunLock;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.initialisation.WiringOptions;
@@ -17,6 +15,7 @@ import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.Sweep;
 import io.entrain.sweep.SweepFolder;
 import io.entrain.sweep.SweepListener;
+import io.entrain.sweep.SweepSteps;
 import io.entrain.sweep.SweepTable;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.variability.RecordedVariability;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
@@ -55,32 +53,25 @@ public final class SweepJob implements SweepListener {
   /** The sweep begins. {@code reused}: the networks that an earlier sweep has completed. */
   public record Started(Path folder, int networks, List<Combination> reused) implements JobEvent {}
 
-  /** A network is complete, has failed, or was stopped. */
-  public record NetworkEnded(NetworkResult result) implements JobEvent {}
+  /** A network is complete, has failed, or was stopped. {@code networks}: the number in the sweep. */
+  public record NetworkEnded(NetworkResult result, int networks) implements JobEvent {}
 
   private final Reporter reporter;
+  private final int networks;
   private final long totalLoops;
   private final AtomicLong trainedLoops = new AtomicLong();
 
-  private SweepJob(Reporter reporter, long totalLoops) {
+  private SweepJob(Reporter reporter, int networks, int loops) {
     this.reporter = reporter;
-    this.totalLoops = totalLoops;
+    this.networks = networks;
+    totalLoops = (long) networks * loops;
   }
 
   public static Result run(Request request, JobContext context) {
     List<Combination> combinations = Combination.of(request.parameters());
-    long loops = (long) combinations.size() * request.loops();
-    return context.run(reporter -> new SweepJob(reporter, loops).run(request, combinations, context.parallelism()));
-  }
-
-  /** Trains and tests a share of the networks of a sweep that a process on another node has begun, and that writes the tables. */
-  public static void runShare(Request request, Share share, JobContext context) {
-    context.run(reporter -> {
-      List<Combination> combinations = Combination.of(request.parameters());
-      Sweep sweep = new SweepJob(reporter, Long.MAX_VALUE).plan(request, combinations, context.parallelism());
-      sweep.runQuietly(share.of(combinations));
-      return sweep;
-    });
+    JobContext limited = context.gpus() == null ? context : context.onOneThread(); // GPUs take one network after the other
+    return limited.run(
+        reporter -> new SweepJob(reporter, combinations.size(), request.loops()).run(request, combinations, limited.parallelism()));
   }
 
   private Sweep plan(Request request, List<Combination> combinations, int threads) {
@@ -92,46 +83,38 @@ public final class SweepJob implements SweepListener {
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
-    BiConsumer<Path, GivenSettings> initialiser =
-        (network, settings) -> initialise(network, options.with(settings), provenance, variability);
-    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, initialiser), this);
+    SweepSteps steps = new SweepStages(reporter.context(), options, provenance, variability);
+    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
   }
 
   private Result run(Request request, List<Combination> combinations, int threads) {
     Sweep sweep = plan(request, combinations, threads);
     SweepFolder folder = sweep.folder();
-    reporter.report(new Started(folder.path(), combinations.size(), sweep.complete()));
+    OtherNodes others = reporter.context().otherNodes();
+    if (!others.haveBegunJob()) {
+      reporter.report(new Started(folder.path(), networks, sweep.complete()));
+    }
     if (request.initialiseOnly()) {
       return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
     }
     trainedLoops.set(sweep.loopsDone());
     reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
-    OtherNodes others = reporter.context().otherNodes();
-    Share share = others.divide(combinations.size());
-    if (share.count() > 1) {
-      sweep.runQuietly(share.of(combinations));
-      others.gather();
-    }
-    List<NetworkResult> networks = sweep.run();
-    return new Result(folder.path(), networks, SweepTable.write(folder, networks), reporter.warnings());
+    others.distribute(new Networks(sweep, combinations.stream().map(Combination::name).toList(), threads));
+    List<NetworkResult> results = sweep.run();
+    return new Result(folder.path(), results, SweepTable.write(folder, results), reporter.warnings());
   }
 
-  /** Each network has one thread, and reports nothing until it is trained. */
-  private static void initialise(Path network, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability) {
-    JobContext.local(1, JobListener.NONE).run(silent -> {
-      if (provenance.pilotRun() == null) {
-        return InitJob.initialise(network, options, provenance, silent);
-      }
-      try (RunLock _ = RunLock.forCommand(network, silent::warn)) {
-        CalibrationStage calibration = new CalibrationStage(network, options.settings(), silent);
-        if (!calibration.hasDraft()) {
-          calibration.writeDraft(options, provenance);
-        }
-        calibration.run(null, variability, _ -> {});
-        calibration.discard();
-        return network;
-      }
-    });
+  /** The networks as tasks for a cluster. */
+  private record Networks(Sweep sweep, List<String> names, int slots) implements JobTasks {
+    @Override
+    public boolean isComplete(int task) {
+      return sweep.isComplete(task);
+    }
+
+    @Override
+    public void run(int task, int concurrency) {
+      sweep.runOne(task);
+    }
   }
 
   private static boolean isSame(InitSources sources, Provenance original, Path directory) {
@@ -174,7 +157,7 @@ public final class SweepJob implements SweepListener {
 
   @Override
   public void ended(NetworkResult result) {
-    reporter.report(new NetworkEnded(result));
+    reporter.report(new NetworkEnded(result, networks));
   }
 
   @Override

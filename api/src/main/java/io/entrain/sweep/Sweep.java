@@ -1,7 +1,6 @@
 package io.entrain.sweep;
 
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.parallel.Parallel;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LoopSummary;
@@ -9,8 +8,8 @@ import io.entrain.training.TrainingForecast;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiConsumer;
 
 /**
  * Initialises, trains and tests networks that differ in some parameters: several side by side, each on one thread, as far as memory
@@ -22,9 +21,8 @@ public final class Sweep {
    *
    * @param loops last loop of each network
    * @param threads number of networks that are trained at the same time
-   * @param initialiser initialises the directory of a network with its settings; is called by several threads at the same time
    */
-  public record Options(int loops, int trials, int threads, BiConsumer<Path, GivenSettings> initialiser) {
+  public record Options(int loops, int trials, int threads, SweepSteps steps) {
     /**
      * @throws ConfigException if a number is too small
      */
@@ -83,7 +81,7 @@ public final class Sweep {
   /** Initialises the networks, so that others can train them. Returns the networks that could not be initialised. */
   public List<NetworkResult> initialise() {
     return run(network -> {
-      network.initialise(options.initialiser());
+      network.initialise(options.steps());
       return NetworkResult.incomplete(network.combination(), network.directory(), State.STOPPED, "not trained yet", 0);
     });
   }
@@ -93,10 +91,15 @@ public final class Sweep {
     return run(this::trained);
   }
 
-  /** Trains and tests some of the networks, but does not report their ends: a later {@link #run} finds them complete. */
-  public void runQuietly(List<Combination> some) {
+  /** Whether the network with this index is trained and tested. */
+  public boolean isComplete(int network) {
+    return networks.get(network).isComplete(options.loops(), options.trials());
+  }
+
+  /** Trains and tests one network, but does not report its end: a later {@link #run} finds it complete, or tries it again. */
+  public void runOne(int network) {
     folder.create();
-    Parallel.withThreads(options.threads(), () -> Parallel.map(some, combination -> result(folder.network(combination), this::trained)));
+    result(networks.get(network), this::trained);
   }
 
   public SweepFolder folder() {
@@ -128,6 +131,8 @@ public final class Sweep {
       }
     } catch (OutOfMemoryError _) {
       result = failed(network, outOfMemory(network));
+    } catch (CancellationException _) {
+      result = stopped(network);
     } catch (RuntimeException | Error e) {
       result = failed(network, e.getMessage() == null ? e.toString() : e.getMessage().replaceAll("\\R", "; "));
     }
@@ -161,15 +166,16 @@ public final class Sweep {
 
   private NetworkResult trained(SweptNetwork network) {
     if (!listener.stopRequested()) {
-      network.initialise(options.initialiser());
-      network.train(options.loops(), new Training(network.combination()));
+      network.initialise(options.steps());
+      network.train(options.steps(), options.loops(), new Training(network.combination()));
     }
+    return network.trained() < options.loops() ? stopped(network) : network.test(options.steps(), options.trials());
+  }
+
+  private static NetworkResult stopped(SweptNetwork network) {
     int done = network.trained();
-    if (done < options.loops()) {
-      String where = done == 0 ? "before the first checkpoint" : "after loop " + done;
-      return NetworkResult.incomplete(network.combination(), network.directory(), State.STOPPED, "stopped " + where, done);
-    }
-    return network.test(options.trials());
+    String where = done == 0 ? "before the first checkpoint" : "after loop " + done;
+    return NetworkResult.incomplete(network.combination(), network.directory(), State.STOPPED, "stopped " + where, done);
   }
 
   /** Passes what happens to a network to the listener of the sweep. */

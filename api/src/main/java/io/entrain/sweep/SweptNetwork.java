@@ -2,21 +2,16 @@ package io.entrain.sweep;
 
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.training.LocalExperiment;
-import io.entrain.training.TestOptions;
-import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.BiConsumer;
 
 /**
  * One network of a sweep and its data directory. After an interruption, call the same steps again: they skip what is already done.
@@ -25,8 +20,6 @@ import java.util.function.BiConsumer;
  * @param files writes the parameter file, and copies other files that the parameters name
  */
 record SweptNetwork(Combination combination, Path directory, GivenSettings given, Runnable files) {
-  private static final int THREADS = 1;
-
   /** Number of loops that it was trained for. */
   int trained() {
     return ExperimentDirectory.isInitialised(directory) ? trained(ExperimentDirectory.open(directory)) : 0;
@@ -37,25 +30,24 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
         .orElse(0);
   }
 
-  void initialise(BiConsumer<Path, GivenSettings> initialiser) {
+  void initialise(SweepSteps steps) {
     if (!ExperimentDirectory.isInitialised(directory)) {
       files.run();
-      initialiser.accept(directory, given);
+      steps.initialise(directory, given);
     }
   }
 
   /** Trains up to a loop, or until the listener wants to stop. */
-  void train(int loops, TrainingListener listener) {
+  void train(SweepSteps steps, int loops, TrainingListener listener) {
     if (trained() < loops) {
-      LocalExperiment.open(directory).train(TrainOptions.ofLoops(loops), true, THREADS, listener);
+      steps.train(directory, loops, listener);
     }
   }
 
   /** Tests the newest checkpoint. */
-  NetworkResult test(int trials) {
-    LocalExperiment network = LocalExperiment.open(directory);
-    if (!isTested(network, trials)) {
-      network.test(new TestOptions(trials, null, new RestorePoint.Latest(), THREADS), ProgressListener.NONE);
+  NetworkResult test(SweepSteps steps, int trials) {
+    if (!isTested(LocalExperiment.open(directory), trials)) {
+      steps.test(directory, trials);
     }
     return NetworkResult.complete(combination, directory, TestResultsFile.read(directory.resolve(TestResultsFile.NAME)));
   }

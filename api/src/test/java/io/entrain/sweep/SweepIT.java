@@ -6,17 +6,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.entrain.Entrain;
 import io.entrain.SweepEntry;
 import io.entrain.SweepOptions;
+import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.SweepJob;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
+import io.entrain.training.TestOptions;
+import io.entrain.training.TrainOptions;
+import io.entrain.training.TrainingListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -45,10 +54,25 @@ class SweepIT {
     return Combination.of(Stream.concat(swept, Stream.of(SweptParameter.seeds(seeds))).toList());
   }
 
+  private record LocalSteps() implements SweepSteps {
+    @Override
+    public void initialise(Path network, GivenSettings settings) {
+      LocalExperiment.init(network, new InitOptions(0, null, 1).with(settings), ProgressListener.NONE, _ -> {});
+    }
+
+    @Override
+    public void train(Path network, int lastLoop, TrainingListener listener) {
+      LocalExperiment.open(network).train(TrainOptions.ofLoops(lastLoop), true, 1, listener);
+    }
+
+    @Override
+    public void test(Path network, int trials) {
+      LocalExperiment.open(network).test(new TestOptions(trials, null, new RestorePoint.Latest(), 1), ProgressListener.NONE);
+    }
+  }
+
   private static Sweep sweep(Path directory, List<Combination> combinations, int loops, SweepListener listener) {
-    Sweep.Options options = new Sweep.Options(
-        loops, 4, 2,
-        (network, settings) -> LocalExperiment.init(network, new InitOptions(0, null, 1).with(settings), ProgressListener.NONE, _ -> {}));
+    Sweep.Options options = new Sweep.Options(loops, 4, 2, new LocalSteps());
     return new Sweep(directory, SweepFolder.open(directory, GENERATED), combinations, options, listener);
   }
 
@@ -136,6 +160,18 @@ class SweepIT {
     Path network = run(data, 1).getFirst().directory();
     assertThat(network.resolve("plugins/Zero.java")).exists();
     assertThat(LocalExperiment.open(network).config().generators().targets().plugin()).startsWith(network.toAbsolutePath().toString());
+  }
+
+  @Test
+  void shouldUseTheTrainerOfItsContext() {
+    List<Path> trained = new ArrayList<>();
+    JobContext.Trainer trainer = (request, backend, threads, listener) -> {
+      trained.add(request.directory());
+      return JobContext.Trainer.LOCAL.train(request, backend, threads, listener);
+    };
+    SweepJob.Request request = new SweepJob.Request(data, List.of(SweptParameter.seeds(2)), 2, 2, null, false);
+    SweepJob.run(request, new JobContext(1, null, trainer, JobListener.NONE));
+    assertThat(trained).containsExactly(data.resolve("sweep/seed=1"), data.resolve("sweep/seed=2"));
   }
 
   @Test

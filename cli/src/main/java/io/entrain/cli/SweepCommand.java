@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.cluster.run.Job;
+import io.entrain.job.JobContext;
 import io.entrain.job.SweepJob;
 import io.entrain.plot.Format;
 import io.entrain.sweep.SweptParameter;
@@ -38,6 +39,9 @@ final class SweepCommand extends BaseCommand {
 
   @Mixin
   private SharedOptions.Figures figures;
+
+  @Mixin
+  private GpuOption gpu;
 
   @Parameters(paramLabel = "DIR", description = "Data directory with the parameters that all networks have in common.")
   private Path directory;
@@ -99,7 +103,8 @@ final class SweepCommand extends BaseCommand {
     }
     SweepSubmission submission = submit ? new SweepSubmission(cluster.connect(spec()), root, screen) : null;
     try (SweepOutput console = new SweepOutput(screen, submit)) {
-      SweepJob.Result result = SweepJob.run(request, console.context(threads));
+      // Actors would have to be started for each network.
+      SweepJob.Result result = SweepJob.run(request, new JobContext(threads, gpu.count(), JobContext.Trainer.LOCAL, console));
       return submission == null ? console.print(result, format) : submission.submit(result.networks(), loops);
     }
   }

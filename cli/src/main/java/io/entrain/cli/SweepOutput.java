@@ -23,7 +23,6 @@ final class SweepOutput extends JobConsole {
   private static final int MAX_NAMES = 4;
 
   private final boolean initialiseOnly;
-  private int networks;
   private int ended;
 
   /** Names of the networks that an earlier sweep has completed. */
@@ -53,12 +52,11 @@ final class SweepOutput extends JobConsole {
 
   @Override
   public synchronized void report(JobEvent event) {
-    if (event instanceof SweepJob.NetworkEnded(NetworkResult result)) {
-      printEnd(result);
+    if (event instanceof SweepJob.NetworkEnded(NetworkResult result, int networks)) {
+      printEnd(result, networks);
       return;
     }
     SweepJob.Started started = (SweepJob.Started) event;
-    networks = started.networks();
     endStep();
     if (!initialiseOnly) {
       handleSignals(true);
@@ -68,7 +66,7 @@ final class SweepOutput extends JobConsole {
 
   private void printStart(SweepJob.Started started) {
     reused = started.reused().stream().map(Combination::name).toList();
-    screen.line("%d networks in %s".formatted(networks, started.folder()));
+    screen.line("%d networks in %s".formatted(started.networks(), started.folder()));
     if (!reused.isEmpty()) {
       String names = String.join("  ", reused.subList(0, Math.min(reused.size(), MAX_NAMES)));
       screen.line(
@@ -118,7 +116,7 @@ final class SweepOutput extends JobConsole {
     return result.state().name().toLowerCase(Locale.ROOT);
   }
 
-  private void printEnd(NetworkResult result) {
+  private void printEnd(NetworkResult result, int networks) {
     ended++;
     String name = result.combination().name();
     if (initialiseOnly) {

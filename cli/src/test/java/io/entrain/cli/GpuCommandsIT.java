@@ -34,6 +34,7 @@ class GpuCommandsIT {
     CommandRun tested = CommandRun.of("test", data, "--gpu", "--no-plot");
     assertThat(tested.code()).as(tested.err()).isZero();
     assertThat(tested.err()).contains("processors are used: " + reason);
+    assertThat(CommandRun.of("sweep", data, "--gpu", "-n", 1, "--ntrials", 2).err()).contains("seed=1: processors are used: " + reason);
   }
 
   @Test

@@ -96,8 +96,7 @@ final class RunHandlers {
   private RunView shown(RunView run, Caller caller) {
     return new RunView(
         run.id(), run.key(), owners.nameOf(run.directory(), caller), run.state(), run.priority(), run.settings(), run.progress(),
-        run.times(),
-        run.sharing());
+        run.times(), run.sharing(), run.jobProgress());
   }
 
   private CompletionStage<HttpResponse> show(ControlProtocol.Run reply, ApiRequest request) {

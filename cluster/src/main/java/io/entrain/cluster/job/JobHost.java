@@ -6,12 +6,16 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.protocol.ShardProtocol;
+import java.time.Duration;
 
 /**
  * Runs a job in a child process, and passes messages between it and its supervisor, which may be on another node. The job is stopped on
  * request, or when the supervisor has stopped. The actor stops when the process has ended, so that the node does one thing at a time.
  */
 public final class JobHost {
+  /** Time for the process to end if nobody waits for its checkpoint, as after a cancellation. */
+  private static final Duration SHORT_GRACE = Duration.ofSeconds(10);
+
   private JobHost() {}
 
   /** Messages to the host. */
@@ -19,6 +23,8 @@ public final class JobHost {
 
   /** Stops the job. */
   public record End(String reason) implements Command {}
+
+  private record SupervisorStopped() implements Command {}
 
   private record Reported(JobProtocol.Report report) implements Command {}
 
@@ -31,14 +37,18 @@ public final class JobHost {
       ActorRef<JobProtocol.Command> commands = context.messageAdapter(
           JobProtocol.Command.class,
           command -> command instanceof JobProtocol.Stop(String reason) ? new End(reason) : new ToProcess(command));
-      context.watchWith(order.supervisor(), new End("its supervisor has stopped"));
+      context.watchWith(order.supervisor(), new SupervisorStopped());
       JobProcess process = new JobProcess(report -> self.tell(new Reported(report)));
       Runnable started = () -> self.tell(new Reported(new JobProtocol.Started(order.attempt(), commands)));
       Thread.ofPlatform().daemon().name("entrain-job").start(() -> self.tell(new Reported(jobs.run(order, node, process, started))));
       return Behaviors.receive(Command.class)
           .onMessage(End.class, end -> {
             context.getLog().info("{} in {} is stopped: {}", order.job().command(), order.directory(), end.reason());
-            process.stop(end.reason());
+            process.stop(end.reason(), jobs.grace());
+            return Behaviors.same();
+          })
+          .onMessage(SupervisorStopped.class, _ -> {
+            process.stop("its supervisor has stopped", SHORT_GRACE);
             return Behaviors.same();
           })
           .onMessage(ToProcess.class, message -> {
@@ -50,7 +60,7 @@ public final class JobHost {
             return reported.report() instanceof JobProtocol.Ended ? Behaviors.stopped() : Behaviors.same();
           })
           .onSignal(PostStop.class, _ -> {
-            process.stop("the node ends");
+            process.stop("the node ends", SHORT_GRACE);
             return Behaviors.same();
           })
           .build();

@@ -4,6 +4,7 @@ import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.files.Json;
+import io.entrain.files.RunLock;
 import io.entrain.job.OptionNames;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -14,8 +15,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Entry point of a {@link JobProcess}. It ends at once when its standard input does, that is, with its node. */
+/**
+ * Entry point of a {@link JobProcess}. It ends at once when its standard input does, that is, with its node. On SIGTERM, it saves a
+ * checkpoint first.
+ */
 public final class JobMain {
   private JobMain() {}
 
@@ -30,6 +35,7 @@ public final class JobMain {
       return;
     }
     JobOrder order = Json.readExact(first, JobOrder.class);
+    System.setProperty(RunLock.NODE_PROPERTY, order.node());
     SupervisorClient supervisor = new SupervisorClient(order, report -> out.println(Json.exactText(report)));
     Thread.ofPlatform().daemon().name("entrain-job-input").start(() -> {
       try {
@@ -38,15 +44,19 @@ public final class JobMain {
         Runtime.getRuntime().halt(1);
       }
     });
+    AtomicBoolean terminated = stopOnShutdown(supervisor);
     // Prepared now, because there may be no memory for it later.
-    Failure shortage = new Failure(FailureKind.OUT_OF_MEMORY, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), ""), null);
+    String hint = order.hardware().heapBytes() > 0 ? "; on this node, the setting job-heap decides" : "";
+    Failure shortage = new Failure(FailureKind.OUT_OF_MEMORY, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), "") + hint, null);
     byte[] outOfMemory = (Json.exactText(new JobProtocol.Ended(order.attempt(), false, shortage)) + "\n").getBytes(StandardCharsets.UTF_8);
     Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
       try {
         if (thrown instanceof OutOfMemoryError || FailureKind.of(thrown) == FailureKind.OUT_OF_MEMORY) {
           out.write(outOfMemory, 0, outOfMemory.length);
         } else {
-          out.println(Json.exactText(ended(order, thrown, supervisor.stopRequested())));
+          // Some libraries fail while the JVM shuts down.
+          boolean stopped = terminated.get() || (supervisor.stopRequested() && isCancellation(thrown));
+          out.println(Json.exactText(stopped ? new JobProtocol.Ended(order.attempt(), false, null) : failed(order, thrown)));
         }
       } finally {
         Runtime.getRuntime().halt(1);
@@ -56,10 +66,23 @@ public final class JobMain {
     Runtime.getRuntime().halt(0);
   }
 
-  private static JobProtocol.Ended ended(JobOrder order, Throwable thrown, boolean stopRequested) {
-    if (stopRequested && isCancellation(thrown)) {
-      return new JobProtocol.Ended(order.attempt(), false, null);
-    }
+  /** Lets a signal stop the job as its supervisor would. The JVM then lives until the calling thread halts it. Returns whether one came. */
+  private static AtomicBoolean stopOnShutdown(SupervisorClient supervisor) {
+    AtomicBoolean terminated = new AtomicBoolean();
+    Thread job = Thread.currentThread();
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("entrain-job-shutdown").unstarted(() -> {
+      terminated.set(true);
+      supervisor.receive(new JobProtocol.Stop("the process was terminated"));
+      try {
+        job.join();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }));
+    return terminated;
+  }
+
+  private static JobProtocol.Ended failed(JobOrder order, Throwable thrown) {
     Failure failure = Failure.of(thrown);
     if (failure.kind() == FailureKind.DEFECT) {
       thrown.printStackTrace(System.err); // for the log of the node

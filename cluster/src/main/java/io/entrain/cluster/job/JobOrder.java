@@ -1,9 +1,7 @@
 package io.entrain.cluster.job;
 
 import io.entrain.cluster.run.Job;
-import io.entrain.job.Share;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All that the process of a job needs to know. It is the first line of its standard input, so a request never becomes a command line.
@@ -12,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param run id of the run
  * @param job its files are named by paths of this machine
  * @param nodes the fixed number of nodes of the run; 0: none
- * @param share the networks that this process takes from the one that leads the job; null: this one leads it
+ * @param joining whether another process has begun the job, so that this one starts with its tasks
+ * @param node name of the node of this process
  */
-record JobOrder(int attempt, String run, Path directory, Job job, int nodes, @Nullable Share share, JobHardware hardware) {}
+record JobOrder(int attempt, String run, Path directory, Job job, int nodes, boolean joining, String node, JobHardware hardware) {}

@@ -5,19 +5,15 @@ import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.files.Json;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -26,34 +22,26 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The child process of a node in which a job runs, so that a job that exhausts its heap or hangs harms nothing else. It has the Java
- * options and the classes of the node. Messages are lines of JSON on its standard input and output. Thread-safe.
+ * The child process of a node in which a job runs, so that a job that exhausts its heap or hangs harms nothing else. Messages are
+ * lines of JSON on its standard input and output. Thread-safe.
  */
 final class JobProcess {
   private static final Logger LOG = LoggerFactory.getLogger(JobProcess.class);
-  /** Time for the process to end after a request; it is killed then. All files of a job are written so that this loses nothing. */
-  private static final Duration GRACE = Duration.ofSeconds(10);
+
   /** A process that is killed together with its node must not fail its run, so its end is reported only after this time. */
   private static final Duration NODE_SURVIVAL = Duration.ofSeconds(1);
   /** The exit code of a process that SIGKILL has ended, and those of other signals with which a machine or a batch system ends it. */
   private static final int KILLED = 137;
   private static final Set<Integer> TERMINATED = Set.of(129, 130, 140, 143);
-  /** Set by the script {@code entrain}: the start-up cache of local fits, which may not exist. */
-  private static final String CACHE_PROPERTY = "entrain.job-cache";
-  /** Options that belong to the node alone. */
-  private static final Pattern OWN_OPTIONS =
-      Pattern.compile(
-          "-XX:\\+ExitOnOutOfMemoryError|-agentlib:jdwp.*|-javaagent:.*|"
-              + "-Dcom\\.sun\\.management.*|-XX:(StartFlightRecording|AOTCacheOutput).*");
 
   private final Consumer<JobProtocol.Report> reports;
   private final BlockingQueue<Object> input = new LinkedBlockingQueue<>();
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private volatile boolean stopped;
+  private final CompletableFuture<Void> overdue = new CompletableFuture<>();
 
   /** {@code reports}: receives all but the last report of the process. */
   JobProcess(Consumer<JobProtocol.Report> reports) {
@@ -65,41 +53,26 @@ final class JobProcess {
     input.add(command);
   }
 
-  /** Asks the job to stop, and kills the process if it does not. Does not block. */
-  void stop(String reason) {
+  /** Asks the job to stop, and kills the process if it has not ended after a time. This damages no file. Does not block. */
+  void stop(String reason, Duration grace) {
+    var _ = overdue.completeOnTimeout(null, grace.toMillis(), TimeUnit.MILLISECONDS);
     send(new JobProtocol.Stop(reason));
-    stopped.complete(null);
+    stopped = true;
   }
 
   /** Starts the process, and blocks until it has ended. */
-  JobProtocol.Ended run(JobOrder order) {
+  JobProtocol.Ended run(JobOrder order, ProcessBuilder builder) {
     try {
-      return follow(order, new ProcessBuilder(command(order.hardware().heapBytes())).start());
+      return follow(order, builder.start());
     } catch (IOException e) {
       return failed(order, FailureKind.DEFECT, "the process of the job cannot be started: " + e.getMessage());
     }
   }
 
-  /** {@code heapBytes}: 0 for the heap of this process. */
-  private static List<String> command(long heapBytes) {
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(OWN_OPTIONS.asMatchPredicate().negate()).forEach(command::add);
-    String cache = System.getProperty(CACHE_PROPERTY, "");
-    if (new File(cache).isFile() && new File(cache).length() > 0) {
-      command.addAll(List.of("-Xlog:aot*=off", "-XX:AOTCache=" + cache));
-    }
-    if (heapBytes > 0) {
-      command.add("-Xmx" + heapBytes);
-    }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), JobMain.class.getName()));
-    return command;
-  }
-
   /** Gives a process its order, and passes on its reports until it has ended. */
   JobProtocol.Ended follow(JobOrder order, Process process) {
     preferForKilling(process);
-    var _ = stopped.thenRunAsync(
-        process::destroyForcibly, CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+    var _ = overdue.thenRun(process::destroyForcibly);
     Thread writer = Thread.ofPlatform().daemon().name("entrain-job-input").start(() -> write(order, process));
     CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> lastErrors(process), Thread.ofVirtual()::start);
     try {
@@ -172,7 +145,7 @@ final class JobProcess {
   }
 
   private JobProtocol.Ended withoutReport(JobOrder order, int code, String errors) {
-    if (stopped.isDone()) {
+    if (stopped) {
       return new JobProtocol.Ended(order.attempt(), false, null);
     }
     LockSupport.parkNanos(NODE_SURVIVAL.toNanos());

@@ -15,7 +15,6 @@ import io.entrain.job.JobListener;
 import io.entrain.job.NeuronList;
 import io.entrain.job.PerturbFoldsJob;
 import io.entrain.job.PerturbJob;
-import io.entrain.job.Share;
 import io.entrain.job.SweepJob;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
@@ -44,30 +43,16 @@ final class JobStages {
     this.order = order;
     this.output = output;
     directory = order.directory();
-    context = order.hardware().context(supervisor, supervisor, new Listener(output, supervisor));
+    context = order.hardware().context(supervisor, supervisor, new Listener(output, supervisor, order.job().hasTasks()));
   }
 
   /** Returns whether the job is complete. If it is stopped, it may also throw a {@link java.util.concurrent.CancellationException}. */
   static boolean run(JobOrder order, SupervisorClient supervisor) {
     try (JobOutput output = ServiceLoader.load(JobOutput.Provider.class).findFirst()
         .map(provider -> provider.open(order.job(), order.directory(), supervisor::print)).orElse(JobOutput.NONE)) {
-      JobStages stages = new JobStages(order, supervisor, output);
-      Share share = order.share();
-      if (share != null) {
-        stages.runShare(share);
-        return !supervisor.stopRequested();
-      }
-      Optional<JobResult> result = stages.run();
+      Optional<JobResult> result = new JobStages(order, supervisor, output).run();
       result.ifPresent(complete -> complete.write(order.directory(), order.run()));
       return result.isPresent();
-    }
-  }
-
-  private void runShare(Share share) {
-    switch (order.job()) {
-      case Job.CrossValidate all -> CrossValidationJob.runShare(request(all), share, context);
-      case Job.Sweep sweep -> SweepJob.runShare(request(sweep), share, context);
-      default -> throw new IllegalArgumentException(order.job().command() + ": has only one network");
     }
   }
 
@@ -134,11 +119,17 @@ final class JobStages {
             .orElseThrow(() -> new ConfigException("--restore: '" + text + "' must be the number of a loop, 'best' or 'latest'"));
   }
 
-  /** Passes all but single trials to the output, and stops the job when the cluster asks for it. */
-  private record Listener(JobOutput output, SupervisorClient supervisor) implements JobListener {
+  /**
+   * Passes all but single trials to the output, and stops the job when the cluster asks for it. The progress of tasks is reported by the
+   * supervisor instead, because a process sees only its own.
+   */
+  private record Listener(JobOutput output, SupervisorClient supervisor, boolean hasTasks) implements JobListener {
     @Override
     public void advanced(String phase, long done, long total) {
-      output.advanced(phase, done, total);
+      if (!hasTasks) {
+        supervisor.reportStage(phase);
+        output.advanced(phase, done, total);
+      }
     }
 
     @Override

@@ -9,10 +9,10 @@ import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.files.Directories;
 import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
-import io.entrain.job.Share;
 import io.entrain.provenance.SentDirectory;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -28,10 +28,18 @@ public final class NodeJobs {
 
   private final ConfinedRoots roots;
   private final JobHardware hardware;
+  private final Duration grace;
+  private final JobLauncher launcher = JobLauncher.ofThisProcess();
 
-  public NodeJobs(ConfinedRoots roots, JobHardware hardware) {
+  /** {@code grace}: the time that a job has to finish its loop and save a checkpoint when it is stopped. */
+  public NodeJobs(ConfinedRoots roots, JobHardware hardware, Duration grace) {
     this.roots = roots;
     this.hardware = hardware;
+    this.grace = grace;
+  }
+
+  Duration grace() {
+    return grace;
   }
 
   /**
@@ -42,14 +50,16 @@ public final class NodeJobs {
    */
   JobProtocol.Ended run(ShardProtocol.StartJob start, String node, JobProcess process, Runnable started) {
     Path directory = Path.of(start.directory());
-    Share share = start.share();
     try {
       Job resolved = JobInputs.resolve(start.job(), roots.recheck(directory), roots);
-      Path folder = directory.resolve(RunRequest.JOB_FOLDER).resolve(share == null ? ATTEMPT_FOLDER : ATTEMPT_FOLDER + "-" + share.index());
+      JobOrder order = new JobOrder(start.attempt(), start.run(), directory, resolved, start.nodes(), start.joining(), node, hardware);
+      ProcessBuilder builder = launcher.builder(order);
+      Path folder = directory.resolve(RunRequest.JOB_FOLDER).resolve(ATTEMPT_FOLDER);
       Directories.create(folder);
-      try (RunLock _ = RunLock.acquire(folder, LockOwner.here(node, Instant.now()), LOG::warn)) {
+      // A process that joins the job locks each of its tasks instead.
+      try (RunLock _ = start.joining() ? null : RunLock.acquire(folder, LockOwner.here(node, Instant.now()), LOG::warn)) {
         started.run();
-        return process.run(new JobOrder(start.attempt(), start.run(), directory, resolved, start.nodes(), share, hardware));
+        return process.run(order, builder);
       }
     } catch (RuntimeException e) {
       Failure failure = Failure.of(e);
@@ -66,6 +76,8 @@ public final class NodeJobs {
       case JobProtocol.Printed(int attempt, String line) -> new JobProtocol.Printed(attempt, forUsers(line));
       case JobProtocol.Ended(int attempt, boolean complete, Failure failure) when failure != null ->
           new JobProtocol.Ended(attempt, complete, failure.withMessage(forUsers(failure.message())));
+      case JobProtocol.TaskEnded(int attempt, int task, String name, boolean complete, Failure failure) when failure != null ->
+          new JobProtocol.TaskEnded(attempt, task, name, complete, failure.withMessage(forUsers(failure.message())));
       default -> report;
     };
   }

@@ -5,8 +5,8 @@ import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.job.JobContext;
+import io.entrain.job.JobTasks;
 import io.entrain.job.OtherNodes;
-import io.entrain.job.Share;
 import io.entrain.job.TrainJob;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
@@ -18,12 +18,13 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a job call its supervisor, and decides what the job leaves to other nodes. Training goes to the shards. But the networks of a
- * cross-validation stay in this process if they fit, because several of them side by side are faster than one after the other on shards.
+ * Lets a job call its supervisor, and decides what the job leaves to other nodes. Training goes to the shards. But the networks of
+ * tasks stay in this process if they fit, because several of them side by side are faster than one after the other on shards.
  * Thread-safe; calls are made one at a time.
  */
 final class SupervisorClient implements JobContext.Trainer, OtherNodes {
@@ -36,20 +37,24 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   private final Consumer<JobProtocol.Report> reports;
   private final BlockingQueue<JobProtocol.Command> answers = new LinkedBlockingQueue<>();
   private volatile boolean stopRequested;
-  /** Whether the job has several independent networks. */
-  private volatile boolean divided;
-  /** Whether several processes work on them, and so have the nodes that shards would need. */
-  private volatile boolean shared;
+  /** Whether this process is to store how far the tasks are, although the job is stopped. */
+  private volatile boolean summarising;
+
+  /** Whether the job runs tasks, whose processes have the nodes that shards would need. */
+  private volatile boolean runningTasks;
+
+  private final AtomicReference<String> stage = new AtomicReference<>("");
 
   SupervisorClient(JobOrder order, Consumer<JobProtocol.Report> reports) {
     this.order = order;
     this.reports = reports;
-    divided = order.share() != null;
-    shared = divided;
   }
 
   void receive(JobProtocol.Command command) {
-    if (command instanceof JobProtocol.Stop) {
+    if (command instanceof JobProtocol.StopTasks) {
+      summarising = true;
+    }
+    if (summarising || command instanceof JobProtocol.Stop) {
       stopRequested = true;
     }
     answers.add(command);
@@ -59,6 +64,17 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
     return stopRequested;
   }
 
+  void report(JobProtocol.Report report) {
+    reports.accept(report);
+  }
+
+  /** Tells the supervisor the stage of the job, if it has changed. */
+  void reportStage(String current) {
+    if (!stage.getAndSet(current).equals(current)) {
+      reports.accept(new JobProtocol.StageBegan(order.attempt(), current));
+    }
+  }
+
   void print(String line) {
     reports.accept(new JobProtocol.Printed(order.attempt(), line));
   }
@@ -66,7 +82,7 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   @Override
   public List<LoopSummary> train(TrainJob.Request request, Backend backend, int threads, TrainingListener listener) {
     Path directory = request.directory();
-    if (divided && fits(Footprint.of(ConfigLoader.load(directory), directory))) {
+    if (order.job().hasTasks() && fits(Footprint.of(ConfigLoader.load(directory), directory))) {
       return LOCAL.train(request, backend, threads, listener);
     }
     List<LoopSummary> loops = new ArrayList<>();
@@ -88,7 +104,7 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   @Override
   public @Nullable RemoteTrials shardsFor(Path directory) {
     Footprint network = Footprint.of(ConfigLoader.loadOrDrawSeed(directory), directory, false);
-    boolean wanted = !divided && (order.nodes() > 1 || order.nodes() == 0 && network.neurons() >= MIN_NEURONS_FOR_SHARDS);
+    boolean wanted = !order.job().hasTasks() && (order.nodes() > 1 || order.nodes() == 0 && network.neurons() >= MIN_NEURONS_FOR_SHARDS);
     return !wanted && fits(network)
         ? null
         : (request, recorded) -> callShards(
@@ -100,42 +116,47 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   }
 
   @Override
-  public Share divide(int networks) {
-    divided = true;
-    Share share = new Share(0, call(new JobProtocol.Divide(order.attempt(), networks), _ -> {}));
-    shared = share.count() > 1;
-    return share;
+  public boolean haveBegunJob() {
+    return order.joining();
   }
 
   @Override
-  public void gather() {
-    call(new JobProtocol.Gather(order.attempt()), _ -> {});
-    shared = false;
+  public void distribute(JobTasks tasks) {
+    TaskRunner runner = new TaskRunner(order, tasks, this);
+    runningTasks = true;
+    boolean done = call(runner.ready(), command -> runner.start((JobProtocol.RunTask) command));
+    runner.awaitEnd();
+    runningTasks = false;
+    if (!done && !summarising) {
+      throw new CancellationException("the job was stopped, or goes on without this process");
+    }
   }
 
   private void callShards(JobProtocol.ShardCall call, Consumer<JobProtocol.Command> progress) {
-    if (shared) {
+    if (runningTasks) {
       throw new CancellationException("a network that needs shards is left until the other processes have ended");
     }
-    call(call, progress);
+    if (!call(call, progress)) {
+      throw new CancellationException("the job was stopped while other nodes worked for it");
+    }
   }
 
-  /** Returns the number of processes that run the job afterwards. */
-  private synchronized int call(JobProtocol.Call call, Consumer<JobProtocol.Command> progress) {
+  /** Returns false if the job was stopped before the call had ended. */
+  private synchronized boolean call(JobProtocol.Call call, Consumer<JobProtocol.Command> progress) {
     reports.accept(call);
     try {
       while (!stopRequested) {
         switch (answers.take()) {
-          case JobProtocol.Done(int processes) -> {
-            return processes;
+          case JobProtocol.Done _ -> {
+            return true;
           }
-          case JobProtocol.Stop _ -> {}
+          case JobProtocol.Stop _, JobProtocol.StopTasks _ -> {}
           case JobProtocol.Command answer -> progress.accept(answer);
         }
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    throw new CancellationException("the job was stopped while other nodes worked for it");
+    return false;
   }
 }

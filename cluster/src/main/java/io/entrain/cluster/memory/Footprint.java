@@ -33,6 +33,9 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
 
+  /** With fewer neurons on a node, the exchange of spikes usually takes longer than the node saves. */
+  private static final int MIN_NEURONS_PER_NODE = 2000;
+
   /** A network whose neurons share nothing. */
   public Footprint(int neurons, long neuronBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
     this(neurons, neuronBytes, 0, gpusPossible, gpuBytes);
@@ -65,6 +68,11 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L));
   }
 
+  /** An estimate of the largest number of nodes that make the network faster. */
+  public int usefulNodes() {
+    return Math.max(1, neurons / MIN_NEURONS_PER_NODE);
+  }
+
   /** The heap that the whole network needs on one thread. */
   public long bytes() {
     return threadBytes + neurons * neuronBytes;
@@ -76,11 +84,14 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
    * @param count the number of them that it may use; 0: all
    */
   public Optional<String> shortage(List<NodeFacts> nodes, int count) {
+    if (neuronBytes == 0) {
+      return Optional.empty();
+    }
     NeuronMemory memory = new NeuronMemory(neuronBytes, threadBytes);
     int used = count == 0 ? nodes.size() : count;
     long room = nodes.stream().map(node -> Math.min(neurons, Math.max(fittingOnGpus(node), memory.limit(node))))
         .sorted(Comparator.reverseOrder()).limit(used).mapToLong(Long::longValue).sum();
-    if (neuronBytes == 0 || nodes.size() < Math.max(1, used) || room >= neurons) {
+    if (nodes.size() < Math.max(1, used) || room >= neurons) {
       return Optional.empty();
     }
     long heap = nodes.stream().mapToLong(node -> Objects.requireNonNull(node.membership()).process().heapBytes()).max().orElseThrow();

@@ -125,7 +125,7 @@ public final class EntrainNode {
             acceptor.address(),
             hardware,
             confined(roots, new DataDirectoryShards(acceptor, hardware, PluginLoader.ofSourcesIn(settings.simulation().plugins()))),
-            new NodeJobs(roots, settings.simulation().forJobs()),
+            new NodeJobs(roots, settings.simulation().forJobs(), settings.membership().grace()),
             (system, scheduler) -> opener.open(new ServerContext(system, scheduler, settings, token, tls, release)),
             tls.isPresent(),
             started,

@@ -20,10 +20,21 @@ public record Demand(String run, int nodes, Work work, boolean begun) {
    *
    * @param usefulNodes the largest number of nodes that can make it faster
    * @param preferred the node that should be among them; empty: none
+   * @param tasks whether the nodes run independent tasks, so that each of them can come and go without interrupting the others
    */
-  public record Work(Footprint footprint, int usefulNodes, String preferred) {
+  public record Work(Footprint footprint, int usefulNodes, String preferred, boolean tasks) {
     /** A stage of a job that runs in one process, which has a heap of its own. */
     public static final Work ONE_PROCESS = new Work(Footprint.UNKNOWN, 1, "");
+
+    /** Work that all of its nodes do together. */
+    public Work(Footprint footprint, int usefulNodes, String preferred) {
+      this(footprint, usefulNodes, preferred, false);
+    }
+
+    /** Tasks for this number of nodes. {@code node}: the one that the job has, and keeps at first. */
+    public static Work ofTasks(int nodes, String node) {
+      return new Work(Footprint.UNKNOWN, nodes, node, true);
+    }
 
     /** A training, whose best number of nodes is measured. */
     public static Work of(Footprint footprint) {

@@ -20,6 +20,9 @@ sealed interface Effect<M> {
   /** Give these nodes to a run. */
   record Grant<M>(String run, List<NodeTable.Node<M>> granted) implements Effect<M> {}
 
+  /** Give one more node to a job that runs tasks. */
+  record GrantOne<M>(String run, NodeTable.Node<M> granted) implements Effect<M> {}
+
   /** Send another answer to a run. */
   record Answer<M>(String run, NodeProtocol.Answer answer) implements Effect<M> {}
 

@@ -45,7 +45,9 @@ final class Lease {
     /** The run has its nodes. */
     ALLOCATED,
     /** The run was told to release its nodes at a checkpoint. */
-    RELEASING
+    RELEASING,
+    /** The run is a job that gets and returns nodes one at a time, by a {@link TaskLease}. */
+    TASKS
   }
 
   Lease(String run, Duration sizeTrial) {

@@ -51,6 +51,9 @@ final class Leases {
       root.excluded.clear();
       root.excluded.putAll(lease.excluded);
     }
+    if (lease.phase == Phase.TASKS) {
+      lease.work = null;
+    }
     lease.phase = Phase.IDLE;
     lease.held.clear();
   }
@@ -116,9 +119,24 @@ final class Leases {
       Demand.Work work = workOf(demand);
       Map<String, Integer> room =
           lease == null ? rooms.computeIfAbsent(work, _ -> room(available, work, trusted)) : room(available, work, lease::canUse);
-      int useful = Math.min(work.usefulNodes(), lease == null ? Integer.MAX_VALUE : lease.size.limit());
-      return new Need(demand.run(), demand.nodes(), work.footprint().neurons(), room, useful);
+      if (lease != null && work.tasks()) {
+        return ofTasks(demand, work, lease, room.keySet());
+      }
+      int limit = (lease == null ? new RunSize(sizeTrial) : lease.size).limit(work.footprint());
+      return new Need(demand.run(), demand.nodes(), work.footprint().neurons(), room, Math.min(work.usefulNodes(), limit));
     }).toList();
+  }
+
+  /**
+   * For tasks, a fixed number of nodes is only a maximum. A node that the job holds but cannot use is not replaced until it is returned,
+   * because only then are its tasks free.
+   */
+  private static Need ofTasks(Demand demand, Demand.Work work, Lease lease, Set<String> usable) {
+    Map<String, Integer> room = new LinkedHashMap<>();
+    usable.stream().sorted(Comparator.comparing(node -> !lease.held.contains(node))).forEachOrdered(node -> room.put(node, 1));
+    int unusable = (int) lease.held.stream().filter(node -> !usable.contains(node)).count();
+    int wanted = demand.nodes() > 0 ? Math.min(demand.nodes(), work.usefulNodes()) : work.usefulNodes();
+    return new Need(demand.run(), 0, 1, room, wanted - unusable, true);
   }
 
   /** What a run wants its nodes for now. */

@@ -42,6 +42,9 @@ final class NodeAllocation<M> {
   private final Map<String, Demand> demands = new LinkedHashMap<>();
   /** Why the nodes have too little memory for runs, by the ids of these. The plan leaves them out. */
   private final Map<String, String> shortages = new LinkedHashMap<>();
+  /** By the ids of the runs whose lease is in the phase of tasks. */
+  private final Map<String, TaskLease<M>> taskLeases = new LinkedHashMap<>();
+
   private NodePlan plan = NodePlan.EMPTY;
   private Schedule reported = new Schedule(List.of(), Map.of(), 0);
 
@@ -81,7 +84,22 @@ final class NodeAllocation<M> {
     endRequest(lease);
     lease.work = work;
     lease.probe = probe;
-    ask(lease);
+    if (work != null && work.tasks()) {
+      taskLeases.put(run, new TaskLease<>(lease, nodes, effects::add));
+    } else {
+      ask(lease);
+    }
+    return settle();
+  }
+
+  /** The tasks of a job need this number of nodes from now on. {@code returned}: the nodes that it gives back. */
+  List<Effect<M>> resizeTasks(String run, int wanted, List<String> returned) {
+    TaskLease<M> tasks = taskLeases.get(run);
+    if (tasks != null) {
+      tasks.resize(wanted, returned);
+      plan = plan.without(run, returned);
+      dismissDrained();
+    }
     return settle();
   }
 
@@ -125,6 +143,13 @@ final class NodeAllocation<M> {
 
   /** A node has looked for the file of the probe with this nonce. */
   List<Effect<M>> read(String node, String nonce, SharedDirectoryProbe.Reading reading, Duration now) {
+    for (Lease lease : leases.in(Phase.TASKS)) {
+      if (lease.requireProbe().nonce().equals(nonce)) {
+        boolean isFree = plan.nodesOf(lease.run).contains(node) && leases.holderOf(node).isEmpty();
+        Objects.requireNonNull(taskLeases.get(lease.run)).read(node, reading, isFree);
+        return lease.held.contains(node) ? takeEffects() : settle();
+      }
+    }
     for (Lease lease : leases.in(Phase.ASKING)) {
       if (lease.requireProbe().nonce().equals(nonce)) {
         lease.requireProbe().read(node, reading);
@@ -136,6 +161,10 @@ final class NodeAllocation<M> {
 
   /** The time for answers to the probe of a run is over. */
   List<Effect<M>> timeout(String run, Duration now) {
+    if (taskLeases.containsKey(run)) {
+      taskLeases.get(run).timeout();
+      return settle();
+    }
     leases.find(run).filter(lease -> lease.phase == Phase.ASKING).ifPresent(lease -> evaluate(lease, now, true));
     return takeEffects();
   }
@@ -317,7 +346,7 @@ final class NodeAllocation<M> {
   }
 
   private void endRequest(Lease lease) {
-    if (lease.isWaiting()) {
+    if (taskLeases.remove(lease.run) != null || lease.isWaiting()) {
       effects.add(new Effect.EndProbe<>(lease.run, lease.requireProbe()));
     }
     leases.release(lease);
@@ -420,6 +449,12 @@ final class NodeAllocation<M> {
             lease, "it gives up " + String.join(", ", lost) + (takers.isEmpty() ? "" : " for " + NodePlan.named(takers)), Cause.PROGRESS);
       }
     }
+    Set<String> held = leases.held();
+    taskLeases.forEach((run, tasks) -> {
+      if (demands.containsKey(run)) {
+        tasks.follow(plan, held);
+      }
+    });
     leases.in(Phase.QUEUED).forEach(this::refuseIfTooLarge);
     leases.in(Phase.QUEUED).stream().filter(this::isFree).forEach(this::ask);
     Schedule schedule = leases.schedule(plan, shortages, available.size(), settings.minNodes());
@@ -438,10 +473,12 @@ final class NodeAllocation<M> {
     }
   }
 
-  /** Tells a run to release its nodes at a checkpoint. */
+  /** Tells a run to release its nodes at a checkpoint. Tasks lose single nodes instead, when the plan is renewed. */
   private void change(Lease lease, String reason, Cause cause) {
-    lease.phase = Phase.RELEASING;
-    answer(lease, new NodeProtocol.Changed(reason, cause));
+    if (lease.phase != Phase.TASKS) {
+      lease.phase = Phase.RELEASING;
+      answer(lease, new NodeProtocol.Changed(reason, cause));
+    }
   }
 
   private void answer(Lease lease, NodeProtocol.Answer answer) {

@@ -126,6 +126,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
         perform(allocation.end(run));
       }
       case NodeProtocol.Reserve reserve -> onReserve(reserve, now);
+      case NodeProtocol.Resize(String run, int nodes, List<String> returned) -> perform(allocation.resizeTasks(run, nodes, returned));
       case NodeProtocol.Release(String run) -> perform(allocation.release(run));
       case NodeProtocol.TestWriting(String run, Failure failure, ActorRef<NodeProtocol.Answer> replyTo) -> {
         requesters.put(run, replyTo);
@@ -221,6 +222,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
       }
       case Effect.Grant(String run, var granted) ->
           tell(run, new NodeProtocol.Reserved(granted.stream().map(node -> new Member(node.facts(), node.manager())).toList()));
+      case Effect.GrantOne(String run, var node) -> tell(run, new NodeProtocol.Granted(new Member(node.facts(), node.manager())));
       case Effect.Answer(String run, NodeProtocol.Answer answer) -> {
         if (answer instanceof NodeProtocol.Noticed(String message, var _)) {
           getContext().getLog().warn(message);

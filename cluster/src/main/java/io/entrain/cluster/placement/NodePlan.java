@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class NodePlan {
   private final List<Need> needs;
   /** The run of each node that has one. */
   private final Map<String, String> owners;
+  private final Map<String, Set<String>> nodesByRun = new HashMap<>();
 
   /**
    * What a run needs.
@@ -36,8 +38,13 @@ final class NodePlan {
    * @param nodes fixed number of nodes; 0: none
    * @param room for each node that the run can use, the number of its neurons that fit there. Earlier nodes are preferred
    * @param useful the largest number of nodes that make it faster; it gets more only for its memory or a fixed size
+   * @param tasks whether its nodes run independent tasks, so that each node that it keeps saves an interruption
    */
-  record Need(String run, int nodes, int neurons, Map<String, Integer> room, int useful) {
+  record Need(String run, int nodes, int neurons, Map<String, Integer> room, int useful, boolean tasks) {
+    Need(String run, int nodes, int neurons, Map<String, Integer> room, int useful) {
+      this(run, nodes, neurons, room, useful, false);
+    }
+
     /** A network that fits nowhere needs all nodes, since its memory is only estimated. */
     private boolean isMetBy(Collection<String> chosen) {
       return nodes > 0
@@ -61,6 +68,7 @@ final class NodePlan {
   private NodePlan(List<Need> needs, Map<String, String> owners) {
     this.needs = needs;
     this.owners = owners;
+    owners.forEach((node, run) -> nodesByRun.computeIfAbsent(run, _ -> new TreeSet<>()).add(node));
   }
 
   /** The plan that follows this one. {@code queue}: the runs in its order. Nothing changes if they need what they needed before. */
@@ -74,21 +82,60 @@ final class NodePlan {
     for (Need need : queue) {
       List<String> fewest = fewest(need, candidates(need, next.keySet(), costs));
       fewest.forEach(node -> next.put(node, need.run()));
-      if (need.nodes() == 0 && !fewest.isEmpty()) {
+      if (need.nodes() == 0 && !fewest.isEmpty() && fewest.size() < need.useful()) {
         elastic.put(need, fewest.size());
       }
     }
+    spread(elastic, next, costs);
+    keepTasksInPlace(queue, next);
+    return new NodePlan(List.copyOf(queue), next);
+  }
+
+  /**
+   * Adds the remaining nodes to the next plan. A node that cannot be shared evenly stays with the tasks that have it.
+   *
+   * @param elastic the runs that can grow, with their numbers of nodes
+   */
+  private void spread(Map<Need, Integer> elastic, Map<String, String> next, Map<String, Integer> costs) {
+    Map<String, Long> sizes = elastic.keySet().stream().filter(Need::tasks)
+        .collect(Collectors.toMap(Need::run, need -> nodesOf(need.run()).stream().filter(need.room()::containsKey).count()));
+    Comparator<Map.Entry<Need, Integer>> neediest = Map.Entry.<Need, Integer>comparingByValue()
+        .thenComparing(entry -> entry.getValue() >= sizes.getOrDefault(entry.getKey().run(), 0L));
+    Map<Need, List<String>> preferences = new IdentityHashMap<>();
     while (!elastic.isEmpty()) {
-      Need smallest = Collections.min(elastic.entrySet(), Map.Entry.comparingByValue()).getKey();
-      List<String> free = candidates(smallest, next.keySet(), costs);
+      Need smallest = Collections.min(elastic.entrySet(), neediest).getKey();
+      Optional<String> free = preferences.computeIfAbsent(smallest, need -> candidates(need, next.keySet(), costs)).stream()
+          .filter(node -> !next.containsKey(node)).findFirst();
       if (free.isEmpty() || elastic.getOrDefault(smallest, 0) >= smallest.useful()) {
         elastic.remove(smallest);
       } else {
-        next.put(free.getFirst(), smallest.run());
+        next.put(free.get(), smallest.run());
         elastic.merge(smallest, 1, Integer::sum);
       }
     }
-    return new NodePlan(List.copyOf(queue), next);
+  }
+
+  /** Tasks that would lose one node and gain another keep the first, if the second suits its taker as well. */
+  private void keepTasksInPlace(List<Need> queue, Map<String, String> next) {
+    Map<String, Need> byRun = queue.stream().collect(Collectors.toMap(Need::run, need -> need));
+    for (Need tasks : queue.stream().filter(Need::tasks).toList()) {
+      String run = tasks.run();
+      for (String lost : nodesOf(run)) {
+        Need taker = byRun.get(next.getOrDefault(lost, run));
+        if (taker != null && !taker.run().equals(run) && tasks.room().containsKey(lost)) {
+          next.keySet().stream().filter(node -> run.equals(next.get(node)) && !run.equals(owners.get(node)))
+              .filter(node -> taker.room().containsKey(node) && taker.roomOn(node) >= taker.roomOn(lost)).findFirst()
+              .ifPresent(gained -> next.putAll(Map.of(lost, run, gained, taker.run())));
+        }
+      }
+    }
+  }
+
+  /** The same plan, in which these nodes are free if a run had them. It must be renewed before it is used. */
+  NodePlan without(String run, List<String> nodes) {
+    Map<String, String> kept = new TreeMap<>(owners);
+    nodes.forEach(node -> kept.remove(node, run));
+    return nodes.isEmpty() ? this : new NodePlan(List.of(), kept);
   }
 
   /**
@@ -133,7 +180,7 @@ final class NodePlan {
 
   /** The nodes of a run, in the order of their names; empty if it must wait. */
   Set<String> nodesOf(String run) {
-    return owners.keySet().stream().filter(node -> run.equals(owners.get(node))).collect(Collectors.toCollection(TreeSet::new));
+    return Collections.unmodifiableSet(nodesByRun.getOrDefault(run, Set.of()));
   }
 
   /** The fewest nodes with which a run can be trained. */

@@ -18,7 +18,7 @@ public final class NodeProtocol {
 
   /**
    * Requests nodes for the shards of a run. {@link Reserved} follows as soon as enough of them are free. After that, {@link Changed}
-   * reports that the run should have other nodes, until {@link Release}.
+   * reports that the run should have other nodes, until {@link Release}. A request for tasks gets {@link TaskAnswer}s instead.
    *
    * @param directory data directory of the run, which all nodes must see
    * @param work what a job needs the nodes for from now on; null: what its {@link Demand} says
@@ -29,6 +29,9 @@ public final class NodeProtocol {
       this(run, directory, null, replyTo);
     }
   }
+
+  /** The tasks of a job need this number of nodes from now on. {@code returned}: the nodes that the job gives back. */
+  public record Resize(String run, int nodes, List<String> returned) implements Request {}
 
   /** The run holds no shards any more. */
   public record Release(String run) implements Request {}
@@ -62,4 +65,16 @@ public final class NodeProtocol {
 
   /** The run must release its nodes at a checkpoint, and ask again. {@code reason} names the nodes that it gains or loses. */
   public record Changed(String reason, Cause cause) implements Answer {}
+
+  /** An answer to a job that runs tasks. */
+  public sealed interface TaskAnswer extends Answer {}
+
+  /** The job is to have this number of nodes, once they are free. */
+  public record Planned(int nodes) implements TaskAnswer {}
+
+  /** The job has one more node, until it returns it by {@link Resize}. */
+  public record Granted(Member member) implements TaskAnswer {}
+
+  /** The job must interrupt the tasks on a node, and return it. {@code reason} names the node. */
+  public record Reclaimed(String node, String reason) implements TaskAnswer {}
 }

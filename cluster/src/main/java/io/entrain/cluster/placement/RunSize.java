@@ -1,5 +1,6 @@
 package io.entrain.cluster.placement;
 
+import io.entrain.cluster.memory.Footprint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds the number of nodes on which a run is fastest. The run begins on all that it can get. A loop on n nodes is modelled as the
- * computing time of one node divided by n, plus an exchange of spikes that grows with log n. The model only says which other sizes are
- * worth a trial; measured times decide. Each size is tried once, and only the time of the present size is ever corrected, downwards, so the
- * choice settles. Not thread-safe.
+ * Finds the number of nodes on which a run is fastest. The run begins on all that it can get, or on one if its network is small.
+ * A loop on n nodes is modelled as the computing time of one node divided by n, plus an exchange of spikes that grows with log n. The
+ * model only says which other sizes are worth a trial; measured times decide. Each size is tried once, and only the time of the present
+ * size is ever corrected, downwards, so the choice settles. Not thread-safe.
  */
 final class RunSize {
   /** A size is measured in at least this number of loops. The earlier half does not count, because code is compiled then. */
@@ -51,6 +52,12 @@ final class RunSize {
   /** The largest number of nodes that the run should have. */
   int limit() {
     return limit;
+  }
+
+  /** The same, but one node for a small network that was not measured yet. */
+  int limit(Footprint network) {
+    boolean isSmall = !network.equals(Footprint.UNKNOWN) && network.usefulNodes() == 1;
+    return isSmall && trialSeconds > 0 && measured.isEmpty() ? 1 : limit;
   }
 
   /** Forgets the loops that are not part of a measurement yet, because the neurons are distributed again. */

@@ -16,7 +16,7 @@ public final class SingleNodeDirectory {
           switch (request) {
             case NodeProtocol.Reserve reserve -> reserve.replyTo().tell(new NodeProtocol.Reserved(List.of(member)));
             case NodeProtocol.TestWriting(String _, Failure failure, var replyTo) -> replyTo.tell(new NodeProtocol.Unusable(failure));
-            case NodeProtocol.Release _, NodeProtocol.Waited _ -> {}
+            case NodeProtocol.Release _, NodeProtocol.Waited _, NodeProtocol.Resize _ -> {}
           }
           return Behaviors.same();
         });

@@ -24,6 +24,8 @@ public final class JobProtocol {
     @JsonSubTypes.Type(TrainingWarned.class),
     @JsonSubTypes.Type(StoppedEarly.class),
     @JsonSubTypes.Type(TrialRecorded.class),
+    @JsonSubTypes.Type(RunTask.class),
+    @JsonSubTypes.Type(StopTasks.class),
     @JsonSubTypes.Type(Done.class)
   })
   public sealed interface Command extends WireMessage {}
@@ -43,8 +45,14 @@ public final class JobProtocol {
   /** The next trial of {@link Simulate} is recorded. {@code shards}: the first neuron of each. */
   public record TrialRecorded(List<Integer> shards) implements Command {}
 
-  /** The call has ended. {@code processes}: the number of those that run the job now. */
-  public record Done(int processes) implements Command {}
+  /** Runs a task after {@link Ready}. {@code concurrency}: the number of tasks among which the threads are divided. */
+  public record RunTask(int task, int concurrency) implements Command {}
+
+  /** Stops the job after {@link Ready}, but lets this process store how far the tasks are. */
+  public record StopTasks() implements Command {}
+
+  /** The call has ended, and no other process runs the job. */
+  public record Done() implements Command {}
 
   /** Messages from the process. {@code attempt} is that of the order. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -53,8 +61,10 @@ public final class JobProtocol {
     @JsonSubTypes.Type(Printed.class),
     @JsonSubTypes.Type(Train.class),
     @JsonSubTypes.Type(Simulate.class),
-    @JsonSubTypes.Type(Divide.class),
-    @JsonSubTypes.Type(Gather.class),
+    @JsonSubTypes.Type(Ready.class),
+    @JsonSubTypes.Type(TaskStarted.class),
+    @JsonSubTypes.Type(TaskEnded.class),
+    @JsonSubTypes.Type(StageBegan.class),
     @JsonSubTypes.Type(Ended.class)
   })
   public sealed interface Report extends WireMessage {
@@ -87,11 +97,24 @@ public final class JobProtocol {
     }
   }
 
-  /** Starts processes on further nodes, each of which takes a share of this number of independent networks. */
-  public record Divide(int attempt, int networks) implements Call {}
+  /**
+   * Asks for tasks. The first such call lets the supervisor start processes on further nodes.
+   *
+   * @param total the number of tasks of the job
+   * @param open those that are not complete; only the first process lists them
+   * @param groupSize the number of consecutive tasks that share work
+   * @param slots the number of tasks that the process can run at the same time
+   */
+  public record Ready(int attempt, int total, List<Integer> open, int groupSize, int slots) implements Call {}
 
-  /** Waits until these processes have ended. */
-  public record Gather(int attempt) implements Call {}
+  /** The process works on a task, and no other one does. */
+  public record TaskStarted(int attempt, int task, String name) implements Report {}
+
+  /** A task that is not complete and has no failure is left to the process that collects the results. */
+  public record TaskEnded(int attempt, int task, String name, boolean complete, @Nullable Failure failure) implements Report {}
+
+  /** The job has gone on to another stage, such as {@code training}. */
+  public record StageBegan(int attempt, String stage) implements Report {}
 
   /** The process writes nothing more. It was stopped if it is not complete and has no failure. */
   public record Ended(int attempt, boolean complete, @Nullable Failure failure) implements Report {}

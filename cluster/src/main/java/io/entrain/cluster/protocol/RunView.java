@@ -8,7 +8,7 @@ import io.entrain.training.LoopView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run, as shown to users. In JSON, progress, times and sharing are fields of the run.
+ * A run, as shown to users. In JSON, progress, times, sharing and the progress of a job are fields of the run.
  *
  * @param key key under which it was submitted
  * @param directory data directory, relative to the root of runs
@@ -24,11 +24,12 @@ public record RunView(
     RunOptions settings,
     @JsonUnwrapped Progress progress,
     @JsonUnwrapped RunTimes times,
-    @JsonUnwrapped Sharing sharing) {
+    @JsonUnwrapped Sharing sharing,
+    @JsonUnwrapped JobProgress jobProgress) {
   /** A run without an owner or a fixed number of nodes, which does not wait. */
   public RunView(
       String id, String key, String directory, RunState state, int priority, RunOptions settings, Progress progress, RunTimes times) {
-    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""));
+    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""), JobProgress.NONE);
   }
 
   /**

@@ -8,12 +8,10 @@ import io.entrain.checkpoint.CheckpointPart;
 import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
-import io.entrain.job.Share;
 import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Messages between the actor of an epoch and the nodes that hold its shards: a few per loop, none per time step. */
 public final class ShardProtocol {
@@ -44,10 +42,10 @@ public final class ShardProtocol {
    * @param run id of the run
    * @param directory data directory, absolute
    * @param nodes the fixed number of nodes of the run; 0: none
-   * @param share the networks that this process takes from the one that leads the job; null: this one leads it
+   * @param joining whether another process has begun the job, so that this one starts with its tasks
    */
   public record StartJob(
-      int attempt, String run, String directory, Job job, int nodes, @Nullable Share share, ActorRef<JobProtocol.Report> supervisor)
+      int attempt, String run, String directory, Job job, int nodes, boolean joining, ActorRef<JobProtocol.Report> supervisor)
       implements Order {}
 
   /** Asks the node to describe itself. */

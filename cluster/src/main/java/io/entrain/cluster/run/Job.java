@@ -46,6 +46,11 @@ public sealed interface Job {
     return false;
   }
 
+  /** Whether the job consists of independent networks, which the nodes take as tasks. */
+  default boolean hasTasks() {
+    return this instanceof Sweep || this instanceof CrossValidate;
+  }
+
   /** The parameters that the job sets besides those in the files of its directory. Each element must be valid on its own. */
   default List<GivenSettings> settings() {
     return List.of(GivenSettings.NONE);

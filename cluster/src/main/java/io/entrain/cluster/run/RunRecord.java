@@ -62,6 +62,11 @@ public record RunRecord(
     return new RunRecord(id, submitKey, options, state, newProgress, counted, reason, times);
   }
 
+  /** The run after its job has completed a task or a stage, which resets the number of recoveries without progress. */
+  public RunRecord afterProgress() {
+    return new RunRecord(id, submitKey, options, state, progress, recoveries.withProgress(), reason, times);
+  }
+
   /**
    * Where the next epoch starts: at the newest checkpoint of this run. If the run has no checkpoint yet, the epoch starts where the run
    * started, even if the directory holds checkpoints of earlier runs. Empty: from the beginning.

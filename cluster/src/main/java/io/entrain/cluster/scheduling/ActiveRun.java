@@ -2,6 +2,7 @@ package io.entrain.cluster.scheduling;
 
 import akka.actor.typed.ActorRef;
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.run.Cause;
@@ -112,10 +113,11 @@ final class ActiveRun {
       case TrainingEvent.JobTrained(LoopView loop) -> onLoop(loop);
       case TrainingEvent.Printed(String line) -> events.add(entry, directory, Kind.OUTPUT, Cause.PROGRESS, state, line, null);
       case TrainingEvent.TrialRecorded _ -> {} // concerns only the job
-      case TrainingEvent.JobStarted(String node) -> {
+      case TrainingEvent.JobAdvanced(JobProgress progress) -> queue.advanced(entry, progress);
+      case TrainingEvent.JobStarted(String what, String node) -> {
         shares = List.of();
         waitFor("");
-        event(Kind.STARTED, Cause.PROGRESS, "the job has started on " + node);
+        event(Kind.STARTED, Cause.PROGRESS, what + " has started on " + node);
       }
       case TrainingEvent.LoopRepeated(int loop) -> event(Kind.REPEATED, Cause.PROGRESS, "loop " + loop + " repeated: equal");
       case TrainingEvent.CheckpointSaved(int loop) -> {

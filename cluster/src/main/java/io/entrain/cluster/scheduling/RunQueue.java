@@ -7,6 +7,7 @@ import io.entrain.cluster.job.JobInputs;
 import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
@@ -69,6 +70,7 @@ final class RunQueue {
   private final Map<String, LoopView> lastLoops = new HashMap<>();
   /** The last warning about the learning of a run. */
   private final Map<String, String> warnings = new HashMap<>();
+  private final Map<String, JobProgress> jobs = new HashMap<>();
   private final RunWaits waits = new RunWaits();
   /** The problems of the index that were logged. */
   private Set<String> problems = Set.of();
@@ -304,6 +306,11 @@ final class RunQueue {
     }
   }
 
+  /** Remembers how far the job of a run is. */
+  void advanced(RunEntry entry, JobProgress progress) {
+    jobs.put(entry.id().value(), progress);
+  }
+
   /** Remembers a warning about the learning of a run, which its view shows. */
   void warned(RunEntry entry, String warning) {
     warnings.put(entry.id().value(), warning);
@@ -327,7 +334,7 @@ final class RunQueue {
     RunState state = run.record().state();
     String wait = state.ended() || state == RunState.PAUSED ? "" : waits.of(id);
     String warning = state == RunState.QUEUED || !wait.isEmpty() ? wait : warnings.getOrDefault(id, "");
-    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait);
+    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait, jobs.getOrDefault(id, JobProgress.NONE));
   }
 
   /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */
@@ -391,5 +398,6 @@ final class RunQueue {
   private void forget(RunId run) {
     lastLoops.remove(run.value());
     warnings.remove(run.value());
+    jobs.remove(run.value());
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.cluster.scheduling;
 
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunProgress;
@@ -20,7 +21,7 @@ final class RunViews {
    * @param warning shown as the reason if the record has none; may be empty
    * @param waitingFor what the run waits for; may be empty
    */
-  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor) {
+  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor, JobProgress job) {
     RunProgress progress = record.progress();
     int completed = Math.max(progress.completedLoop(), loop == null ? 0 : loop.loop());
     return new RunView(
@@ -38,7 +39,12 @@ final class RunViews {
             record.reason().isEmpty() ? warning : record.reason(),
             loop),
         record.times(),
-        new RunView.Sharing(entry.request().nodes(), entry.request().owner(), entry.changedBy(), waitingFor, ""));
+        new RunView.Sharing(entry.request().nodes(), entry.request().owner(), entry.changedBy(), waitingFor, ""),
+        switch (record.state()) {
+          case RUNNING -> job;
+          case COMPLETED -> new JobProgress("", job.tasks(), job.tasks());
+          default -> job.withStage("");
+        });
   }
 
   /** What is added to the text of an event to name the person who caused it; empty if the name is. */

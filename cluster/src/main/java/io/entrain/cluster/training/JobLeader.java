@@ -1,8 +1,11 @@
 package io.entrain.cluster.training;
 
+import io.entrain.cluster.memory.Footprint;
+import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.ClaimLostException;
@@ -12,6 +15,14 @@ import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.training.JobPhase.Computing;
+import io.entrain.cluster.training.JobPhase.HandingOver;
+import io.entrain.cluster.training.JobPhase.InAttempt;
+import io.entrain.cluster.training.JobPhase.NoProcess;
+import io.entrain.cluster.training.JobPhase.Returning;
+import io.entrain.cluster.training.JobPhase.RunningTasks;
+import io.entrain.cluster.training.JobPhase.Serving;
+import io.entrain.cluster.training.JobPhase.Stopping;
 import io.entrain.cluster.training.JobSupervisor.Action;
 import io.entrain.cluster.training.JobSupervisor.Effect;
 import io.entrain.cluster.training.JobSupervisor.Timer;
@@ -19,7 +30,10 @@ import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,41 +42,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobLeader {
   /** Time between two attempts to enter a directory that another process is working in. */
-  private static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
-
-  /** Time limit for a node to end its earlier work and start the job. */
-  private static final Duration START_LIMIT = Duration.ofMinutes(10);
-
-  private enum Phase {
-    /** For the time of the next attempt. */
-    WAITING,
-    PAUSED,
-    RESERVING,
-    WORKING,
-    ENDED
-  }
+  static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
 
   private final SupervisedRun run;
   private final RetryPolicy retries;
   private final List<Effect> effects = new ArrayList<>();
   private final PendingRequests requests = new PendingRequests(this::report);
-  private Phase phase = Phase.WAITING;
+  private final JobProcesses processes = new JobProcesses(effects::add);
+  /** The stages that the job has reached, and the networks that shards have trained. Each is progress only the first time. */
+  private final Set<String> milestones = new HashSet<>();
+  private JobPhase phase = NoProcess.WAITING;
   private RetryBudget budget;
   private boolean claimed;
-  private boolean handingOver;
-  private final JobProcesses processes = new JobProcesses(effects::add);
-  /** The call of the leading process that has not ended; null: none. */
-  private JobProtocol.@Nullable Call call;
   /** Numbers the calls that shards serve. */
   private int calls;
-  /** Whether the supervisor of the shards for the call is running. */
-  private boolean serving;
-  /** Whether these shards have done their work. */
-  private boolean served;
-  /** Whether the call ends as soon as the run has its nodes. */
-  private boolean reserving;
-  /** Why the attempt must stop; empty if it need not. */
-  private String stopReason = "";
 
   JobLeader(SupervisedRun run, RetryPolicy retries) {
     this.run = run;
@@ -71,7 +64,7 @@ final class JobLeader {
   }
 
   boolean hasEnded() {
-    return phase == Phase.ENDED;
+    return phase == NoProcess.ENDED;
   }
 
   /** Processes a message; the first one must be {@link Timer#RETRY}. {@code now}: time of a monotonic clock. */
@@ -81,14 +74,16 @@ final class JobLeader {
         case JobSupervisor.FromScheduler(TrainingSupervisor.Command order) -> onScheduler(order);
         case JobSupervisor.FromNodes(NodeProtocol.Answer answer) -> onNodes(answer, now);
         case JobSupervisor.FromHost(JobProtocol.Report report) -> onHost(report, now);
-        case JobSupervisor.FromShards(int number, TrainingEvent event) when serving && number == calls -> onShards(event, now);
-        case JobSupervisor.ShardsStopped(int number) when serving && number == calls -> onShardsStopped(now);
-        case JobSupervisor.Lost(int lost) when processes.contains(lost) ->
-            onFailure(Failure.loss("node " + processes.node(lost) + " was lost"), now);
-        case Timer timer when timer == Timer.RETRY && phase == Phase.WAITING -> proceed();
-        case Timer timer when timer == Timer.START -> processes.notStarted().ifPresent(
-            node -> onFailure(Failure.loss("node %s did not start the job within %d min".formatted(node, START_LIMIT.toMinutes())), now));
-        default -> {} // belongs to an earlier attempt
+        case JobSupervisor.FromShards(int number, TrainingEvent event) -> shards(number).ifPresent(shards -> onShards(shards, event, now));
+        case JobSupervisor.ShardsStopped(int number) -> shards(number).ifPresent(shards -> onShardsStopped(shards, now));
+        case JobSupervisor.Lost(int process) -> onLost(process, "was lost", now);
+        case Timer timer when timer == Timer.RETRY && phase == NoProcess.WAITING -> proceed();
+        case Timer timer when timer == Timer.START -> processes.notStarted()
+            .forEach(process -> onLost(process, "did not start the job within " + JobProcesses.START_LIMIT.toMinutes() + " min", now));
+        default -> {} // is due only for tasks
+      }
+      if (phase instanceof RunningTasks(TaskLeader tasks) && tasks.dispatch(now)) {
+        phase = new Computing();
       }
     } catch (RuntimeException e) {
       onFailure(Failure.of(e), now);
@@ -96,6 +91,10 @@ final class JobLeader {
     List<Effect> taken = List.copyOf(effects);
     effects.clear();
     return taken;
+  }
+
+  private Optional<Serving> shards(int call) {
+    return phase.serving().filter(shards -> shards.number() == call);
   }
 
   private void report(TrainingEvent event) {
@@ -119,11 +118,11 @@ final class JobLeader {
     if (run.state().ended()) {
       end(run.state(), new TrainingEvent.Ended(run.state()));
     } else if (run.state() == RunState.PAUSED) {
-      phase = Phase.PAUSED;
+      phase = NoProcess.PAUSED;
       requests.answer(OperationKind.PAUSE, true, "paused");
     } else {
-      phase = Phase.RESERVING;
-      effects.add(new Effect.Reserve(1, ""));
+      phase = NoProcess.RESERVING;
+      effects.add(new Effect.Reserve(Demand.Work.ONE_PROCESS));
     }
   }
 
@@ -146,13 +145,10 @@ final class JobLeader {
             () -> requests.refuse(operation, "a fit saves its checkpoints by itself, and other jobs have none"));
       }
       case TrainingSupervisor.HandOver _ -> {
-        handingOver = true;
-        if (phase == Phase.WORKING) {
+        if (phase instanceof InAttempt) {
           stop("the supervisor hands over");
         }
-        if (!serving) { // otherwise, the shards save first
-          leave();
-        }
+        phase.serving().ifPresentOrElse(shards -> phase = new HandingOver(shards), this::leave);
       }
       case TrainingSupervisor.Abandon(String why) ->
           end(RunState.LOST, new TrainingEvent.Failed(new Failure(FailureKind.CLAIM_LOST, why, null)));
@@ -173,35 +169,50 @@ final class JobLeader {
     if (command == RunCommand.RESUME) {
       requests.answer(OperationKind.PAUSE, false, "the run was resumed before it had paused");
       requests.answer(OperationKind.RESUME, true, "");
-      if (phase == Phase.PAUSED) {
+      if (phase == NoProcess.PAUSED) {
         proceed();
       }
-    } else if (phase == Phase.WORKING && !run.state().ended()) {
+    } else if (phase instanceof InAttempt && !run.state().ended()) {
+      if (command == RunCommand.STOP && phase instanceof RunningTasks && !processes.isEmpty()) {
+        processes.tell(processes.firstNode(), new JobProtocol.StopTasks());
+      }
       stop("the run is " + run.state());
+      proceedIfStopped();
     } else {
       proceed();
     }
   }
 
   private void onNodes(NodeProtocol.Answer answer, Duration now) {
-    boolean asked = phase == Phase.RESERVING || reserving;
+    boolean asked = phase == NoProcess.RESERVING || phase instanceof Returning || phase instanceof RunningTasks;
     switch (answer) {
       case NodeProtocol.Noticed(String message, Cause cause) -> report(new TrainingEvent.Warned(message, cause));
-      case NodeProtocol.Reserved(List<Member> members) when phase == Phase.RESERVING -> {
-        phase = Phase.WORKING;
-        stopReason = "";
-        processes.startLeader(members.getFirst());
-        effects.add(new Effect.Wait(Timer.START, START_LIMIT));
-      }
-      case NodeProtocol.Reserved(List<Member> members) when (serving || reserving) && stopReason.isEmpty() && !processes.isLedOn(members) ->
-          giveUp(processes.leadingNode() + " is needed elsewhere", Cause.PREEMPTED);
-      case NodeProtocol.Answer _ when serving -> effects.add(new Effect.ToShards(answer));
-      case NodeProtocol.Reserved(List<Member> members) when reserving -> endCall(members);
+      case NodeProtocol.TaskAnswer ofTasks when phase instanceof RunningTasks(TaskLeader tasks) -> tasks.onNodes(ofTasks);
+      case NodeProtocol.Granted(Member late) when phase instanceof Computing ->
+          effects.add(new Effect.Resize(1, List.of(late.facts().name())));
+      case NodeProtocol.Reclaimed(String node, String reason) when phase instanceof Computing && node.equals(processes.firstNode()) ->
+          giveUp(reason, Cause.PREEMPTED);
+      case NodeProtocol.Reserved reserved -> onReserved(reserved);
+      case NodeProtocol.Answer _ when phase.serving().isPresent() -> effects.add(new Effect.ToShards(answer));
       case NodeProtocol.Waiting(String reason) when asked -> report(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
       case NodeProtocol.Unusable(Failure failure) when asked -> onFailure(failure, now);
-      case NodeProtocol.Changed(String reason, Cause cause) when phase == Phase.WORKING && !reserving && stopReason.isEmpty() ->
-          giveUp(reason, cause);
+      case NodeProtocol.Changed(String reason, Cause cause) when phase instanceof Computing -> giveUp(reason, cause);
       default -> {} // belongs to an earlier request
+    }
+  }
+
+  private void onReserved(NodeProtocol.Reserved reserved) {
+    boolean forCall = phase instanceof Serving || phase instanceof Returning;
+    if (phase == NoProcess.RESERVING) {
+      phase = new Computing();
+      processes.start(reserved.members().getFirst(), false);
+    } else if (forCall && reserved.members().stream().noneMatch(member -> member.facts().name().equals(processes.firstNode()))) {
+      giveUp(processes.firstNode() + " is needed elsewhere", Cause.PREEMPTED);
+    } else if (phase.serving().isPresent()) {
+      effects.add(new Effect.ToShards(reserved));
+    } else if (phase instanceof Returning) {
+      phase = new Computing();
+      processes.tellAll(new JobProtocol.Done());
     }
   }
 
@@ -210,13 +221,12 @@ final class JobLeader {
     stop(reason);
   }
 
-  /** Stops the processes and the shards. The run proceeds when all of them have ended. */
+  /** Stops the processes and the shards, unless they are stopping. The run proceeds when all of them have ended. */
   private void stop(String reason) {
-    stopReason = reason;
-    reserving = false;
-    processes.stop(reason);
-    if (serving) {
-      effects.add(Action.SAVE_AND_STOP_SHARDS);
+    if (!(phase instanceof Stopping || phase instanceof HandingOver)) {
+      phase = new Stopping(phase.serving().orElse(null));
+      processes.tellAll(new JobProtocol.Stop(reason));
+      phase.serving().ifPresent(_ -> effects.add(Action.SAVE_AND_STOP_SHARDS));
     }
   }
 
@@ -230,85 +240,123 @@ final class JobLeader {
     switch (report) {
       case JobProtocol.Started started -> onStarted(started);
       case JobProtocol.Printed printed -> report(new TrainingEvent.Printed(printed.line()));
-      case JobProtocol.Call next when stopReason.isEmpty() -> onCall(next);
-      case JobProtocol.Call _ -> {}
+      case JobProtocol.StageBegan began -> {
+        report(new TrainingEvent.JobAdvanced(JobProgress.NONE.withStage(began.stage())));
+        reached(began.stage());
+      }
+      case JobProtocol.Report _ when phase instanceof RunningTasks(TaskLeader tasks) -> onWorker(tasks, report, now);
+      case JobProtocol.Ready ready when phase instanceof Computing ->
+          phase = new RunningTasks(new TaskLeader(ready, processes, retries, effects::add));
+      case JobProtocol.ShardCall call when phase instanceof Computing -> {
+        phase = new Serving(++calls, call, false);
+        effects.add(new Effect.Serve(calls, call, processes.firstNode()));
+      }
       case JobProtocol.Ended ended -> onEnded(ended, now);
+      default -> {} // has crossed the request to stop
     }
   }
 
   private void onStarted(JobProtocol.Started started) {
-    processes.started(started, stopReason);
-    report(new TrainingEvent.JobStarted(processes.node(started.attempt())));
+    processes.started(started);
+    report(new TrainingEvent.JobStarted("the job", processes.node(started.attempt())));
     if (run.state().after(RunCommand.START).filter(next -> next != run.state()).isPresent()) {
       change(RunCommand.START, "", Cause.PROGRESS);
     }
   }
 
-  private void onCall(JobProtocol.Call next) {
-    call = next;
-    switch (next) {
-      case JobProtocol.ShardCall work -> {
-        serving = true;
-        served = false;
-        effects.add(new Effect.Serve(++calls, work, processes.leadingNode()));
+  /** The first stage is no progress, because every attempt reaches it. */
+  private void reached(String milestone) {
+    if (milestones.add(milestone) && milestones.size() > 1) {
+      progressed();
+    }
+  }
+
+  private void progressed() {
+    run.progressed();
+    budget = new RetryBudget(retries, 0, run.retryHistory().highestLoop(), 0);
+  }
+
+  private void onWorker(TaskLeader tasks, JobProtocol.Report report, Duration now) {
+    switch (report) {
+      case JobProtocol.Ready ready -> tasks.onReady(ready);
+      case JobProtocol.TaskStarted started -> tasks.onTaskStarted(started);
+      case JobProtocol.TaskEnded ended -> {
+        if (ended.complete()) {
+          progressed();
+        }
+        tasks.onTaskEnded(ended, now).ifPresent(this::fail);
       }
-      case JobProtocol.Divide divide -> reserveForCall(divide.networks());
-      case JobProtocol.Gather _ -> gather();
+      case JobProtocol.Ended(int process, boolean _, Failure failure) -> {
+        // A process that fails without a task uses the retries of the job, or else it would be started without end.
+        if (failure != null && (!failure.kind().retried() || (!tasks.isBusy(process) && isGivenUp(now)))) {
+          fail(failure);
+        } else {
+          onWorkerEnded(tasks, process, failure, now);
+        }
+      }
+      default -> throw new IllegalStateException(report + ": is not expected while tasks are running");
     }
   }
 
-  /** The leading process computes only while the run has its node, and the nodes that it no longer needs become free. */
-  private void reserveForCall(int count) {
-    reserving = true;
-    effects.add(new Effect.Reserve(count, processes.leadingNode()));
+  private boolean isGivenUp(Duration now) {
+    return budget.next(now, run.retryHistory().highestLoop()) instanceof RetryBudget.Decision.GiveUp;
   }
 
-  private void gather() {
-    if (call instanceof JobProtocol.Gather && processes.count() == 1) {
-      reserveForCall(1);
+  /** A failure counts as a recovery, but the run keeps running. */
+  private void onWorkerEnded(TaskLeader tasks, int process, @Nullable Failure failure, Duration now) {
+    if (failure != null && run.state() == RunState.RUNNING) {
+      run.change(RunCommand.RECOVER, failure.message());
+      run.change(RunCommand.START, "");
     }
+    tasks.onProcessEnded(process, failure, now).ifPresent(this::fail);
   }
 
-  private void endCall(List<Member> members) {
-    if (call instanceof JobProtocol.Divide divide) {
-      processes.startHelpers(members, divide.networks());
-      effects.add(new Effect.Wait(Timer.START, START_LIMIT));
+  private void onLost(int process, String how, Duration now) {
+    if (processes.contains(process)) {
+      Failure loss = Failure.loss("node " + processes.node(process) + " " + how);
+      if (phase instanceof RunningTasks(TaskLeader tasks)) {
+        onWorkerEnded(tasks, process, loss, now);
+      } else {
+        onFailure(loss, now);
+      }
     }
-    reserving = false;
-    call = null;
-    processes.tellLeader(new JobProtocol.Done(processes.count()));
   }
 
   /** Shards do not recover by themselves: the whole attempt is repeated, and continues from their last checkpoint. */
-  private void onShards(TrainingEvent event, Duration now) {
+  private void onShards(Serving shards, TrainingEvent event, Duration now) {
     switch (event) {
       case TrainingEvent.LoopCompleted(LoopSummary summary) -> {
-        processes.tellLeader(new JobProtocol.LoopTrained(summary));
-        if (call instanceof JobProtocol.Train train && train.shown()) {
+        processes.tellAll(new JobProtocol.LoopTrained(summary));
+        if (shards.call() instanceof JobProtocol.Train train && train.shown()) {
           run.completed(summary.loop());
           report(new TrainingEvent.JobTrained(LoopView.of(summary)));
         }
       }
       case TrainingEvent.Warned(String message, Cause cause) when cause == Cause.INPUT || cause == Cause.USER ->
-          processes.tellLeader(new JobProtocol.TrainingWarned(message));
-      case TrainingEvent.StoppedEarly(String why) -> processes.tellLeader(new JobProtocol.StoppedEarly(why));
-      case TrainingEvent.TrialRecorded(List<Integer> shards) -> processes.tellLeader(new JobProtocol.TrialRecorded(shards));
+          processes.tellAll(new JobProtocol.TrainingWarned(message));
+      case TrainingEvent.StoppedEarly(String why) -> processes.tellAll(new JobProtocol.StoppedEarly(why));
+      case TrainingEvent.TrialRecorded(List<Integer> parts) -> processes.tellAll(new JobProtocol.TrialRecorded(parts));
       case TrainingEvent.Warned _, TrainingEvent.EpochStarted _, TrainingEvent.Waiting _ -> report(event);
       case TrainingEvent.Recovering recovering -> onFailure(recovering.failure(), now);
       case TrainingEvent.Failed(Failure failure) -> onFailure(failure, now);
-      case TrainingEvent.Ended _ -> served = true;
+      case TrainingEvent.Ended _ when phase instanceof Serving -> {
+        phase = new Serving(shards.number(), shards.call(), true);
+        reached(shards.call().directory());
+      }
       default -> {} // the states and checkpoints of the shards are not those of the run
     }
   }
 
-  private void onShardsStopped(Duration now) {
-    serving = false;
-    if (handingOver) {
+  /** The process computes only while the run has its node, and the nodes that it no longer needs become free. */
+  private void onShardsStopped(Serving shards, Duration now) {
+    if (phase instanceof HandingOver) {
       leave();
-    } else if (!stopReason.isEmpty()) {
+    } else if (phase instanceof Stopping) {
+      phase = new Stopping(null);
       proceedIfStopped();
-    } else if (served) {
-      reserveForCall(1);
+    } else if (shards.done()) {
+      phase = new Returning();
+      effects.add(new Effect.Reserve(new Demand.Work(Footprint.UNKNOWN, 1, processes.firstNode())));
     } else {
       onFailure(Failure.loss("the supervisor of the shards stopped unexpectedly"), now);
     }
@@ -316,34 +364,31 @@ final class JobLeader {
 
   /** The run may be paused when its job is complete, if the pause came too late to stop it. */
   private void onEnded(JobProtocol.Ended ended, Duration now) {
-    boolean led = processes.remove(ended.attempt());
+    processes.remove(ended.attempt());
     Failure failure = ended.failure();
     if (failure != null) {
       onFailure(failure, now);
-    } else if (ended.complete() && led) {
+    } else if (ended.complete()) {
       for (RunCommand command : List.of(RunCommand.RESUME, RunCommand.START, RunCommand.COMPLETE)) {
         if (run.state().after(command).filter(next -> next != run.state()).isPresent()) {
           run.change(command, "");
         }
       }
       proceed();
-    } else if (ended.complete() && stopReason.isEmpty()) {
-      gather();
     } else {
-      if (stopReason.isEmpty()) {
-        stop("a node has stopped the job");
-      }
+      stop("a node has stopped the job");
       proceedIfStopped();
     }
   }
 
   private void proceedIfStopped() {
-    if (processes.count() == 0 && !serving) {
+    if (processes.isEmpty() && phase.serving().isEmpty()) {
       proceed();
     }
   }
 
   private void onFailure(Failure failure, Duration now) {
+    boolean handingOver = phase instanceof HandingOver;
     release();
     if (handingOver) {
       leave();
@@ -361,7 +406,10 @@ final class JobLeader {
           }
           retryAfter(after);
         }
-        case RetryBudget.Decision.GiveUp(String reason) -> fail(failure.withMessage(reason + ": " + failure.message()));
+        case RetryBudget.Decision.GiveUp _ -> {
+          String reason = (retries.maxFailures() + 1) + " failures in a row without completing a loop, a stage or a task: ";
+          fail(failure.withMessage(reason + failure.message()));
+        }
       }
     }
   }
@@ -377,11 +425,11 @@ final class JobLeader {
 
   private void leave() {
     release();
-    phase = Phase.ENDED;
+    phase = NoProcess.ENDED;
   }
 
   private void retryAfter(Duration time) {
-    phase = Phase.WAITING;
+    phase = NoProcess.WAITING;
     effects.add(new Effect.Wait(Timer.RETRY, time));
   }
 
@@ -394,20 +442,17 @@ final class JobLeader {
 
   private void end(RunState state, TrainingEvent last) {
     release();
-    phase = Phase.ENDED;
+    phase = NoProcess.ENDED;
     requests.answerEnd(state);
     report(last);
   }
 
   /** Gives up the nodes, and stops the attempt on them. The caller sets the next phase. */
   private void release() {
-    if (phase == Phase.RESERVING || phase == Phase.WORKING) {
-      processes.stop("the node is released");
+    if (phase == NoProcess.RESERVING || phase instanceof InAttempt) {
+      processes.tellAll(new JobProtocol.Stop("the node is released"));
       processes.clear();
-      call = null;
-      serving = false;
-      reserving = false;
-      phase = Phase.WAITING;
+      phase = NoProcess.WAITING;
       effects.add(Action.RELEASE);
     }
   }

@@ -4,101 +4,101 @@ import akka.actor.typed.ActorRef;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.training.JobSupervisor.Effect;
-import io.entrain.job.Share;
+import io.entrain.cluster.training.JobSupervisor.Timer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The processes of the current attempt of a job: the one that leads it, and helpers that take a share. Each has a number. Not thread-safe.
- */
+/** The processes of the current attempt of a job, at most one on each node. Each has a number. Not thread-safe. */
 final class JobProcesses {
+  /** Time limit for a node to end its earlier work and start a process. */
+  static final Duration START_LIMIT = Duration.ofMinutes(10);
+
   private final Consumer<Effect> effects;
-  private final Map<Integer, String> nodes = new TreeMap<>();
-  /** The hosts of those that have started. */
-  private final Map<Integer, ActorRef<JobProtocol.Command>> hosts = new TreeMap<>();
+  private final NavigableMap<Integer, Child> processes = new TreeMap<>();
   private int last;
-  private int leader;
-  private String leadingNode = "";
+
+  private static final class Child {
+    final String node;
+    /** The commands for it until it has started. */
+    final List<JobProtocol.Command> early = new ArrayList<>();
+    @Nullable
+    ActorRef<JobProtocol.Command> host;
+
+    Child(String node) {
+      this.node = node;
+    }
+  }
 
   JobProcesses(Consumer<Effect> effects) {
     this.effects = effects;
   }
 
-  void startLeader(Member node) {
-    leadingNode = node.facts().name();
-    start(node, null);
-    leader = last;
+  /** {@code joining}: whether another process has begun the job. */
+  void start(Member node, boolean joining) {
+    processes.put(++last, new Child(node.facts().name()));
+    effects.accept(new Effect.Start(last, node, joining));
+    effects.accept(new Effect.Wait(Timer.START, START_LIMIT));
   }
 
-  /** Starts a helper on each of the other nodes, as far as there are networks for them. */
-  void startHelpers(List<Member> members, int networks) {
-    List<Member> others = members.stream().filter(member -> !member.facts().name().equals(leadingNode)).limit(networks - 1).toList();
-    for (int i = 0; i < others.size(); i++) {
-      start(others.get(i), new Share(i + 1, others.size() + 1));
-    }
-  }
-
-  private void start(Member node, @Nullable Share share) {
-    nodes.put(++last, node.facts().name());
-    effects.accept(new Effect.Start(last, node, share));
-  }
-
-  /** A process has started. It is stopped at once unless {@code stopReason} is empty. */
-  void started(JobProtocol.Started started, String stopReason) {
-    hosts.put(started.attempt(), started.host());
+  void started(JobProtocol.Started started) {
+    Child process = Objects.requireNonNull(processes.get(started.attempt()));
+    process.host = started.host();
     effects.accept(new Effect.Watch(started.attempt(), started.host()));
-    if (!stopReason.isEmpty()) {
-      effects.accept(new Effect.Tell(started.host(), new JobProtocol.Stop(stopReason)));
-    }
+    process.early.forEach(command -> tell(process, command));
   }
 
-  /** A process has ended. Returns whether it has led the job. */
-  boolean remove(int process) {
-    nodes.remove(process);
-    hosts.remove(process);
-    return process == leader;
+  /** Forgets a process that has ended or is lost. */
+  void remove(int process) {
+    processes.remove(process);
+    effects.accept(new Effect.Unwatch(process));
   }
 
   void clear() {
-    nodes.clear();
-    hosts.clear();
+    List.copyOf(processes.keySet()).forEach(this::remove);
   }
 
-  void stop(String reason) {
-    hosts.values().forEach(host -> effects.accept(new Effect.Tell(host, new JobProtocol.Stop(reason))));
+  void tellAll(JobProtocol.Command command) {
+    processes.values().forEach(process -> tell(process, command));
   }
 
-  void tellLeader(JobProtocol.Command command) {
-    Optional.ofNullable(hosts.get(leader)).ifPresent(host -> effects.accept(new Effect.Tell(host, command)));
+  void tell(String node, JobProtocol.Command command) {
+    processes.values().stream().filter(process -> process.node.equals(node)).forEach(process -> tell(process, command));
+  }
+
+  private void tell(Child process, JobProtocol.Command command) {
+    if (process.host == null) {
+      process.early.add(command);
+    } else {
+      effects.accept(new Effect.Tell(process.host, command));
+    }
   }
 
   boolean contains(int process) {
-    return nodes.containsKey(process);
+    return processes.containsKey(process);
   }
 
-  int count() {
-    return nodes.size();
+  boolean isEmpty() {
+    return processes.isEmpty();
   }
 
   String node(int process) {
-    return Objects.requireNonNull(nodes.get(process));
+    return Objects.requireNonNull(processes.get(process)).node;
   }
 
-  String leadingNode() {
-    return leadingNode;
+  /** The node of the oldest process, which is the only one unless the job runs tasks. */
+  String firstNode() {
+    return node(processes.firstKey());
   }
 
-  boolean isLedOn(List<Member> members) {
-    return members.stream().anyMatch(member -> member.facts().name().equals(leadingNode));
-  }
-
-  /** The node of a process that has not started yet, if there is one. */
-  Optional<String> notStarted() {
-    return nodes.keySet().stream().filter(process -> !hosts.containsKey(process)).findFirst().map(this::node);
+  /** The processes that have not started yet. */
+  List<Integer> notStarted() {
+    return processes.entrySet().stream().filter(process -> process.getValue().host == null).map(Map.Entry::getKey).toList();
   }
 }

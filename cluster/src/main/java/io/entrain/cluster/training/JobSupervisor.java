@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
@@ -18,11 +17,13 @@ import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RetryPolicy;
-import io.entrain.job.Share;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Leads a job to its end. One process runs its stages, and calls on the supervisor for what other nodes do: a child of this actor then
- * leads the shards that train or simulate trials, or further processes take a share of the networks. It takes the same commands and reports
+ * leads the shards that train or simulate trials, or further processes join in to run tasks. It takes the same commands and reports
  * the same events as {@link TrainingSupervisor}. All decisions are made by {@link JobLeader}. Does blocking I/O, so it must run on the
  * dispatcher for that.
  */
@@ -44,8 +45,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private final SupervisedRun run;
   private final JobLeader leader;
 
-  /** The managers of the nodes and the hosts of the current attempts. */
-  private final List<ActorRef<?>> watched = new ArrayList<>();
+  /** The managers of the nodes and the hosts of the current processes, by the numbers of these. */
+  private final Map<Integer, List<ActorRef<?>>> watched = new HashMap<>();
   private final ActorRef<NodeProtocol.Request> shardRequests;
   /** The call that shards serve; null: none. */
   private @Nullable Served served;
@@ -107,7 +108,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private record ShardsAsk(NodeProtocol.Request request) implements Command {}
 
   enum Timer implements Command {
-    /** The time before the next attempt is over. */
+    /** The time before the next attempt of the job or of a task is over. */
     RETRY,
     /** The time within which the node must have started the job is over. */
     START
@@ -117,16 +118,22 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   sealed interface Effect {
     record Report(TrainingEvent event) implements Effect {}
 
-    /** {@code share}: null for the process that leads the job. */
-    record Start(int attempt, Member node, @Nullable Share share) implements Effect {}
+    /** {@code joining}: whether another process has begun the job. */
+    record Start(int attempt, Member node, boolean joining) implements Effect {}
 
     /** Sends {@link Lost} when the host stops. */
     record Watch(int attempt, ActorRef<JobProtocol.Command> host) implements Effect {}
 
+    /** Sends no {@link Lost} for this process any more. */
+    record Unwatch(int attempt) implements Effect {}
+
     record Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) implements Effect {}
 
-    /** Asks for nodes for this number of processes, in place of those that the run has. {@code preferred}: a node, or empty. */
-    record Reserve(int processes, String preferred) implements Effect {}
+    /** Asks for nodes, in place of those that the run has. */
+    record Reserve(Demand.Work work) implements Effect {}
+
+    /** Says how many nodes the tasks need, and gives some back. */
+    record Resize(int nodes, List<String> returned) implements Effect {}
 
     /** Starts the supervisor of the shards for a call. {@code node}: that of the process that has called. */
     record Serve(int number, JobProtocol.ShardCall call, String node) implements Effect {}
@@ -134,7 +141,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     /** Passes an answer about nodes to this supervisor. */
     record ToShards(NodeProtocol.Answer answer) implements Effect {}
 
-    /** Starts a timer, in place of any other. */
+    /** Starts a timer, in place of an earlier one of its kind. */
     record Wait(Timer timer, Duration time) implements Effect {}
   }
 
@@ -176,20 +183,20 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Report(TrainingEvent event) -> observer.accept(event);
-      case Effect.Start(int attempt, Member node, Share share) -> {
+      case Effect.Start(int attempt, Member node, boolean joining) -> {
         watch(node.manager(), attempt);
         node.manager()
-            .tell(new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, share, reports));
+            .tell(new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, joining, reports));
       }
       case Effect.Watch(int attempt, ActorRef<JobProtocol.Command> host) -> watch(host, attempt);
+      case Effect.Unwatch(int attempt) -> Objects.requireNonNull(watched.remove(attempt)).forEach(getContext()::unwatch);
       case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> host.tell(command);
-      case Effect.Wait(Timer timer, Duration time) -> timers.startSingleTimer(Timer.class, timer, time);
-      case Effect.Reserve(int processes, String preferred) -> {
+      case Effect.Wait(Timer timer, Duration time) -> timers.startSingleTimer(timer, time);
+      case Effect.Reserve(Demand.Work work) -> {
         served = null;
-        nodes.tell(
-            new NodeProtocol.Reserve(
-                setup.run, setup.directory.toString(), new Demand.Work(Footprint.UNKNOWN, processes, preferred), nodeAnswers));
+        nodes.tell(new NodeProtocol.Reserve(setup.run, setup.directory.toString(), work, nodeAnswers));
       }
+      case Effect.Resize(int wanted, List<String> returned) -> nodes.tell(new NodeProtocol.Resize(setup.run, wanted, returned));
       case Effect.Serve serve -> serve(serve);
       case Effect.ToShards(NodeProtocol.Answer answer) -> shardAnswers.tell(answer);
       case Action.SAVE_AND_STOP_SHARDS ->
@@ -197,8 +204,6 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       case Action.RELEASE -> {
         Optional.ofNullable(served).ifPresent(shards -> getContext().stop(shards.supervisor));
         served = null;
-        watched.forEach(getContext()::unwatch);
-        watched.clear();
         nodes.tell(new NodeProtocol.Release(setup.run));
       }
     }
@@ -213,7 +218,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       ShardWork work = ShardWork.of(order.call, name, setup, shardRequests, events);
       ActorRef<TrainingSupervisor.Command> supervisor = getContext().spawn(work.supervisor(), "shards-" + order.number);
       getContext().watchWith(supervisor, new ShardsStopped(order.number));
-      served = new Served(name, supervisor, new Demand.Work(work.footprint(), work.usefulNodes(), order.node));
+      served = new Served(name, supervisor, new Demand.Work(work.footprint(), work.footprint().usefulNodes(), order.node));
     } catch (RuntimeException e) {
       events.accept(new TrainingEvent.Failed(Failure.of(e)));
     }
@@ -231,12 +236,12 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       }
       case NodeProtocol.TestWriting test -> nodes.tell(new NodeProtocol.TestWriting(setup.run, test.failure(), nodeAnswers));
       case NodeProtocol.Waited waited -> nodes.tell(new NodeProtocol.Waited(setup.run, waited.waits()));
-      case NodeProtocol.Release _ -> {}
+      case NodeProtocol.Release _, NodeProtocol.Resize _ -> {}
     }
   }
 
   private void watch(ActorRef<?> actor, int attempt) {
     getContext().watchWith(actor, new Lost(attempt));
-    watched.add(actor);
+    watched.computeIfAbsent(attempt, _ -> new ArrayList<>()).add(actor);
   }
 }

@@ -213,6 +213,7 @@ final class RunLeader {
         case NodeProtocol.Waiting(String reason) -> report(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
         case NodeProtocol.Unusable(Failure cause) -> onFailure(cause, now);
         case NodeProtocol.Changed _, NodeProtocol.LeftOut _, NodeProtocol.Noticed _ -> {} // the answer to the request follows
+        case NodeProtocol.TaskAnswer _ -> {} // is sent only to jobs
       }
     } else if (phase instanceof RunPhase.TestingNodes(Failure failure)) {
       switch (answer) {

@@ -22,12 +22,8 @@ import java.util.function.Consumer;
  * What shards do for a call of a job.
  *
  * @param supervisor leads the work. It asks for nodes in the name of the call
- * @param usefulNodes the largest number of nodes that can make the work faster
  */
-record ShardWork(Behavior<TrainingSupervisor.Command> supervisor, Footprint footprint, int usefulNodes) {
-  /** With fewer neurons on a node, the exchange of spikes takes longer than the node saves. Larger networks are measured. */
-  private static final int MIN_NEURONS_PER_NODE = 2000;
-
+record ShardWork(Behavior<TrainingSupervisor.Command> supervisor, Footprint footprint) {
   /**
    * Prepares the work. Does blocking I/O.
    *
@@ -53,6 +49,6 @@ record ShardWork(Behavior<TrainingSupervisor.Command> supervisor, Footprint foot
       case JobProtocol.Simulate simulate ->
           TrialSupervisor.create(new TrialSupervisor.Setup(name, simulate.trials(), digest, footprint), nodes, observer);
     };
-    return new ShardWork(supervisor, footprint, Math.max(1, footprint.neurons() / MIN_NEURONS_PER_NODE));
+    return new ShardWork(supervisor, footprint);
   }
 }

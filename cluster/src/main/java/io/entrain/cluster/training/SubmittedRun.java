@@ -205,6 +205,11 @@ public final class SubmittedRun implements SupervisedRun {
   }
 
   @Override
+  public void progressed() {
+    record = record.afterProgress();
+  }
+
+  @Override
   public void saved(int loop, double best) {
     write(record.with(record.progress().saved(loop, best)));
   }

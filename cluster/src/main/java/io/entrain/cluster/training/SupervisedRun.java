@@ -62,6 +62,9 @@ public interface SupervisedRun extends AutoCloseable {
   /** Records a completed loop. This is written to disk only with the next change. */
   void completed(int loop);
 
+  /** Records a completed task or stage of a job, which resets the number of failures. This is written only with the next change. */
+  default void progressed() {}
+
   /** Records a complete checkpoint. {@code best}: score of the best checkpoint now. */
   void saved(int loop, double best);
 

@@ -1,6 +1,7 @@
 package io.entrain.cluster.training;
 
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
@@ -33,8 +34,11 @@ public sealed interface TrainingEvent {
   /** An epoch begins. {@code nodes}: the neurons that each node holds. */
   record EpochStarted(long epoch, List<NodeShare> nodes) implements TrainingEvent {}
 
-  /** A node has started the job of the run. */
-  record JobStarted(String node) implements TrainingEvent {}
+  /** A node has started the job of the run, or one of its tasks. {@code what}: the subject of a sentence that says so. */
+  record JobStarted(String what, String node) implements TrainingEvent {}
+
+  /** The job has begun another stage, or completed a task. */
+  record JobAdvanced(JobProgress progress) implements TrainingEvent {}
 
   /** The job has printed a line. */
   record Printed(String line) implements TrainingEvent {}

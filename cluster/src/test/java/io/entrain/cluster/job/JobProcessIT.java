@@ -8,6 +8,7 @@ import io.entrain.cluster.run.Job;
 import io.entrain.files.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what a node makes of processes that fail or hang. Shell commands take the place of a job. */
 class JobProcessIT {
   private static final JobOrder ORDER =
-      new JobOrder(7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, null, new JobHardware(1, 0, List.of(), false, 0));
+      new JobOrder(7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, 0));
 
   private final List<JobProtocol.Report> reports = new ArrayList<>();
   private final JobProcess job = new JobProcess(reports::add);
@@ -26,7 +27,7 @@ class JobProcessIT {
 
   @Test
   void shouldKillAProcessThatIgnoresTheRequestToStop() throws IOException {
-    job.stop("the run is cancelled");
+    job.stop("the run is cancelled", Duration.ZERO);
     assertThat(follow("while read -r line; do :; done")).isEqualTo(new JobProtocol.Ended(7, false, null));
   }
 

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The managers are texts: the name of their node. */
 class NodeAllocationTest {
@@ -265,5 +267,28 @@ class NodeAllocationTest {
     assertThat(answers).last().isInstanceOfSatisfying(
         NodeProtocol.Changed.class, changed -> assertThat(changed.reason()).startsWith("n2 is left out: loops take 4.0 times longer"));
     assertThat(strict.nodes().available()).containsOnlyKeys("n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"48, 1", "4096, 2"})
+  void shouldBeginOnlyASmallTrainingOnOneNode(int neurons, int expected) {
+    allocation.demand(List.of(new Demand(RUN, 0, new Footprint(neurons, 0, false, _ -> 0))));
+    join("n1");
+    join("n2");
+    allocation.request(RUN, probe("first"));
+    answer("n1");
+    assertThat(granted(answer("n2"))).hasSize(expected);
+  }
+
+  @Test
+  void shouldGiveTasksNoNodeThatDoesNotSeeTheirDirectory() {
+    join("n1");
+    allocation.request(RUN, Demand.Work.ofTasks(5, "n1"), probe("first"));
+    join("n2");
+    join("n3");
+    assertThat(allocation.read("n2", "first", new Reading("probe", false, "", ""), now)).noneMatch(Effect.GrantOne.class::isInstance);
+    assertThat(answer("n3")).anyMatch(Effect.GrantOne.class::isInstance);
+    assertThat(allocation.drain("n3")).contains(new Effect.Answer<>(RUN, new NodeProtocol.Reclaimed("n3", "n3 is being drained")));
+    assertThat(allocation.resizeTasks(RUN, 5, List.of("n3"))).contains(new Effect.Dismiss<>(List.of("n3")));
   }
 }

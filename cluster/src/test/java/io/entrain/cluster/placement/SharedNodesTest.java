@@ -269,6 +269,7 @@ class SharedNodesTest {
       case Effect.EndProbe(String _, MembershipProbe probe) -> assertThat(files.remove(probe)).isTrue();
       case Effect.Grant(String run, List<NodeTable.Node<String>> nodes) ->
           grant(find(run).orElseThrow(), nodes.stream().map(NodeTable.Node::manager).toList());
+      case Effect.GrantOne<String> _ -> throw new AssertionError("no run has tasks");
       case Effect.Answer(String run, NodeProtocol.Changed _) -> find(run).orElseThrow().told = true;
       case Effect.Answer(String run, NodeProtocol.Unusable _) -> pending.add(() -> find(run).ifPresent(this::restart));
       case Effect.Answer<String> _,Effect.HandOver<String> _ -> {}

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
+import io.entrain.cluster.memory.Footprint;
+import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.Failure;
@@ -23,7 +25,6 @@ import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.JobSupervisor.Action;
 import io.entrain.cluster.training.JobSupervisor.Effect;
 import io.entrain.cluster.training.JobSupervisor.Timer;
-import io.entrain.job.Share;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,10 +33,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JobLeaderTest {
   private static final Member NODE = new Member(NodeFacts.alone("n1", 1, 1), null);
@@ -45,6 +49,7 @@ class JobLeaderTest {
       1, Instant.EPOCH);
 
   private final ActorRef<JobProtocol.Command> host = TestInbox.<JobProtocol.Command>create().getRef();
+  private final ActorRef<JobProtocol.Command> otherHost = TestInbox.<JobProtocol.Command>create().getRef();
 
   @TempDir
   Path directory;
@@ -52,6 +57,7 @@ class JobLeaderTest {
   private SubmittedRun run;
   private JobLeader leader;
   private int attempt;
+  private Duration now = Duration.ZERO;
 
   @BeforeEach
   void begin() throws IOException {
@@ -59,7 +65,7 @@ class JobLeaderTest {
     run = new SubmittedRun(directory, ENTRY, "leader", _ -> false, _ -> {});
     leader = new JobLeader(run, RetryPolicy.DEFAULT);
     attempt = 0;
-    assertThat(on(Timer.RETRY)).contains(new Effect.Reserve(1, ""));
+    assertThat(on(Timer.RETRY)).contains(new Effect.Reserve(Demand.Work.ONE_PROCESS));
   }
 
   @AfterEach
@@ -68,11 +74,12 @@ class JobLeaderTest {
   }
 
   private List<Effect> on(JobSupervisor.Command command) {
-    return leader.on(command, Duration.ZERO);
+    return leader.on(command, now);
   }
 
   private void grantNode() {
-    assertThat(on(new JobSupervisor.FromNodes(new NodeProtocol.Reserved(List.of(NODE))))).contains(new Effect.Start(++attempt, NODE, null));
+    assertThat(on(new JobSupervisor.FromNodes(new NodeProtocol.Reserved(List.of(NODE)))))
+        .contains(new Effect.Start(++attempt, NODE, false));
   }
 
   private List<Effect> started() {
@@ -147,8 +154,8 @@ class JobLeaderTest {
     work();
     assertThat(request(OperationKind.PAUSE)).contains(new Effect.Tell(host, new JobProtocol.Stop("the run is paused")))
         .doesNotContain(Action.RELEASE);
-    assertThat(ended(false, null)).containsExactly(Action.RELEASE, done(OperationKind.PAUSE, "paused"));
-    assertThat(request(OperationKind.RESUME)).contains(done(OperationKind.RESUME, ""), new Effect.Reserve(1, ""));
+    assertThat(ended(false, null)).containsExactly(new Effect.Unwatch(attempt), Action.RELEASE, done(OperationKind.PAUSE, "paused"));
+    assertThat(request(OperationKind.RESUME)).contains(done(OperationKind.RESUME, ""), new Effect.Reserve(Demand.Work.ONE_PROCESS));
     assertCompletes();
   }
 
@@ -180,7 +187,8 @@ class JobLeaderTest {
     grantNode();
     on(new JobSupervisor.FromNodes(new NodeProtocol.Changed("run x needs n1", Cause.PREEMPTED)));
     assertThat(started()).contains(new Effect.Tell(host, new JobProtocol.Stop("run x needs n1")));
-    assertThat(ended(false, null)).containsExactly(Action.RELEASE, new Effect.Reserve(1, ""));
+    assertThat(ended(false, null))
+        .containsExactly(new Effect.Unwatch(attempt), Action.RELEASE, new Effect.Reserve(Demand.Work.ONE_PROCESS));
     assertCompletes();
     assertThat(run.record().recoveries().total()).isZero();
   }
@@ -223,15 +231,15 @@ class JobLeaderTest {
     train();
     assertThat(reserved(NODE, OTHER)).containsExactly(new Effect.ToShards(new NodeProtocol.Reserved(List.of(NODE, OTHER))));
     on(new JobSupervisor.FromShards(1, new TrainingEvent.Ended(RunState.COMPLETED)));
-    assertThat(on(new JobSupervisor.ShardsStopped(1))).containsExactly(new Effect.Reserve(1, "n1"));
-    assertThat(reserved(NODE)).containsExactly(new Effect.Tell(host, new JobProtocol.Done(1)));
+    assertThat(on(new JobSupervisor.ShardsStopped(1))).containsExactly(new Effect.Reserve(new Demand.Work(Footprint.UNKNOWN, 1, "n1")));
+    assertThat(reserved(NODE)).containsExactly(new Effect.Tell(host, new JobProtocol.Done()));
   }
 
   @Test
   void shouldPauseOnlyAfterTheShardsHaveSaved() {
     train();
     assertThat(request(OperationKind.PAUSE)).contains(Action.SAVE_AND_STOP_SHARDS);
-    assertThat(ended(false, null)).isEmpty();
+    assertThat(ended(false, null)).containsExactly(new Effect.Unwatch(attempt));
     assertThat(on(new JobSupervisor.ShardsStopped(1))).containsExactly(Action.RELEASE, done(OperationKind.PAUSE, "paused"));
   }
 
@@ -252,18 +260,105 @@ class JobLeaderTest {
     assertThat(reserved(OTHER))
         .contains(Action.SAVE_AND_STOP_SHARDS, new Effect.Tell(host, new JobProtocol.Stop("n1 is needed elsewhere")));
     on(new JobSupervisor.ShardsStopped(1));
-    assertThat(ended(false, null)).containsExactly(Action.RELEASE, new Effect.Reserve(1, ""));
+    assertThat(ended(false, null))
+        .containsExactly(new Effect.Unwatch(attempt), Action.RELEASE, new Effect.Reserve(Demand.Work.ONE_PROCESS));
+    assertThat(run.record().recoveries().total()).isZero();
+  }
+
+  private List<Effect> fromNodes(NodeProtocol.Answer answer) {
+    return on(new JobSupervisor.FromNodes(answer));
+  }
+
+  /** Lets process 1 on n1 run task 0, and process 2 on n2 task 1. */
+  private void runTasks(int count) {
+    work();
+    assertThat(call(new JobProtocol.Ready(1, count, IntStream.range(0, count).boxed().toList(), 1, 1)))
+        .contains(new Effect.Reserve(Demand.Work.ofTasks(count, "n1")));
+    assertThat(fromNodes(new NodeProtocol.Planned(2))).contains(new Effect.Tell(host, new JobProtocol.RunTask(0, 1)));
+    assertThat(joinOther()).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1)));
+  }
+
+  private List<Effect> joinOther() {
+    assertThat(fromNodes(new NodeProtocol.Granted(OTHER))).contains(new Effect.Start(++attempt, OTHER, true));
+    call(new JobProtocol.Started(attempt, otherHost));
+    return call(new JobProtocol.Ready(attempt, 0, List.of(), 1, 1));
+  }
+
+  private List<Effect> completeTask(int process, int task) {
+    return call(new JobProtocol.TaskEnded(process, task, "task" + task, true, null));
+  }
+
+  /** Loses a process, and lets the time pass until its task may be tried again. */
+  private void lose(int process) {
+    on(new JobSupervisor.Lost(process));
+    now = now.plusHours(1);
+  }
+
+  @Test
+  void shouldInterruptOnlyTheTaskOfANodeThatIsReclaimed() {
+    runTasks(2);
+    assertThat(fromNodes(new NodeProtocol.Reclaimed("n2", "why"))).filteredOn(Effect.Tell.class::isInstance)
+        .containsExactly(new Effect.Tell(otherHost, new JobProtocol.Stop("why")));
+    assertThat(ended(false, null)).contains(new Effect.Resize(2, List.of("n2")));
+    assertThat(completeTask(1, 0)).contains(new Effect.Tell(host, new JobProtocol.RunTask(1, 1)));
     assertThat(run.record().recoveries().total()).isZero();
   }
 
   @Test
-  void shouldGiveSharesToOtherNodesAndWaitForThem() {
-    work();
-    assertThat(call(new JobProtocol.Divide(attempt, 5))).containsExactly(new Effect.Reserve(5, "n1"));
-    assertThat(reserved(NODE, OTHER))
-        .contains(new Effect.Start(attempt + 1, OTHER, new Share(1, 2)), new Effect.Tell(host, new JobProtocol.Done(2)));
-    assertThat(call(new JobProtocol.Gather(attempt))).isEmpty();
-    assertThat(call(new JobProtocol.Ended(attempt + 1, true, null))).containsExactly(new Effect.Reserve(1, "n1"));
-    assertThat(reserved(NODE)).containsExactly(new Effect.Tell(host, new JobProtocol.Done(1)));
+  void shouldLetAnotherProcessCollectTheResultsIfTheFirstIsLost() {
+    runTasks(2);
+    lose(1);
+    assertThat(run.state()).isEqualTo(RunState.RUNNING);
+    assertThat(completeTask(2, 1)).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(0, 1)));
+    assertThat(completeTask(2, 0)).contains(new Effect.Tell(otherHost, new JobProtocol.Done()));
+    ended(true, null);
+    assertThat(run.state()).isEqualTo(RunState.COMPLETED);
+  }
+
+  @Test
+  void shouldGiveEachTaskItsOwnRetries() {
+    runTasks(4);
+    for (int task = 1; task <= 2; task++) {
+      for (int i = 0; i < RetryPolicy.DEFAULT.maxFailures(); i++) {
+        lose(attempt);
+        assertThat(joinOther()).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(task, 1)));
+      }
+      completeTask(attempt, 1);
+    }
+    call(new JobProtocol.TaskStarted(attempt, 2, "fold3-seed1"));
+    lose(attempt);
+    assertThat(run.record().reason()).isEqualTo("fold3-seed1 has failed 11 times: node n2 was lost");
+  }
+
+  @Test
+  void shouldWaitWithoutLimitForATaskWhoseProcessHangs() {
+    runTasks(2);
+    for (int i = 0; i <= RetryPolicy.DEFAULT.maxFailures(); i++) {
+      assertThat(call(new JobProtocol.TaskEnded(2, 1, "task1", false, new Failure(FailureKind.OCCUPIED, "is in use", null))))
+          .contains(new Effect.Wait(Timer.RETRY, JobLeader.OCCUPIED_WAIT));
+      now = now.plus(JobLeader.OCCUPIED_WAIT);
+      assertThat(on(Timer.RETRY)).containsExactly(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1)));
+    }
+  }
+
+  @Test
+  void shouldPauseTasksThatHaveNoNode() {
+    runTasks(2);
+    lose(1);
+    lose(2);
+    assertThat(request(OperationKind.PAUSE)).contains(Action.RELEASE, done(OperationKind.PAUSE, "paused"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, RECOVERING", "false, FAILED"})
+  void shouldCountOnlyNewStagesAsProgress(boolean isNew, RunState expected) {
+    while (!leader.hasEnded() && attempt <= 2 * RetryPolicy.DEFAULT.maxFailures()) {
+      work();
+      call(new JobProtocol.StageBegan(attempt, "reading"));
+      call(new JobProtocol.StageBegan(attempt, "stage " + (isNew ? attempt : 0)));
+      lose(attempt);
+      on(Timer.RETRY);
+    }
+    assertThat(run.state()).isEqualTo(expected);
   }
 }

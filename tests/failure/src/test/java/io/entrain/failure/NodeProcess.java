@@ -168,10 +168,19 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
+  /** Sends a signal to the process of the job of this node. */
+  void signalJob(String signal) {
+    process.children().forEach(job -> signal(job, signal));
+  }
+
   private void signal(String signal) {
+    signal(process.toHandle(), signal);
+  }
+
+  private void signal(ProcessHandle target, String signal) {
     try {
-      Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).inheritIO().start();
-      assertThat(kill.waitFor() == 0 || !process.isAlive()).as("signal %s reaches %s", signal, name).isTrue();
+      Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(target.pid())).inheritIO().start();
+      assertThat(kill.waitFor() == 0 || !target.isAlive()).as("signal %s reaches %s", signal, name).isTrue();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -184,6 +193,7 @@ final class NodeProcess implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     if (process != null) {
+      process.children().forEach(ProcessHandle::destroyForcibly); // a suspended job would not notice the end of its node
       process.destroyForcibly();
       awaitExit();
     }

@@ -1,0 +1,32 @@
+package io.entrain.job;
+
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/**
+ * The independent networks of a cross-validation or a sweep, which a cluster hands out to its nodes one at a time. They are numbered from
+ * 0, in the same way in all processes of the job. Methods are called by several threads at the same time.
+ */
+public interface JobTasks {
+  /** The name of each task, which is that of its data directory. */
+  List<String> names();
+
+  /** The number of consecutive tasks that share work if one process runs them, as the seeds of a fold do. */
+  default int groupSize() {
+    return 1;
+  }
+
+  /** The number of tasks that this process can run at the same time. */
+  int slots();
+
+  /** Whether the result of a task is stored. */
+  boolean isComplete(int task);
+
+  /**
+   * Runs a task, or continues it where any process has left it.
+   *
+   * @param concurrency the number of tasks that share the threads of this process
+   * @throws CancellationException if it was interrupted
+   */
+  void run(int task, int concurrency);
+}

@@ -1,0 +1,79 @@
+package io.entrain.job;
+
+import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.files.RunLock;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.provenance.Provenance;
+import io.entrain.sweep.SweepSteps;
+import io.entrain.training.LoopSummary;
+import io.entrain.training.TrainOptions;
+import io.entrain.training.TrainingListener;
+import io.entrain.variability.RecordedVariability;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Initialises, trains and tests a network of a sweep on one thread, with the trainer and the hardware of the job. Only its training
+ * reports anything.
+ *
+ * @param options what the networks are initialised with, besides their settings
+ * @param variability what trial currents are to reproduce; empty: the networks have none
+ */
+record SweepStages(JobContext context, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability)
+    implements SweepSteps {
+  private static final TrainingListener SILENT = new TrainingListener() {};
+
+  @Override
+  public void initialise(Path network, GivenSettings settings) {
+    InitOptions own = options.with(settings);
+    reportingTo(SILENT).run(silent -> {
+      if (provenance.pilotRun() == null) {
+        return InitJob.initialise(network, own, provenance, silent);
+      }
+      try (RunLock _ = RunLock.forCommand(network, silent::warn)) {
+        CalibrationStage calibration = new CalibrationStage(network, own.settings(), silent);
+        if (!calibration.hasDraft()) {
+          calibration.writeDraft(own, provenance);
+        }
+        calibration.run(null, variability, _ -> {});
+        calibration.discard();
+        return network;
+      }
+    });
+  }
+
+  @Override
+  public void train(Path network, int lastLoop, TrainingListener listener) {
+    TrainJob.run(new TrainJob.Request(network, TrainOptions.ofLoops(lastLoop), true), reportingTo(listener));
+  }
+
+  @Override
+  public void test(Path network, int trials) {
+    TestJob.run(new TestJob.Request(network, trials, null, new RestorePoint.Latest(), null), reportingTo(SILENT));
+  }
+
+  private JobContext reportingTo(TrainingListener training) {
+    return context.onOneThread().with(new JobListener() {
+      @Override
+      public void loopCompleted(LoopSummary summary) {
+        training.loopCompleted(summary);
+      }
+
+      @Override
+      public void warn(Warning warning) {
+        training.warn(warning.message());
+      }
+
+      @Override
+      public boolean stopRequested() {
+        return training.stopRequested();
+      }
+
+      @Override
+      public boolean cancelRequested() {
+        return context.listener().cancelRequested();
+      }
+    });
+  }
+}

@@ -1,0 +1,16 @@
+package io.entrain.sweep;
+
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.training.TrainingListener;
+import java.nio.file.Path;
+
+/** Does the work of a sweep in the data directory of one network. Methods are called by several threads at the same time. */
+public interface SweepSteps {
+  void initialise(Path network, GivenSettings settings);
+
+  /** Trains from the newest checkpoint up to a loop, or until the listener wants to stop. */
+  void train(Path network, int lastLoop, TrainingListener listener);
+
+  /** Tests the newest checkpoint in this number of trials. */
+  void test(Path network, int trials);
+}
