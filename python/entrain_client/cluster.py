@@ -365,7 +365,10 @@ class Run:
         return f"run {self.name}"
 
     def status(self) -> Record:
-        """State and progress of the run, its ``owner``, and what it is ``waiting_for``."""
+        """State and progress of the run, its ``owner``, and what it is ``waiting_for``.
+
+        A running job has a ``stage``. A cross-validation or a sweep has ``tasks`` and ``tasks_done``.
+        """
         return self._cluster.request("GET", self._path)
 
     def events(self) -> Iterator[Record]:

@@ -91,11 +91,20 @@ public final class ReportData {
     return json(directory).toString();
   }
 
-  ObjectNode json(Path directory) {
-    LoadedConfig loaded = ConfigLoader.inspect(directory);
+  /** What the page shows of any directory: its name, and the events of its runs on a cluster. */
+  public ObjectNode withoutNetwork(Path directory) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("name", directory.toAbsolutePath().normalize().getFileName().toString());
     json.put("program", program);
+    if (Files.exists(directory.resolve(EVENTS))) {
+      json.set("events", events(directory.resolve(EVENTS)));
+    }
+    return json;
+  }
+
+  ObjectNode json(Path directory) {
+    LoadedConfig loaded = ConfigLoader.inspect(directory);
+    ObjectNode json = withoutNetwork(directory);
     PopulationConfig population = loaded.experiment().population();
     json.put("neurons", population.neurons());
     json.put("feed_forward", population.feedForward());
@@ -115,9 +124,6 @@ public final class ReportData {
       json.set("times", table(AttributeCsv.read(directory.resolve(ShardTimesFile.NAME))));
     }
     addResults(json, directory, StoredResults.withoutPaths(directory, loaded.experiment().digest()));
-    if (Files.exists(directory.resolve(EVENTS))) {
-      json.set("events", events(directory.resolve(EVENTS)));
-    }
     return json;
   }
 

@@ -25,9 +25,8 @@ public final class ReportPage {
   private static final List<String> SCRIPTS =
       List.of(
           "htm-preact.umd.js", "uPlot.iife.min.js", "common.js", "charts.js", "score.js", "learning.js", "neurons.js", "activity.js",
-          "perturbations.js", "stimulations.js", "trajectories.js", "population.js", "run.js", "parameters.js", "page.js", "live.js",
-          "cluster.js",
-          "start.js");
+          "perturbations.js", "stimulations.js", "trajectories.js", "population.js", "run.js", "parameters.js", "page.js", "study.js",
+          "live.js", "cluster.js", "start.js");
 
   private ReportPage() {}
 

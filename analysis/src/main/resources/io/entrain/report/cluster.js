@@ -33,17 +33,29 @@ const people = ({ owner, changed_by, state }) => {
   return text.some(Boolean) && html`<br /><span class="soft">${text.filter(Boolean).join(", ")}</span>`;
 };
 
+/** Loops for a training or a fit, tasks for a cross-validation or a sweep, and the stage of a job that is running. */
+const progress = run => {
+  const [done, total, unit] = run.tasks ? [run.tasks_done, run.tasks, "task"] : [run.completed_loop, run.last_loop, "loop"];
+  return html`${total ? html`<progress max=${total} value=${done}></progress> ${done} of ${counted(total, unit)}`
+    : done > 0 && counted(done, unit)}${timeLeft(run)}${run.stage && html`<div class="soft">${run.stage}</div>`}`;
+};
+
+/** When a run was submitted, and for how long it has run. */
+const runTimes = ({ submitted, started, ended }) => html`${moment(submitted).slice(0, -3)}${started && html`<div class="soft">${
+  ended ? "took" : "active for"} ${duration(Math.max(0, (ended ? Date.parse(ended) : Date.now()) - Date.parse(started)) / 1000)}</div>`}`;
+
 /** Whether the token of the page may control a run. */
 const mayControl = ({ name, access }, run) => access === "command" || (access === "own" && run.owner === name);
 
 const RunTable = ({ runs, caller, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
-    columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true },
-    { name: "loops" }, { name: "correlation", number: true }, { name: "recoveries", number: true }, { name: "", plain: true }]}
+    columns=${[{ name: "data directory", wide: true, plain: true }, { name: "kind" }, { name: "state", wide: true },
+    { name: "progress" }, { name: "submitted (UTC)" },
+    { name: "correlation", number: true }, { name: "recoveries", number: true }, { name: "", plain: true }]}
     rows=${runs.map(run => [
       html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${people(run)}`,
+      run.settings.job?.kind ?? "train",
       html`${run.state}${run.reason && html`<br /><span class="soft">${run.reason}</span>`}`,
-      html`${run.last_loop ? html`<progress max=${run.last_loop} value=${run.completed_loop}></progress> ` : ""}
-        ${run.completed_loop}${run.last_loop ? " of " + run.last_loop : ""}${timeLeft(run)}`,
+      progress(run), runTimes(run),
       fixed(run.last_loop_result?.correlation, 3), run.recoveries,
       ((mayControl(caller, run) && COMMANDS[run.state]) || [])
         .map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),

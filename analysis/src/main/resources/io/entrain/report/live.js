@@ -171,7 +171,8 @@ const source = (path, changed) => {
 
 const Problem = ({ text }) => text && html`<p role="status" class="problem">${text}</p>`;
 
-const Results = ({ problem }) => data.name != null ? html`<${Page} />` : !problem && html`<p>Reading the results …</p>`;
+const Results = ({ problem }) => data.name != null ? html`<${data.fits ? Study : Page} />`
+  : !problem && html`<p>Reading the results …</p>`;
 
 /** The results of a directory on this machine, which may still be trained. */
 const Directory = () => {

@@ -22,8 +22,11 @@ final class RunText {
     return run.path("settings").path("job").path("kind").asText();
   }
 
-  /** Completed and total loops, such as {@code 37/100}; for a job, its command and the loops so far, such as {@code fit:37}. */
+  /** Completed and total loops, such as {@code 37/100}; for a job, its command and its loops or tasks, such as {@code fit:37}. */
   static String loops(JsonNode run) {
+    if (run.path("tasks_done").asInt() < run.path("tasks").asInt()) {
+      return job(run) + ":" + run.path("tasks_done").asInt() + "/" + run.path("tasks").asInt();
+    }
     if (!job(run).isEmpty()) {
       return job(run) + (run.path("completed_loop").asInt() > 0 ? ":" + run.path("completed_loop").asInt() : "");
     }
@@ -31,6 +34,22 @@ final class RunText {
     return last > 0
         ? run.path("completed_loop").asInt() + "/" + last
         : "0/" + run.path("settings").path("loops").asInt();
+  }
+
+  /** The tasks of a cross-validation or a sweep, such as {@code 3 of 10 done}; empty if none are known. */
+  static String tasks(JsonNode run) {
+    return run.path("tasks").asInt() > 0 ? run.path("tasks_done").asInt() + " of " + run.path("tasks").asInt() + " done" : "";
+  }
+
+  /** What a running job does, such as {@code running tasks, 3 of 10 done; started 2m05s ago}; empty for other runs. */
+  static String activity(JsonNode run, Instant now) {
+    String stage = run.path("stage").asText();
+    return stage.isEmpty() ? "" : stage + (tasks(run).isEmpty() ? "" : ", " + tasks(run)) + "; started " + ago(run.path("started"), now);
+  }
+
+  /** Such as {@code 3m12s ago}; empty if there is no instant. */
+  static String ago(JsonNode instant, Instant now) {
+    return instant.isTextual() ? age(instant, now) + " ago" : "";
   }
 
   /** Who submitted a run, and who stopped or cancelled it if that was somebody else; empty if no personal token was used. */

@@ -5,6 +5,7 @@ import io.entrain.client.ControlClient;
 import io.entrain.client.EventFollower;
 import io.entrain.client.RunList;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +16,7 @@ final class ShowCommands {
 
   @Command(
       name = "list",
-      description = "List the runs of a cluster, in the order in which they are trained.",
+      description = "List the runs of a cluster, by priority and then in the order of submission.",
       footer = "  entrain list --output json")
   static final class ListRuns extends ClientCommand {
     @Override
@@ -45,6 +46,8 @@ final class ShowCommands {
       for (JsonNode run : answer.path("runs")) {
         if (!run.path("waiting_for").asText().isEmpty()) {
           err().println("entrain: " + run.path("directory").asText() + " " + run.path("waiting_for").asText());
+        } else if (!RunText.activity(run, now).isEmpty()) {
+          err().println("entrain: " + run.path("directory").asText() + ": " + RunText.activity(run, now));
         }
       }
     }
@@ -78,6 +81,8 @@ final class ShowCommands {
       line("reason", view.path("reason").asText());
       line("nodes", view.path("nodes").asInt() > 0 ? view.path("nodes").asText() : "");
       line("job", RunText.job(view));
+      line("stage", view.path("stage").asText());
+      line("tasks", RunText.tasks(view));
       line("loops", RunText.job(view).isEmpty() || loop.isObject() ? RunText.loops(view) : "");
       line("time left", RunText.timeLeft(view));
       if (loop.isObject()) {
@@ -95,7 +100,9 @@ final class ShowCommands {
       int checkpoint = view.path("checkpoint_loop").asInt();
       line("checkpoint", !RunText.job(view).isEmpty() ? "" : checkpoint == 0 ? "none yet" : "loop " + checkpoint);
       line("recoveries", view.path("recoveries").asText());
-      line("submitted", RunText.age(view.path("submitted"), now) + " ago");
+      for (String time : RunText.job(view).isEmpty() ? List.of("submitted") : List.of("submitted", "started", "ended")) {
+        line(time, RunText.ago(view.path(time), now));
+      }
     }
 
     private void line(String what, String value) {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -48,7 +49,7 @@ class ClusterPageIT {
     Map<String, Object> settings =
         Map.of(
             "root", folder.resolve("root").toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1,
-            "name", "n1", "recovery.first-wait", "100ms");
+            "name", "n1", "recovery.first-wait", "100ms", "size-trial", "0s");
     node =
         EntrainNode.start(
             ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
@@ -119,6 +120,24 @@ class ClusterPageIT {
       page.awaitText("loops of training");
       assertThat(page.evaluate("document.querySelector('#time table.data').innerText")).contains("n1");
       assertThat(page.evaluate("document.querySelector('#events tbody').innerText")).contains("checkpoint of loop 3 is complete");
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldShowTheFoldsOfACrossValidation() throws IOException, InterruptedException {
+    Random random = new Random(1);
+    Path spikes = Files.writeString(
+        folder.resolve("spikes.csv"),
+        IntStream.range(0, 4000).mapToObj(spike -> spike % 16 + "," + 0.3 * Math.sqrt(random.nextDouble()) + "," + spike / 100 + "\n")
+            .collect(Collectors.joining("", "unit,time,trial\n", "")));
+    CommandRun.succeed("convert", spikes, folder.resolve("session.h5"), "--window", "0s:0.3s", "--folds", 2);
+    run("cross-validate", "study", folder.resolve("session.h5"), "-n", 2, "--no-couplings", "--submit");
+    try (Browser page = open(address, "cross-validate")) {
+      page.click("study");
+      page.awaitText("2 of 2 fits are complete");
+      page.awaitText("2 of 2 tasks");
+      assertThat(page.evaluate("document.querySelector('#folds tbody').innerText")).containsPattern("fold2-seed1\\s+20\\s");
       assertThat(page.problems()).isEmpty();
     }
   }

@@ -4,8 +4,10 @@ import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunState;
 import io.entrain.training.LoopView;
 import io.micrometer.core.instrument.Gauge;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -39,13 +42,14 @@ final class MetricsPage implements AutoCloseable {
   private final MultiGauge schedulerUp;
   private final MultiGauge runs;
   private final MultiGauge nodes;
+  private final MultiGauge descriptions;
   private final List<RunGauge> runGauges;
 
-  /** A metric with one value for each run that has not ended, for the first {@value RunHandlers#MAX_LIMIT} of them. */
-  private record RunGauge(MultiGauge gauge, ToDoubleFunction<RunView> value) {
+  /** A metric with one value for each run that has not ended, for the first {@value RunHandlers#MAX_LIMIT} of them, if it applies. */
+  private record RunGauge(MultiGauge gauge, Predicate<RunView> applies, ToDoubleFunction<RunView> value) {
     void show(List<RunView> runs) {
       gauge.register(
-          runs.stream()
+          runs.stream().filter(applies)
               .map(run -> MultiGauge.Row.of(Tags.of("run", run.id()), value.applyAsDouble(run)))
               .collect(Collectors.toList()),
           true);
@@ -71,15 +75,20 @@ final class MetricsPage implements AutoCloseable {
     schedulerUp = gauge("entrain.scheduler.up", "Whether the scheduler of runs answered.");
     runs = gauge("entrain.runs", "Runs by state.");
     nodes = gauge("entrain.nodes", "Nodes by status.");
+    descriptions = gauge("entrain.run.info", "The kind, owner, state and stage of a run, as labels.");
     runGauges =
         List.of(
             new RunGauge(
                 gauge("entrain.run.waiting.seconds", "Time for which the run has waited in the queue; 0 once it has started."),
-                MetricsPage::waited),
+                _ -> true, MetricsPage::waited),
+            new RunGauge(gauge("entrain.run.elapsed.seconds", "Time since the run first started."), _ -> true, MetricsPage::elapsed),
+            new RunGauge(
+                gauge("entrain.run.recoveries", "Number of recoveries of the run."), _ -> true, run -> run.progress().recoveries()),
+            ofTasks("entrain.run.tasks", "Number of fits of a cross-validation, or of networks of a sweep.", JobProgress::tasks),
+            ofTasks("entrain.run.tasks.done", "Number of these that are complete.", JobProgress::tasksDone),
             ofRun("entrain.run.loop", "Last completed loop.", RunView.Progress::completedLoop),
             ofRun("entrain.run.last.loop", "Last loop of the run; 0: not known yet.", RunView.Progress::lastLoop),
             ofRun("entrain.run.checkpoint.loop", "Loop of the newest checkpoint.", RunView.Progress::checkpointLoop),
-            ofRun("entrain.run.recoveries", "Number of recoveries of the run.", RunView.Progress::recoveries),
             ofRun("entrain.run.loop.seconds", "Wall time of the last loop.", run -> ofLoop(run, LoopView::elapsedSeconds)),
             ofRun("entrain.run.rate.hertz", "Mean firing rate in the last loop.", run -> ofLoop(run, LoopView::rateHz)),
             ofRun(
@@ -102,6 +111,7 @@ final class MetricsPage implements AutoCloseable {
     nodes.register(
         rows("status", nodeViews.stream().collect(Collectors.groupingBy(NodeView::status, TreeMap::new, Collectors.counting()))), true);
     List<RunView> unfinished = runViews.stream().filter(run -> run.times().ended() == null).toList();
+    descriptions.register(unfinished.stream().<MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(labels(run), 1)).toList(), true);
     runGauges.forEach(gauge -> gauge.show(unfinished));
     return registry.scrape();
   }
@@ -116,12 +126,34 @@ final class MetricsPage implements AutoCloseable {
     return result == null ? Double.NaN : result;
   }
 
+  private static Tags labels(RunView run) {
+    Job job = run.settings().job();
+    return Tags.of(
+        "run", run.id(), "kind", job == null ? "train" : job.command(), "owner", run.sharing().owner(), "state", run.state().toString(),
+        "stage", run.jobProgress().stage());
+  }
+
+  /** Only trainings and fits have loops of their own. */
   private RunGauge ofRun(String name, String description, ToDoubleFunction<RunView.Progress> value) {
-    return new RunGauge(gauge(name, description), run -> value.applyAsDouble(run.progress()));
+    Predicate<RunView> hasLoops = run -> run.settings().job() == null || run.settings().job() instanceof Job.Fit;
+    return new RunGauge(gauge(name, description), hasLoops, run -> value.applyAsDouble(run.progress()));
+  }
+
+  private RunGauge ofTasks(String name, String description, ToDoubleFunction<JobProgress> value) {
+    return new RunGauge(gauge(name, description), run -> run.jobProgress().tasks() > 0, run -> value.applyAsDouble(run.jobProgress()));
+  }
+
+  private static double elapsed(RunView run) {
+    Instant started = run.times().started();
+    return started == null ? 0 : secondsSince(started);
+  }
+
+  private static double secondsSince(Instant time) {
+    return Math.max(0, Duration.between(time, Instant.now()).toMillis() / 1000.0);
   }
 
   private static double waited(RunView run) {
-    return run.state() == RunState.QUEUED ? Math.max(0, Duration.between(run.times().changed(), Instant.now()).toMillis() / 1000.0) : 0;
+    return run.state() == RunState.QUEUED ? secondsSince(run.times().changed()) : 0;
   }
 
   private MultiGauge gauge(String name, String description) {

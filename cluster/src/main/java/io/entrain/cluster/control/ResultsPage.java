@@ -4,10 +4,17 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.Json;
+import io.entrain.job.FoldStatus;
 import io.entrain.report.ReportData;
 import io.entrain.report.ReportPage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,10 +57,18 @@ final class ResultsPage {
     return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(request.path("id"), replyTo))
         .thenApplyAsync(reply -> {
           try {
-            return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, data.text(roots.resolve(reply.run().directory())));
+            return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, results(reply.run()));
           } catch (ConfigException e) {
             throw Problem.of(409, e.getMessage());
           }
         }, files);
+  }
+
+  /** A cross-validation has no network of its own, and neither has a job that is still to create one. */
+  private String results(RunView run) {
+    Path directory = roots.resolve(run.directory());
+    List<FoldStatus> fits = FoldStatus.in(directory);
+    boolean hasNetwork = fits.isEmpty() && (run.settings().job() == null || Files.exists(directory.resolve(ConfigLoader.FILE_NAME)));
+    return hasNetwork ? data.text(directory) : data.withoutNetwork(directory).setAll(Json.of(Map.of("fits", fits))).toString();
   }
 }
