@@ -48,6 +48,7 @@ public final class JobHost {
             return Behaviors.same();
           })
           .onMessage(SupervisorStopped.class, _ -> {
+            context.getLog().info("{} in {} has no supervisor any more", order.job().command(), order.directory());
             process.stop("its supervisor has stopped", SHORT_GRACE);
             return Behaviors.same();
           })

@@ -83,6 +83,7 @@ final class TaskLeader {
 
   void onTaskStarted(JobProtocol.TaskStarted started) {
     names.put(started.task(), started.name());
+    occupied.remove(started.task());
     report(new TrainingEvent.JobStarted(started.name(), processes.node(started.attempt())));
   }
 
@@ -93,6 +94,10 @@ final class TaskLeader {
     if (failure == null) {
       queue.finish(node, ended.task());
       done += ended.complete() ? 1 : 0;
+      occupied.remove(ended.task());
+      if (done + occupied.size() == total) {
+        occupied.clear(); // they are reported again, because now the whole job waits for them
+      }
       String outcome = ended.complete() ? "is done" : "could not be completed on one node, and is tried again at the end";
       report(new TrainingEvent.Printed("%s %s (%d of %d tasks done)".formatted(ended.name(), outcome, done, total)));
       reportProgress("running tasks");
@@ -122,6 +127,9 @@ final class TaskLeader {
     List<Failure> fatal = new ArrayList<>();
     if (failure != null) {
       queue.tasksOf(node).forEach(task -> retry(node, task, failure, now).ifPresent(fatal::add));
+    } else if (queue.stop(node)) {
+      report(
+          new TrainingEvent.Warned("the process of the job on " + node + " was terminated; another one takes its tasks", Cause.PREEMPTED));
     }
     queue.remove(node);
     processes.remove(process);
@@ -131,7 +139,6 @@ final class TaskLeader {
 
   private Optional<Failure> retry(String node, int task, Failure failure, Duration now) {
     String name = names.getOrDefault(task, "task " + (task + 1));
-    occupied.remove(task);
     RetryBudget budget = budgets.computeIfAbsent(task, _ -> new RetryBudget(retries, task, 0, 0));
     if (budget.next(now, 0) instanceof RetryBudget.Decision.Retry(Duration after)) {
       queue.postpone(node, task, now.plus(after));
