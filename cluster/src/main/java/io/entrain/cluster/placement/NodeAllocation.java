@@ -143,11 +143,9 @@ final class NodeAllocation<M> {
 
   /** A node has looked for the file of the probe with this nonce. */
   List<Effect<M>> read(String node, String nonce, SharedDirectoryProbe.Reading reading, Duration now) {
-    for (Lease lease : leases.in(Phase.TASKS)) {
-      if (lease.requireProbe().nonce().equals(nonce)) {
-        boolean isFree = plan.nodesOf(lease.run).contains(node) && leases.holderOf(node).isEmpty();
-        Objects.requireNonNull(taskLeases.get(lease.run)).read(node, reading, isFree);
-        return lease.held.contains(node) ? takeEffects() : settle();
+    for (TaskLease<M> tasks : taskLeases.values()) {
+      if (tasks.hasProbe(nonce)) {
+        return tasks.read(node, reading, plan, leases.held()) ? takeEffects() : settle();
       }
     }
     for (Lease lease : leases.in(Phase.ASKING)) {
@@ -450,11 +448,7 @@ final class NodeAllocation<M> {
       }
     }
     Set<String> held = leases.held();
-    taskLeases.forEach((run, tasks) -> {
-      if (demands.containsKey(run)) {
-        tasks.follow(plan, held);
-      }
-    });
+    demands.keySet().stream().map(taskLeases::get).filter(Objects::nonNull).forEach(tasks -> tasks.follow(plan, held));
     leases.in(Phase.QUEUED).forEach(this::refuseIfTooLarge);
     leases.in(Phase.QUEUED).stream().filter(this::isFree).forEach(this::ask);
     Schedule schedule = leases.schedule(plan, shortages, available.size(), settings.minNodes());

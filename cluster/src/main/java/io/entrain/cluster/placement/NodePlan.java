@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,10 +100,10 @@ final class NodePlan {
         .collect(Collectors.toMap(Need::run, need -> nodesOf(need.run()).stream().filter(need.room()::containsKey).count()));
     Comparator<Map.Entry<Need, Integer>> neediest = Map.Entry.<Need, Integer>comparingByValue()
         .thenComparing(entry -> entry.getValue() >= sizes.getOrDefault(entry.getKey().run(), 0L));
-    Map<Need, List<String>> preferences = new IdentityHashMap<>();
+    Map<String, List<String>> preferences = new HashMap<>();
     while (!elastic.isEmpty()) {
       Need smallest = Collections.min(elastic.entrySet(), neediest).getKey();
-      Optional<String> free = preferences.computeIfAbsent(smallest, need -> candidates(need, next.keySet(), costs)).stream()
+      Optional<String> free = preferences.computeIfAbsent(smallest.run(), _ -> candidates(smallest, next.keySet(), costs)).stream()
           .filter(node -> !next.containsKey(node)).findFirst();
       if (free.isEmpty() || elastic.getOrDefault(smallest, 0) >= smallest.useful()) {
         elastic.remove(smallest);

@@ -75,15 +75,22 @@ final class TaskLease<M> {
         : "it gives up " + node + plan.ownerOf(node).map(run -> " for run " + run).orElse("");
   }
 
-  /** A node has answered the probe. {@code isFree}: whether the plan still has it for the job, and no run holds it. */
-  void read(String node, SharedDirectoryProbe.Reading reading, boolean isFree) {
-    if (asked.remove(node)) {
-      reading.obstacle().ifPresent(obstacle -> lease.excluded.put(node, obstacle));
-      if (isFree && lease.canUse(node) && wantsMore()) {
-        lease.held.add(node);
-        effects.accept(new Effect.GrantOne<>(lease.run, known(node)));
-      }
+  boolean hasProbe(String nonce) {
+    return lease.requireProbe().nonce().equals(nonce);
+  }
+
+  /** A node has answered the probe. Returns whether the job gets it. {@code held}: the nodes of all runs. */
+  boolean read(String node, SharedDirectoryProbe.Reading reading, NodePlan plan, Set<String> held) {
+    if (!asked.remove(node)) {
+      return false;
     }
+    reading.obstacle().ifPresent(obstacle -> lease.excluded.put(node, obstacle));
+    boolean granted = plan.nodesOf(lease.run).contains(node) && !held.contains(node) && lease.canUse(node) && wantsMore();
+    if (granted) {
+      lease.held.add(node);
+      effects.accept(new Effect.GrantOne<>(lease.run, known(node)));
+    }
+    return granted;
   }
 
   /** The nodes that have not answered in time are left out until they answer a test of writing. */
