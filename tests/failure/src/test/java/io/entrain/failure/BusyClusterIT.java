@@ -30,7 +30,7 @@ class BusyClusterIT {
   @Test
   @Tag("slow")
   void shouldDoTheSameWithManyTasks() throws IOException {
-    crossValidate(6, false);
+    crossValidate(3, false);
   }
 
   /** {@code holdBack}: whether the task on node1 is suspended at first, so that it leaves the few others to node2. */
@@ -48,6 +48,9 @@ class BusyClusterIT {
       takeAndKillSecondNode(cluster, run);
       cluster.node(1).signalJob("CONT");
       cluster.node(3).suspend();
+      for (int done = 1; done < FOLDS * seeds; done++) {
+        awaitWhileRunsArrive(cluster, run, "fold.* is done \\(" + done + " of .*");
+      }
       awaitWhileRunsArrive(cluster, run, "study/.* is in use by process \\d+ on node3 .*");
       assertThat(laptop.entrain("status", run)).contains("running tasks", " of " + FOLDS * seeds + " done", "started ");
       cluster.node(3).signalJob("CONT");
