@@ -34,6 +34,9 @@ public final class RegressionStart {
    * spoil the time course that the regression has found. With this factor, it still corrects the mean current of each neuron.
    */
   private static final double COUPLED_FACTOR = 5000;
+  /** The normal equations are dense, and solved in one process. With this number of feed-forward neurons, they take 256 MB. */
+  private static final int MAX_INPUTS = 4000;
+
   /** Smaller spike traces count as 0, 1/ms. */
   private static final double MIN_TRACE = 1e-7;
 
@@ -79,7 +82,8 @@ public final class RegressionStart {
 
   /** Whether a fit with these parameters begins with the regression: tiled inputs can provide the whole current, with any weights. */
   public static boolean suits(ExperimentConfig config) {
-    return RecordedNetwork.isToldTheTask(config) && Calibration.isPossible(config) && !config.dynamics().learning().bounds().exist();
+    return RecordedNetwork.isToldTheTask(config) && Calibration.isPossible(config) && !config.dynamics().learning().bounds().exist()
+        && config.population().feedForward() <= MAX_INPUTS;
   }
 
   private static List<Sample> samples(Experiment draft, TaskTables task) {
