@@ -1,7 +1,6 @@
 package io.entrain.cli;
 
 import io.entrain.cluster.run.Job;
-import io.entrain.job.JobContext;
 import io.entrain.job.SweepJob;
 import io.entrain.plot.Format;
 import io.entrain.sweep.SweptParameter;
@@ -103,8 +102,7 @@ final class SweepCommand extends BaseCommand {
     }
     SweepSubmission submission = submit ? new SweepSubmission(cluster.connect(spec()), root, screen) : null;
     try (SweepOutput console = new SweepOutput(screen, submit)) {
-      // Actors would have to be started for each network.
-      SweepJob.Result result = SweepJob.run(request, new JobContext(threads, gpu.count(), JobContext.Trainer.LOCAL, console));
+      SweepJob.Result result = SweepJob.run(request, console.sweepContext(threads, gpu.count()));
       return submission == null ? console.print(result, format) : submission.submit(result.networks(), loops);
     }
   }

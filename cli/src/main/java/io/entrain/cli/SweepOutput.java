@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.SweepJob;
 import io.entrain.plot.Format;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Prints the course and the results of a sweep. */
 final class SweepOutput extends JobConsole {
@@ -31,6 +33,11 @@ final class SweepOutput extends JobConsole {
   SweepOutput(Screen screen, boolean initialiseOnly) {
     super(screen);
     this.initialiseOnly = initialiseOnly;
+  }
+
+  /** A sweep trains without actors, which would have to be started for each network. */
+  JobContext sweepContext(@Nullable Integer threads, @Nullable Integer gpus) {
+    return new JobContext(threads, gpus, JobContext.Trainer.LOCAL, this);
   }
 
   /** The result of one network as JSON, with the swept parameters and the seed as written. */
