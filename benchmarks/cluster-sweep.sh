@@ -1,15 +1,17 @@
 #!/usr/bin/env bash
-# How much faster is a submitted sweep on two nodes than on one?
+# How much faster is a submitted sweep or cross-validation on two nodes than on one?
 #
 #   benchmarks/cluster-sweep.sh [NETWORKS [LOOPS [PAIRS]]]        default: 8 400 3
 #
 # Trains networks of 1000 neurons that differ in their seeds on a new cluster of one node, then on one of two nodes, PAIRS times. Each node
-# has one thread. Prints the seconds from the start of "sweep --submit", which initialises the networks, to the end of the last run.
-# The nodes listen on loopback, on six ports from FIRST_PORT (default: 26520).
+# has one core. Prints the seconds from the start of "sweep --submit", which initialises the networks, to the end of the last run.
+# With RECORDING=FILE, it cross-validates this converted recording with two seeds instead, as one job with tasks.
+# The nodes listen on loopback, on six ports from FIRST_PORT (default: 26520). Needs Linux.
 set -euo pipefail
 
 networks=${1:-8} loops=${2:-400} pairs=${3:-3} port=${FIRST_PORT:-26520}
 entrain=${ENTRAIN:-$(cd "$(dirname "$0")/.." && pwd)/entrain}
+[ -z "${RECORDING:-}" ] || networks=1 # the number of runs
 work=$(mktemp -d)
 processes=()
 trap 'stop_nodes; rm -rf "$work"' EXIT
@@ -37,7 +39,7 @@ are_up() {
 
 # Counts the runs below a root whose last state matches. It reads their files, because a client would take processor time from the nodes.
 ended() {
-  find "$1" -name events.jsonl -exec tail -qn 1 {} + | grep '"kind":"ended"' | grep -c "\"state\":\"$2" || true
+  find "$1" -name 'fold*' -prune -o -name events.jsonl -exec tail -qn 1 {} + | grep '"kind":"ended"' | grep -c "\"state\":\"$2" || true
 }
 
 have_ended() {
@@ -50,14 +52,16 @@ measure() {
   mkdir -p "$root/swept"
   printf 'Ncells = 1000\npree = 0.2\n' >"$root/swept/entrain.conf"
   for node in $(seq "$nodes"); do
-    "$entrain" node --name "node$node" --root "$root" --token "$ENTRAIN_TOKEN" --threads 1 --join "127.0.0.1:$port" \
-      --port $((port + node - 1)) --api-port $((port + node + 1)) --data-port $((port + node + 3)) >"$work/node$node.out" 2>&1 &
+    taskset -c $((node - 1)) "$entrain" node --name "node$node" --root "$root" --token "$ENTRAIN_TOKEN" --threads 1 \
+      --join "127.0.0.1:$port" --port $((port + node - 1)) --api-port $((port + node + 1)) --data-port $((port + node + 3)) \
+      >"$work/node$node.out" 2>&1 &
     processes+=($!)
     await are_up "$node"
   done
   begin=$SECONDS
-  "$entrain" sweep "$root/swept" --seeds "$networks" -n "$loops" --submit --root "$root" >"$work/sweep.out" 2>&1 ||
-    { cat "$work/sweep.out" >&2; exit 1; }
+  local job=(sweep "$root/swept" --seeds "$networks" -n "$loops" --root "$root")
+  [ -z "${RECORDING:-}" ] || job=(cross-validate benchmark-study "$RECORDING" --seeds 2)
+  "$entrain" "${job[@]}" --submit >"$work/sweep.out" 2>&1 || { cat "$work/sweep.out" >&2; exit 1; }
   await have_ended "$root"
   seconds=$((SECONDS - begin))
   [ "$(ended "$root" completed)" = "$networks" ] || { "$entrain" list >&2; exit 1; }

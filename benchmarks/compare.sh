@@ -14,7 +14,7 @@ if [ $# -lt 1 ]; then
 fi
 peer_source=$1
 neurons=${2:-4096} static=${3:-205} plastic=${4:-29} threads=${5:-2} pairs=${6:-9}
-root=$(cd "$(dirname "$0")/.." && pwd)
+entrain=${ENTRAIN:-$(dirname "$0")/../entrain}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -25,12 +25,12 @@ Ncells = $neurons
 K = $static
 L = $plastic
 CONF
-"$root/entrain" init "$work" --threads "$threads" >"$work/init.log" 2>&1
+"$entrain" init "$work" --threads "$threads" >"$work/init.log" 2>&1
 
 # Median seconds of the loops after the first eight.
 ours() {
   rm -f "$work"/*ckpt*
-  "$root/entrain" train "$work" -n 14 --threads "$threads" 2>/dev/null |
+  "$entrain" train "$work" -n 14 --threads "$threads" 2>/dev/null |
     awk '$1 ~ /^[0-9]+$/ && $1 > 8 { print $3 }' | sort -n | awk '{ t[NR] = $1 } END { print t[int((NR + 1) / 2)] }'
 }
 
