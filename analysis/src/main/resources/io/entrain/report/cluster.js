@@ -21,43 +21,45 @@ const Runs = ({ runs, ...rest }) => {
       <summary>${counted(ended.length, "run")} that ended</summary><${RunTable} runs=${ended} ...${rest} /></details>`}`;
 };
 
+/** A further line in a cell. */
+const detail = text => text && html`<div class="soft">${text}</div>`;
+
 /** Estimated from the last loop, unless that was the slow first one. */
 const timeLeft = ({ state, last_loop, completed_loop, last_loop_result }) => state === "running" && last_loop_result
   && completed_loop > 1 && completed_loop < last_loop
-  && html`<br /><span class="soft">${duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds)} left</span>`;
+  && detail(duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds) + " left");
 
 /** Who submitted a run, and who stopped or cancelled it. Nothing if no personal token was used. */
 const people = ({ owner, changed_by, state }) => {
   const ended = (state === "cancelled" || state === "stopped") && (owner || changed_by);
   const text = [owner && `submitted by ${owner}`, ended && `${state} ${changed_by ? "by " + changed_by : "with the cluster's token"}`];
-  return text.some(Boolean) && html`<br /><span class="soft">${text.filter(Boolean).join(", ")}</span>`;
+  return detail(text.filter(Boolean).join(", "));
 };
 
 /** Loops for a training or a fit, tasks for a cross-validation or a sweep, and the stage of a job that is running. */
 const progress = run => {
   const [done, total, unit] = run.tasks ? [run.tasks_done, run.tasks, "task"] : [run.completed_loop, run.last_loop, "loop"];
-  return html`${total ? html`<progress max=${total} value=${done}></progress> ${done} of ${counted(total, unit)}`
-    : done > 0 && counted(done, unit)}${timeLeft(run)}${run.stage && html`<div class="soft">${run.stage}</div>`}`;
+  const correlation = run.last_loop_result?.correlation;
+  return html`${total ? html`<progress max=${total} value=${done}></progress><div>${done} of ${counted(total, unit)}</div>`
+    : done > 0 && counted(done, unit)}${timeLeft(run)}${detail(run.stage)}
+    ${correlation != null && detail("correlation " + fixed(correlation, 3))}`;
 };
 
 /** When a run was submitted, and for how long it has run. */
-const runTimes = ({ submitted, started, ended }) => html`${moment(submitted).slice(0, -3)}${started && html`<div class="soft">${
-  ended ? "took" : "active for"} ${duration(Math.max(0, (ended ? Date.parse(ended) : Date.now()) - Date.parse(started)) / 1000)}</div>`}`;
+const runTimes = ({ submitted, started, ended }) => html`${moment(submitted).slice(0, -3)}${started && detail(
+  (ended ? "took " : "active for ") + duration(Math.max(0, (ended ? Date.parse(ended) : Date.now()) - Date.parse(started)) / 1000))}`;
 
 /** Whether the token of the page may control a run. */
 const mayControl = ({ name, access }, run) => access === "command" || (access === "own" && run.owner === name);
 
 const RunTable = ({ runs, caller, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
-    columns=${[{ name: "data directory", wide: true, plain: true }, { name: "kind" }, { name: "state", wide: true },
-    { name: "progress" }, { name: "submitted (UTC)" },
-    { name: "correlation", number: true }, { name: "recoveries", number: true }, { name: "", plain: true }]}
+    columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true }, { name: "progress" },
+    { name: "submitted (UTC)" }, { name: "", wide: true, plain: true }]}
     rows=${runs.map(run => [
-      html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${people(run)}`,
-      run.settings.job?.kind ?? "train",
-      html`${run.state}${run.reason && html`<br /><span class="soft">${run.reason}</span>`}`,
+      html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${detail(run.settings.job?.kind ?? "train")}${people(run)}`,
+      html`${run.state}${detail(run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}`,
       progress(run), runTimes(run),
-      fixed(run.last_loop_result?.correlation, 3), run.recoveries,
-      ((mayControl(caller, run) && COMMANDS[run.state]) || [])
+      ((mayControl(caller, run) && COMMANDS[run.state]) || []).filter(name => !(run.settings.job && name === "checkpoint"))
         .map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
     ])} />`;
 
