@@ -46,7 +46,7 @@ public final class JobMain {
     });
     AtomicBoolean terminated = stopOnShutdown(supervisor);
     // Prepared now, because there may be no memory for it later.
-    String hint = order.hardware().heapBytes() > 0 ? "; on this node, the setting job-heap decides" : "";
+    String hint = "; for a submitted job, raise the setting job-heap of the node instead";
     Failure shortage = new Failure(FailureKind.OUT_OF_MEMORY, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), "") + hint, null);
     byte[] outOfMemory = (Json.exactText(new JobProtocol.Ended(order.attempt(), false, shortage)) + "\n").getBytes(StandardCharsets.UTF_8);
     Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
