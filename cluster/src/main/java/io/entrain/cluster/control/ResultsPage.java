@@ -64,7 +64,7 @@ final class ResultsPage {
         }, files);
   }
 
-  /** A cross-validation has no network of its own, and neither has a job that is still to create one. */
+  /** A cross-validation shows its folds. A job that has not created its network yet shows only its events. */
   private String results(RunView run) {
     Path directory = roots.resolve(run.directory());
     List<FoldStatus> fits = FoldStatus.in(directory);

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the tasks that the supervisor gives to this process, each on a thread of its own. */
+/** Runs the tasks that the supervisor gives to this process, each on a separate thread. */
 final class TaskRunner {
   /** In the folder of the jobs of a data directory. It has a lock for each task, for which others wait if its process hangs. */
   private static final String LOCKS = "tasks";

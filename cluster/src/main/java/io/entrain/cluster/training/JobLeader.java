@@ -80,7 +80,7 @@ final class JobLeader {
         case Timer timer when timer == Timer.RETRY && phase == NoProcess.WAITING -> proceed();
         case Timer timer when timer == Timer.START -> processes.notStarted()
             .forEach(process -> onLost(process, "did not start the job within " + JobProcesses.START_LIMIT.toMinutes() + " min", now));
-        default -> {} // is due only for tasks
+        default -> {} // a retry of tasks is dispatched below
       }
       if (phase instanceof RunningTasks(TaskLeader tasks) && tasks.dispatch(now)) {
         phase = new Computing();
