@@ -31,6 +31,8 @@ import static jcuda.driver.JCudaDriver.cuModuleLoadDataJIT;
 import static jcuda.driver.JCudaDriver.cuModuleUnload;
 import static jcuda.driver.JCudaDriver.cuStreamQuery;
 
+import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToIntFunction;
@@ -223,7 +225,12 @@ final class JCudaLibrary implements DriverLibrary {
     JITOptions options = new JITOptions();
     options.putInt(CU_JIT_ERROR_LOG_BUFFER_SIZE_BYTES, log.length);
     options.putBytes(CU_JIT_ERROR_LOG_BUFFER, log);
-    int code = number(module, new CUmodule(), handle -> cuModuleLoadDataJIT(handle, Pointer.to(text), options));
+    int code;
+    // JCuda would pin an array of the heap, which blocks garbage collection for the seconds in which the driver compiles.
+    try (Arena arena = Arena.ofConfined()) {
+      HostAddress source = new HostAddress(arena.allocateFrom(ValueLayout.JAVA_BYTE, text).address());
+      code = number(module, new CUmodule(), handle -> cuModuleLoadDataJIT(handle, source, options));
+    }
     byte[] messages = options.getBytes(CU_JIT_ERROR_LOG_BUFFER);
     System.arraycopy(messages, 0, log, 0, Math.min(messages.length, log.length));
     return code;
