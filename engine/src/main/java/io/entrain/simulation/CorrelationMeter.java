@@ -43,16 +43,6 @@ public final class CorrelationMeter implements TrialObserver {
       correlation = new RunningCorrelation(targets, range);
     }
 
-    /** Steps that are sampled, and rows of the target that each sample belongs to. */
-    public RollingWindow window() {
-      return window;
-    }
-
-    /** The current that is compared with the target. */
-    public SynapticCurrent current() {
-      return kind;
-    }
-
     /** Targets, with a row for each row of the window. */
     public NeuronTable targets() {
       return targets;

@@ -1,12 +1,23 @@
 package io.entrain.simulation;
 
 import io.entrain.simulation.TrialObserver.RangeObserver;
+import java.util.Optional;
 
 /** Calls two observers of one range, one after the other. */
 record RangeObserverPair(RangeObserver first, RangeObserver second) implements RangeObserver {
   @Override
   public boolean observes(int step) {
     return first.observes(step) || second.observes(step);
+  }
+
+  @Override
+  public boolean readsState(int step) {
+    return first.readsState(step) || second.readsState(step);
+  }
+
+  @Override
+  public Optional<CurrentObserver> currentObserver() {
+    return first.currentObserver().or(second::currentObserver);
   }
 
   @Override

@@ -47,6 +47,14 @@ public final class RollingAverage {
    * modified.
    */
   public void add(int step, double[] current) {
+    addSum(step, 1, current);
+  }
+
+  /**
+   * Adds the sum of some samples, of which the first is that of {@code step}. The result has the same bits as with single samples if they
+   * are all those that belong to the same rows, summed in order.
+   */
+  public void addSum(int step, int samples, double[] current) {
     int first = Math.min(window.firstRow(step), window.rows());
     int last = window.lastRow(step);
     if (first != firstRow || last != lastRow) {
@@ -57,7 +65,7 @@ public final class RollingAverage {
     for (int i = 0; i < neurons; i++) {
       partial[i] += current[i];
     }
-    partialCount++;
+    partialCount += samples;
   }
 
   private void flush() {

@@ -1,6 +1,7 @@
 package io.entrain.simulation;
 
 import io.entrain.network.NeuronRange;
+import java.util.Optional;
 
 /** Observes trials. Each partition has its own observer, so that threads do not share one. */
 @FunctionalInterface
@@ -19,9 +20,22 @@ public interface TrialObserver {
 
   /** Observes one range during one trial, on the thread that simulates it. */
   interface RangeObserver {
-    /** Whether {@link #stepped} is to be called in this step. A partition on a device can then simulate the other steps without pause. */
+    /** Whether {@link #stepped} is to be called in this step. */
     default boolean observes(int step) {
       return true;
+    }
+
+    /**
+     * Whether {@link #stepped} reads currents or potentials in this step. A device must pause for that. Spikes alone can be shown later,
+     * in the order of the steps and before {@link #ended}.
+     */
+    default boolean readsState(int step) {
+      return observes(step);
+    }
+
+    /** A part of this observer whose samples a device can sum; empty if there is none. */
+    default Optional<CurrentObserver> currentObserver() {
+      return Optional.empty();
     }
 
     /** Called after the potentials are updated and before neurons that fire are reset. */

@@ -3,6 +3,7 @@ package io.entrain.metrics;
 import io.entrain.config.TimeConfig;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.RangeView;
+import io.entrain.simulation.SpikeObserver;
 import io.entrain.simulation.TrialObserver;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -66,7 +67,7 @@ public final class ResponseSums {
     return rates;
   }
 
-  private final class Counter implements TrialObserver.RangeObserver {
+  private final class Counter implements SpikeObserver {
     private final int first;
     private final int[][] counts;
     private final int[] columns;

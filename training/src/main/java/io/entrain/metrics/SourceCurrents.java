@@ -9,6 +9,7 @@ import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.RangeView;
 import io.entrain.simulation.RollingAverage;
+import io.entrain.simulation.SpikeObserver;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.synapse.SpikeList;
@@ -120,7 +121,7 @@ public final class SourceCurrents {
   }
 
   /** Spikes as {@code step << 32 | neuron}. */
-  private final class Spikes implements TrialObserver.RangeObserver {
+  private final class Spikes implements SpikeObserver {
     private long[] spikes = new long[64];
     private int count;
 

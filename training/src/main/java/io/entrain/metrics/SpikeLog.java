@@ -3,6 +3,7 @@ package io.entrain.metrics;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.IoFailures;
 import io.entrain.simulation.RangeView;
+import io.entrain.simulation.SpikeObserver;
 import io.entrain.simulation.TrialObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +63,7 @@ public final class SpikeLog implements AutoCloseable {
     return _ -> new Recorder(trial);
   }
 
-  private final class Recorder implements TrialObserver.RangeObserver {
+  private final class Recorder implements SpikeObserver {
     private final int trial;
     private final int[] stepOfSpike = new int[CHUNK];
     private final int[] neurons = new int[CHUNK];

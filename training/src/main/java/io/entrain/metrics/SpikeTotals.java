@@ -4,6 +4,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.RangeView;
+import io.entrain.simulation.SpikeObserver;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.synapse.SpikeList;
@@ -54,7 +55,7 @@ public final class SpikeTotals {
     return rates;
   }
 
-  private final class Counter implements TrialObserver.RangeObserver {
+  private final class Counter implements SpikeObserver {
     private final NeuronRange range;
     private final long[] counts;
 

@@ -4,7 +4,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.simulation.RangeView;
-import io.entrain.simulation.TrialObserver.RangeObserver;
+import io.entrain.simulation.SpikeObserver;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,7 +48,7 @@ public final class PilotRun {
   }
 
   /** Records the spikes of a network that is simulated by one thread. */
-  private static final class Recorder implements RangeObserver {
+  private static final class Recorder implements SpikeObserver {
     private final int stimOff;
     private final double dtMs;
     private double[] timesMs = new double[1024];

@@ -39,11 +39,11 @@ public final class MemoryPlan {
   private static final int GLIF_ARRAYS = 12;
   private static final int AFTER_SPIKE_ARRAYS = 4;
 
-  /** Bytes for each neuron that do not depend on the precision: spike counts, refractory periods, and moments of the correlation. */
-  private static final int FIXED_STATE = 2 * Integer.BYTES + 6 * Double.BYTES;
+  /** Bytes for each neuron that do not depend on the precision: spike counts, refractory periods, sums, and moments of the correlation. */
+  private static final int FIXED_STATE = 2 * Integer.BYTES + (TrialSegments.CURRENT_SUMS + 5) * Double.BYTES;
 
   /** Rows of stimulus and targets that are on the device if there is no room for all. */
-  private static final int STREAMED_ROWS = 200;
+  private static final int STREAMED_ROWS = TrialSegments.STEPS;
 
   private static final int STREAMED_TARGETS = 4;
 
@@ -178,9 +178,14 @@ public final class MemoryPlan {
             : LIF_ARRAYS;
     long arrays = STATE_ARRAYS + cells + (long) CHARGES * time.delaySteps();
     long rolling = (long) RollingWindow.of(time).overlappingRows() * Double.BYTES;
-    long spikes = (long) presynaptic().words() * Integer.BYTES * (time.learningInterval() + 2 * time.delaySteps() + 1);
+    long spikes = bitmaps(presynaptic().count(), time.learningInterval() + 2 * time.delaySteps() + 1) + bitmaps(neurons, time.delaySteps());
     long traces = size.learns() ? presynaptic().count() * (real + 2 * Double.BYTES) : 0;
     return neurons * (arrays * real + FIXED_STATE + rolling) + spikes + traces;
+  }
+
+  /** Bytes of a ring with the spikes of some neurons in at least this number of steps. */
+  private static long bitmaps(long count, int steps) {
+    return padded(count) / Byte.SIZE * TrialSegments.roundUp(steps);
   }
 
   private static long padded(long count) {

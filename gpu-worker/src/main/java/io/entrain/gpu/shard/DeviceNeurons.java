@@ -9,6 +9,7 @@ import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.gpu.layout.PlasticLayout;
+import io.entrain.gpu.layout.TrialSegments;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.NetworkModel;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The neurons of a range: their state, what drives them, and the kernel that simulates their steps. */
 final class DeviceNeurons {
-  /** Most steps that are simulated by one launch. Stimulus, and noise that is not drawn by the device, are copied for so many steps. */
-  static final int MOST_STEPS = 200;
-
   private final Device device;
   private final TimeConfig time;
   private final PlasticLayout layout;
@@ -57,8 +55,8 @@ final class DeviceNeurons {
     synapses = inputs.synapses();
     currents = new DeviceCurrents(device, constants.synapses(), range);
     cells = DeviceCells.of(device, constants.cell(), range, constants.synapses().dtMs());
-    noise = new DeviceNoise(device, constants.noise(), range, MOST_STEPS, model.learning().noiseInError());
-    stimulus = new DeviceStimulus(device, time, range.size(), MOST_STEPS);
+    noise = new DeviceNoise(device, constants.noise(), range, TrialSegments.STEPS, model.learning().noiseInError());
+    stimulus = new DeviceStimulus(device, time, range.size(), TrialSegments.STEPS);
     refractorySteps = constants.refractorySteps();
     potentials = device.zeros(range.size());
     potentialsBeforeReset = device.zeros(range.size());
@@ -91,16 +89,16 @@ final class DeviceNeurons {
   }
 
   /**
-   * Simulates some steps, at most {@link #MOST_STEPS}.
+   * Simulates some steps of one {@linkplain TrialSegments segment}.
    *
    * @param fired bitmaps of the neurons that fire; written
    * @param spikes bitmaps of all presynaptic neurons; written if {@code connected}
-   * @param correlation samples the currents; null: nothing does
+   * @param sampler samples the currents; null: nothing does
    * @param connected whether spikes are exchanged and delivered once in every synaptic delay; otherwise, there are at most as many steps as
    *     the delay has
    */
   void simulate(
-      int first, int last, SpikeHistory fired, SpikeHistory spikes, @Nullable DeviceCorrelation correlation, boolean connected) {
+      int first, int last, SpikeHistory fired, SpikeHistory spikes, @Nullable DeviceSampler sampler, boolean connected) {
     noise.load(first, last);
     stimulus.load(first, last);
     arguments.clear();
@@ -118,10 +116,10 @@ final class DeviceNeurons {
     } else {
       perturbation.addTo(arguments);
     }
-    if (correlation == null) {
-      DeviceCorrelation.addNoneTo(arguments);
+    if (sampler == null) {
+      DeviceSampler.addNoneTo(arguments);
     } else {
-      correlation.addTo(arguments);
+      sampler.addTo(arguments);
     }
     synapses.addTo(arguments, kind != TrialKind.INITIAL);
     fired.addTo(arguments);

@@ -2,9 +2,11 @@ package io.entrain.gpu.shard;
 
 import io.entrain.config.NumericsConfig;
 import io.entrain.config.TimeConfig;
+import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.gpu.layout.PresynapticNeurons;
+import io.entrain.gpu.layout.TrialSegments;
 import io.entrain.learning.NoRows;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.CorrelationMeter;
@@ -18,6 +20,7 @@ import io.entrain.simulation.TrialObserver.RangeObserver;
 import io.entrain.synapse.SpikeList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A range of neurons that a device simulates, for trials without learning. */
@@ -43,16 +46,20 @@ class DevicePartition implements Partition {
 
   private final SpikeList[] lists;
 
-  /** Spikes that were delivered to this partition but are not yet on the device: a bitmap for each step from {@link #firstCollected} on. */
-  private final int[][] collected;
+  /** Spikes that were delivered to this partition but are not yet on the device, and their last step. */
+  private SpikeBitmaps collected;
 
-  private int firstCollected;
   private int lastCollected;
   private final int[] counts;
   private RangeObserver observer = TrialObserver.NOTHING;
 
-  /** Measures in place of the observer; null: the observer does. */
-  private @Nullable DeviceCorrelation correlation;
+  /** The last step that was shown to the observer. */
+  private int lastShown;
+
+  /** Samples currents in place of the observer; null: nothing does. */
+  private @Nullable DeviceSampler sampler;
+
+  private final DeviceBuffer currentSums;
 
   /** @param inputs the synapses onto the range, which several partitions may share */
   DevicePartition(Device device, NetworkModel model, DeviceInputs inputs) {
@@ -68,7 +75,8 @@ class DevicePartition implements Partition {
     int delay = time.delaySteps();
     spikes = new SpikeHistory(device, presynaptic.words(), time.learningInterval() + 2 * delay + 1);
     ownSpikes = new SpikeHistory(device, Math.ceilDiv(range.size(), Blocks.WARP), delay);
-    collected = new int[delay][presynaptic.words()];
+    collected = noSpikesAfter(0);
+    currentSums = device.doubles((long) TrialSegments.CURRENT_SUMS * range.size());
     lists = new SpikeList[2 * delay];
     Arrays.setAll(lists, _ -> new SpikeList(range.size()));
     counts = new int[range.size()];
@@ -97,10 +105,9 @@ class DevicePartition implements Partition {
 
   @Override
   public void begin(TrialKind kind, TrialInputs trialInputs, RangeObserver trialObserver) {
-    correlation = null;
     observer = trialObserver;
-    Arrays.stream(collected).forEach(SpikeHistory::clear);
-    firstCollected = 1;
+    lastShown = 0;
+    collected = noSpikesAfter(0);
     lastCollected = 0;
     device.run(() -> {
       inputs.weights().rows().synchronise();
@@ -108,7 +115,9 @@ class DevicePartition implements Partition {
       neurons.begin(kind, trialInputs, targets);
       if (trialObserver instanceof CorrelationMeter.OfRange meter) {
         observer = TrialObserver.NOTHING;
-        correlation = new DeviceCorrelation(device, meter, range(), targets);
+        sampler = new DeviceCorrelation(device, meter, range(), targets, currentSums);
+      } else {
+        sampler = observer.currentObserver().map(currents -> new CurrentSums(currents, range().size(), currentSums)).orElse(null);
       }
     });
   }
@@ -129,44 +138,41 @@ class DevicePartition implements Partition {
     SpikeHistory fired = connected && !exchange.hasPeers() ? spikes : ownSpikes;
     int step = first;
     while (step <= last) {
-      prepare(step);
-      int end = endOfLaunch(step, last);
-      if (correlation != null) {
-        end = correlation.prepare(step, end);
+      int end = endOfLaunch(step, Math.min(last, prepare(step)));
+      if (sampler != null) {
+        end = sampler.prepare(step, end);
       }
-      neurons.simulate(step, end, fired, spikes, correlation, connected);
-      if (observer.observes(end)) {
-        view.show(end, fired);
-        observer.stepped(end, view);
+      neurons.simulate(step, end, fired, spikes, sampler, connected);
+      if (end == TrialSegments.end(end, time) || observer.readsState(end)) {
+        view.replay(lastShown + 1, end, fired, observer);
+        lastShown = end;
       }
       step = end + 1;
     }
-    for (int next = first; next <= last && !connected; next++) {
-      list(next);
+    if (!connected) {
+      SpikeBitmaps bitmaps = ownSpikes.read(first, last);
+      IntStream.rangeClosed(first, last).forEach(next -> bitmaps.list(next, range(), spikes(next)));
     }
   }
 
-  /** Called before the first of the steps that are simulated together. */
-  void prepare(int step) {}
+  /** Called before the first of the steps that are simulated together. Returns the last step that may be among them. */
+  int prepare(int step) {
+    return time.steps();
+  }
 
-  /** A launch ends before the spike traces are updated, and in steps that the observer wants to see. */
+  /** A launch ends with its segment, and in steps whose state the observer reads. */
   private int endOfLaunch(int first, int last) {
-    int interval = time.learningInterval();
-    int end = Math.min(Math.min(last, first + DeviceNeurons.MOST_STEPS - 1), (first / interval + 1) * interval - 1);
+    int end = Math.min(last, TrialSegments.end(first, time));
     for (int step = first; step < end; step++) {
-      if (observer.observes(step)) {
+      if (observer.readsState(step)) {
         return step;
       }
     }
     return end;
   }
 
-  private void list(int step) {
-    int[] bitmap = ownSpikes.bitmap();
-    ownSpikes.read(step, bitmap);
-    SpikeList list = spikes(step);
-    list.clear();
-    SpikeHistory.forEach(bitmap, local -> list.add(range().from() + local));
+  private SpikeBitmaps noSpikesAfter(int step) {
+    return SpikeBitmaps.empty(step + 1, step + time.delaySteps(), presynaptic.words());
   }
 
   @Override
@@ -178,7 +184,7 @@ class DevicePartition implements Partition {
   public final void deliver(int step, SpikeList list) {
     lastCollected = step;
     for (int i = 0; i < list.size(); i++) {
-      SpikeHistory.add(collected[step - firstCollected], presynaptic.number(list.neuron(i)));
+      collected.add(step, presynaptic.number(list.neuron(i)));
     }
   }
 
@@ -189,15 +195,11 @@ class DevicePartition implements Partition {
 
   /** Copies the collected spikes to the device and delivers them. */
   final void deliverCollected() {
-    if (lastCollected < firstCollected) {
-      return;
+    if (lastCollected >= collected.first()) {
+      spikes.write(collected, lastCollected);
+      neurons.deliver(collected.first(), lastCollected, spikes);
+      collected = noSpikesAfter(lastCollected);
     }
-    for (int step = firstCollected; step <= lastCollected; step++) {
-      spikes.write(step, collected[step - firstCollected]);
-      SpikeHistory.clear(collected[step - firstCollected]);
-    }
-    neurons.deliver(firstCollected, lastCollected, spikes);
-    firstCollected = lastCollected + 1;
   }
 
   /** Waits until all steps have been simulated. */
@@ -211,11 +213,11 @@ class DevicePartition implements Partition {
     device.run(() -> {
       await();
       neurons.copySpikeCounts(counts);
+      if (sampler != null) {
+        sampler.end();
+      }
       view.showEnd();
       observer.ended(view);
-      if (correlation != null) {
-        correlation.end();
-      }
     });
   }
 

@@ -16,9 +16,9 @@ final class DevicePerturbation {
   DevicePerturbation(Device device, NeuronPerturbation perturbation, NeuronRange range) {
     this.perturbation = perturbation;
     drive = device.reals(range.size(), i -> perturbation.drive()[range.from() + i]);
-    int[] bitmap = new int[Math.ceilDiv(range.size(), Blocks.WARP)];
-    perturbation.silenced().get(range.from(), range.to()).stream().forEach(local -> SpikeHistory.add(bitmap, local));
-    silenced = device.copyOf(bitmap);
+    SpikeBitmaps bitmap = SpikeBitmaps.empty(0, 0, Math.ceilDiv(range.size(), Blocks.WARP));
+    perturbation.silenced().get(range.from(), range.to()).stream().forEach(local -> bitmap.add(0, local));
+    silenced = device.copyOf(bitmap.bits());
   }
 
   /** Adds the structure {@code Perturbation}. */

@@ -75,9 +75,9 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
 
   /** Updates the spike traces at each multiple of the learning interval, and the weights if an update is due. */
   @Override
-  void prepare(int step) {
+  int prepare(int step) {
     if (!training) {
-      return;
+      return super.prepare(step);
     }
     int interval = time.learningInterval();
     while (tracesReached + interval <= step) {
@@ -87,6 +87,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
     if (time.updatesWeights(step)) {
       learn(step);
     }
+    return tracesReached + interval - 1;
   }
 
   private void advanceTracesTo(int step) {

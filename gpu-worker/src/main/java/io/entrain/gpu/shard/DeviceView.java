@@ -3,15 +3,17 @@ package io.entrain.gpu.shard;
 import io.entrain.config.SynapticCurrent;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.RangeView;
+import io.entrain.simulation.TrialObserver;
+import io.entrain.synapse.SpikeList;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** State of a partition in the last step that the device has simulated, for observers. It is copied when it is asked for. */
+/** Shows observers the spikes of a step, and the state in the last step that the device has simulated, which is copied on demand. */
 final class DeviceView implements RangeView {
   private final NeuronRange range;
   private final DeviceNeurons neurons;
   private @Nullable DeviceTraces traces;
-  private int[] spiking = new int[0];
-  private int count;
+  private final SpikeList spiking;
 
   /** Whether the last step of the trial has ended, so that the neurons are reset. */
   private boolean ended;
@@ -19,6 +21,7 @@ final class DeviceView implements RangeView {
   DeviceView(NeuronRange range, DeviceNeurons neurons) {
     this.range = range;
     this.neurons = neurons;
+    spiking = new SpikeList(range.size());
   }
 
   /** Also shows these spike traces. */
@@ -31,16 +34,17 @@ final class DeviceView implements RangeView {
     ended = true;
   }
 
-  /** Shows the state in a step. */
-  void show(int step, SpikeHistory spikes) {
-    if (spiking.length == 0) {
-      spiking = new int[range.size()];
+  /** Passes some of the last steps to an observer, with one copy of their spikes. It may read the state in the last one only. */
+  void replay(int first, int last, SpikeHistory spikes, TrialObserver.RangeObserver observer) {
+    int[] observed = IntStream.rangeClosed(first, last).filter(observer::observes).toArray();
+    if (observed.length > 0) {
+      SpikeBitmaps bitmaps = spikes.read(observed[0], last);
+      ended = false;
+      for (int step : observed) {
+        bitmaps.list(step, range, spiking);
+        observer.stepped(step, this);
+      }
     }
-    int[] bitmap = spikes.bitmap();
-    spikes.read(step, bitmap);
-    ended = false;
-    count = 0;
-    SpikeHistory.forEach(bitmap, local -> spiking[count++] = range.from() + local);
   }
 
   @Override
@@ -60,12 +64,12 @@ final class DeviceView implements RangeView {
 
   @Override
   public int spikeCount() {
-    return count;
+    return spiking.size();
   }
 
   @Override
   public int spikingNeuron(int index) {
-    return spiking[index];
+    return spiking.neuron(index);
   }
 
   @Override

@@ -3,14 +3,11 @@ package io.entrain.gpu.shard;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
+import io.entrain.gpu.layout.TrialSegments;
 import java.lang.foreign.MemorySegment;
-import java.util.Arrays;
-import java.util.function.IntConsumer;
+import java.util.function.BiConsumer;
 
-/**
- * Who fired in the last steps: a ring of bitmaps on a device, one for each step. Bit {@code i % 32} of word {@code i / 32} stands for
- * neuron i.
- */
+/** Who fired in the last steps: a ring of {@link SpikeBitmaps} on a device. */
 final class SpikeHistory {
   private final DeviceBuffer bits;
   private final int words;
@@ -18,11 +15,11 @@ final class SpikeHistory {
 
   /**
    * @param words words of a bitmap
-   * @param steps steps in the ring
+   * @param minSteps steps that the ring must hold; it has at least a segment
    */
-  SpikeHistory(Device device, int words, int steps) {
+  SpikeHistory(Device device, int words, int minSteps) {
     this.words = words;
-    this.steps = steps;
+    steps = TrialSegments.roundUp(minSteps);
     bits = device.integers((long) words * steps);
   }
 
@@ -30,38 +27,28 @@ final class SpikeHistory {
     arguments.pointer(bits).int32(words).int32(steps);
   }
 
-  /** Copies the bitmap of a step, which must be one of the last ones. */
-  void read(int step, int[] bitmap) {
-    bits.read(at(step), MemorySegment.ofArray(bitmap));
+  /** Copies the bitmaps of some of the last steps. */
+  SpikeBitmaps read(int first, int last) {
+    SpikeBitmaps bitmaps = SpikeBitmaps.empty(first, last, words);
+    copy(bitmaps, last, bits::read);
+    return bitmaps;
   }
 
-  void write(int step, int[] bitmap) {
-    bits.write(at(step), MemorySegment.ofArray(bitmap));
+  /** Copies bitmaps to the device, up to that of step {@code last}. */
+  void write(SpikeBitmaps bitmaps, int last) {
+    copy(bitmaps, last, bits::write);
   }
 
-  int[] bitmap() {
-    return new int[words];
+  /** The second piece is empty unless the steps wrap around. */
+  private void copy(SpikeBitmaps bitmaps, int last, BiConsumer<Long, MemorySegment> transfer) {
+    MemorySegment host = MemorySegment.ofArray(bitmaps.bits()).asSlice(0, bytes(last - bitmaps.first() + 1));
+    long at = bytes(bitmaps.first() % steps);
+    long untilEnd = Math.min(host.byteSize(), bits.bytes() - at);
+    transfer.accept(at, host.asSlice(0, untilEnd));
+    transfer.accept(0L, host.asSlice(untilEnd));
   }
 
-  /** Sets the bit of a neuron. */
-  static void add(int[] bitmap, int neuron) {
-    bitmap[neuron / Integer.SIZE] |= 1 << neuron % Integer.SIZE;
-  }
-
-  /** Passes the neurons whose bit is set, ascending. */
-  static void forEach(int[] bitmap, IntConsumer neurons) {
-    for (int word = 0; word < bitmap.length; word++) {
-      for (int bits = bitmap[word]; bits != 0; bits &= bits - 1) {
-        neurons.accept(word * Integer.SIZE + Integer.numberOfTrailingZeros(bits));
-      }
-    }
-  }
-
-  static void clear(int[] bitmap) {
-    Arrays.fill(bitmap, 0);
-  }
-
-  private long at(int step) {
-    return (long) (step % steps) * words * Integer.BYTES;
+  private long bytes(int bitmaps) {
+    return (long) bitmaps * words * Integer.BYTES;
   }
 }
