@@ -56,7 +56,7 @@ final class DeviceNeurons {
     currents = new DeviceCurrents(device, constants.synapses(), range);
     cells = DeviceCells.of(device, constants.cell(), range, constants.synapses().dtMs());
     noise = new DeviceNoise(device, constants.noise(), range, TrialSegments.STEPS, model.learning().noiseInError());
-    stimulus = new DeviceStimulus(device, time, range.size(), TrialSegments.STEPS);
+    stimulus = new DeviceStimulus(device, time, range.size());
     refractorySteps = constants.refractorySteps();
     potentials = device.zeros(range.size());
     potentialsBeforeReset = device.zeros(range.size());
@@ -100,7 +100,7 @@ final class DeviceNeurons {
   void simulate(
       int first, int last, SpikeHistory fired, SpikeHistory spikes, @Nullable DeviceSampler sampler, boolean connected) {
     noise.load(first, last);
-    stimulus.load(first, last);
+    stimulus.load(first);
     arguments.clear();
     cells.addTo(arguments);
     currents.addTo(arguments);

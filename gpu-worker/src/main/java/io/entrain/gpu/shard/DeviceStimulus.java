@@ -3,6 +3,7 @@ package io.entrain.gpu.shard;
 import io.entrain.config.TimeConfig;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
+import io.entrain.gpu.layout.TrialSegments;
 import io.entrain.linalg.RealArray;
 import io.entrain.simulation.StimulusRows;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ final class DeviceStimulus {
   private int first;
   private int last;
 
+  /** The last step of the segment that is loaded. */
+  private int loaded;
+
   /** Place of the row of step {@link #first}. */
   private int firstPlace;
 
@@ -27,21 +31,25 @@ final class DeviceStimulus {
 
   private int drawn;
 
-  /** @param steps number of steps that are simulated at most at a time */
-  DeviceStimulus(Device device, TimeConfig time, int neurons, int steps) {
+  DeviceStimulus(Device device, TimeConfig time, int neurons) {
     this.time = time;
-    rows = new PresentRows(device, neurons, time.stimulusRows(), steps);
+    rows = new PresentRows(device, neurons, time.stimulusRows(), TrialSegments.STEPS);
   }
 
   /** Sets the stimulus of a trial; null if there is none. */
   void begin(@Nullable StimulusRows stimulus) {
     source = stimulus;
+    loaded = 0;
   }
 
-  /** Copies the rows of some steps to the device, unless they are there. */
-  void load(int firstStep, int lastStep) {
+  /** Copies the rows from a step to the end of its segment to the device, unless they are there. */
+  void load(int firstStep) {
+    if (firstStep <= loaded) {
+      return;
+    }
+    loaded = TrialSegments.end(firstStep, time);
     first = Math.max(firstStep, time.stimOnStep() + 1);
-    last = source == null ? 0 : Math.min(lastStep, time.stimOffStep() - 1);
+    last = source == null ? 0 : Math.min(loaded, time.stimOffStep() - 1);
     boolean stays = rows.places() == time.stimulusRows();
     firstPlace = stays && first <= last ? first - time.stimOnStep() - 1 : 0;
     if (source == null) {
@@ -60,6 +68,7 @@ final class DeviceStimulus {
         drawn = drawnNow == null ? 0 : number + 1;
       }
     }
+    rows.flush();
   }
 
   /** Adds the structure {@code Stimulus}. */

@@ -31,8 +31,9 @@ final class DeviceTargets {
   void begin(NeuronTable targets) {
     if (rows().places() == count) {
       for (int row = 0; row < count; row++) {
-        address(targets, row);
+        rows().put(row, targets.rows()[row], targets.column(range.from()), true);
       }
+      rows().flush();
     }
   }
 
@@ -40,6 +41,7 @@ final class DeviceTargets {
   long address(NeuronTable targets, int row) {
     int place = row % rows().places();
     rows().put(place, targets.rows()[row], targets.column(range.from()), true);
+    rows().flush();
     return rows().address(place);
   }
 
