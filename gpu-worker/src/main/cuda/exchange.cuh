@@ -36,7 +36,7 @@ struct Exchange {
   int own;
 
   /** Passes the spikes of some steps to the other devices and adds theirs. One block does so; returns false if the kernel must end. */
-  __device__ bool withPeers(const SpikeHistory& fired, const SpikeHistory& all, int first, int last, int* goesOn) const {
+  __device__ bool withPeers(const SpikeHistory& fired, const SpikeHistory& all, int words, int first, int last, int* goesOn) const {
     const Peer& self = peers[own];
     for (int step = first; step <= last; step++) {
       for (int i = threadIdx.x; i < fired.words; i += blockDim.x) {
@@ -59,7 +59,7 @@ struct Exchange {
       return false;
     }
     for (int step = first; step <= last; step++) {
-      for (int i = threadIdx.x; i < all.words; i += blockDim.x) {
+      for (int i = threadIdx.x; i < words; i += blockDim.x) {
         unsigned bits = 0;
         for (int peer = 0; peer < count; peer++) {
           bits |= peers[peer].word(step, i);
@@ -75,11 +75,12 @@ struct Exchange {
    *
    * @param fired spikes of the range that this device simulates
    * @param all spikes of the whole network; the same as `fired` if there are no other devices
+   * @param words words of `all` without those of feed-forward neurons
    * @param round number of this call in the launch, from 1
    * @param goesOn in shared memory; overwritten
    * @return false if the kernel must end
    */
-  __device__ bool complete(const SpikeHistory& fired, const SpikeHistory& all, int first, int last, int round, int* goesOn) const {
+  __device__ bool complete(const SpikeHistory& fired, const SpikeHistory& all, int words, int first, int last, int round, int* goesOn) const {
     __syncthreads();
     if (count == 0 && gridDim.x == 1) {
       return true;
@@ -91,7 +92,7 @@ struct Exchange {
     // The first block arrives a second time when it has the spikes of all devices.
     const unsigned arrivals = round * (gridDim.x + 1);
     if (blockIdx.x == 0) {
-      if (!waitForBlocks(arrived, arrivals - 1, limit, goesOn) || !withPeers(fired, all, first, last, goesOn)) {
+      if (!waitForBlocks(arrived, arrivals - 1, limit, goesOn) || !withPeers(fired, all, words, first, last, goesOn)) {
         return false;
       }
       __syncthreads();

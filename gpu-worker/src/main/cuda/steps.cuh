@@ -67,6 +67,8 @@ struct StepArguments {
   SpikeHistory fired;
   /** Spikes of all presynaptic neurons; the same as `fired` if the range is the whole network. */
   SpikeHistory spikes;
+  /** Spikes of the feed-forward neurons, which the host has drawn ahead. They become the last words of `spikes`. */
+  SpikeHistory feedForward;
   Exchange exchange;
   Real* potentials;
   /** Last refractory step of each neuron. */
@@ -124,6 +126,15 @@ __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
   return sends;
 }
 
+/** Copies the feed-forward spikes of a launch to the bitmaps of all neurons. The first exchange makes them visible to all blocks. */
+__device__ inline void addFeedForward(const SpikeHistory& drawn, const SpikeHistory& all, int first, int last) {
+#pragma unroll 1
+  for (int i = blockIdx.x * blockDim.x + threadIdx.x; i < (last - first + 1) * drawn.words; i += gridDim.x * blockDim.x) {
+    const int step = first + i / drawn.words;
+    all.at(step)[all.words - drawn.words + i % drawn.words] = drawn.at(step)[i % drawn.words];
+  }
+}
+
 /**
  * Simulates some steps. Each thread computes the same neurons in all of them, so that only spikes pass between threads. They are exchanged
  * once in every synaptic delay.
@@ -133,10 +144,15 @@ __device__ void simulate(const StepArguments<Real, Cells>& a) {
   extern __shared__ double shared[];
   const Mail<Real> mail(a.synapses, shared);
   const int begin = blockIdx.x * a.synapses.neuronsPerBlock;
+  const int end = min(begin + a.synapses.neuronsPerBlock, (a.currents.neurons + WORD - 1) / WORD * WORD);
+  const int networkWords = a.spikes.words - a.feedForward.words;
+  if (a.delivers) {
+    addFeedForward(a.feedForward, a.spikes, a.first, a.last);
+  }
   int undelivered = a.first;
   for (int step = a.first, round = 1; step <= a.last; step++) {
     unsigned* fired = a.fired.at(step);
-    for (int i = begin + threadIdx.x; i < min(begin + a.synapses.neuronsPerBlock, a.fired.words * WORD); i += blockDim.x) {
+    for (int i = begin + threadIdx.x; i < end; i += blockDim.x) {
       const bool sends = i < a.currents.neurons && advance(a, step, i);
       const unsigned word = __ballot_sync(~0u, sends);
       if (i % WORD == 0) {
@@ -144,7 +160,7 @@ __device__ void simulate(const StepArguments<Real, Cells>& a) {
       }
     }
     if (a.delivers && (step % a.currents.delay == 0 || step == a.last)) {
-      if (!a.exchange.complete(a.fired, a.spikes, undelivered, step, round++, mail.goesOn)) {
+      if (!a.exchange.complete(a.fired, a.spikes, networkWords, undelivered, step, round++, mail.goesOn)) {
         return;
       }
       deliverAll(a.synapses, a.currents, mail, a.spikes, undelivered, step);

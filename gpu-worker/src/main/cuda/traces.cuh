@@ -13,6 +13,9 @@ struct TraceArguments {
   /** Step up to which the traces were updated, and step up to which they will be. */
   int reached;
   int step;
+  /** Traces that replace those of the neurons from `firstFeedForward` on; null if there are none. */
+  const Real* expected;
+  int firstFeedForward;
 };
 
 /** An integer power by repeated squaring, in the order in which the processor multiplies. */
@@ -35,6 +38,10 @@ template <typename Real>
 __device__ void updateTraces(const TraceArguments<Real>& arguments) {
   const int neuron = blockIdx.x * blockDim.x + threadIdx.x;
   if (neuron >= arguments.neurons) {
+    return;
+  }
+  if (arguments.expected != nullptr && neuron >= arguments.firstFeedForward) {
+    arguments.traces[neuron] = arguments.expected[neuron - arguments.firstFeedForward];
     return;
   }
   const double decay = arguments.decay[neuron];

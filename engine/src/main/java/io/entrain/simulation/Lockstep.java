@@ -72,12 +72,13 @@ final class Lockstep implements LocalSpikes {
       ThreadChoice withLearning) {
     this.partitions = partitions;
     this.remote = remote;
-    this.feedForward = feedForward;
     this.remoteTraces = remoteTraces;
     this.time = time;
     remoteRanges = remote == null ? 0 : remote.ranges().size();
     deliveryOrder = deliveryOrder(partitions, remote);
-    connected = remote == null && feedForward == null && partitions.getFirst().connect(partitions);
+    Partition first = partitions.getFirst();
+    connected = remote == null && (feedForward == null || first.handlesFeedForward()) && first.connect(partitions);
+    this.feedForward = connected ? null : feedForward;
     team = new ThreadTeam(partitions.size(), withoutLearning, withLearning);
     tracesReached = new ThreadCounters(partitions.size());
     times = new TrialTime[partitions.size()];

@@ -22,6 +22,11 @@ public interface Partition {
     return all.size() == 1;
   }
 
+  /** Whether connected partitions also draw and deliver the spikes of the feed-forward neurons, and update their traces. */
+  default boolean handlesFeedForward() {
+    return false;
+  }
+
   /** Resets the state and prepares a trial. */
   void begin(TrialKind kind, TrialInputs inputs, RangeObserver observer);
 

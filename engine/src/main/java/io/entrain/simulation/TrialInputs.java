@@ -43,7 +43,7 @@ public interface TrialInputs {
 
   /**
    * Adds the feed-forward neurons that fire in {@code step} to {@code spikes}, ascending. They are numbered after all other neurons. Called
-   * by one thread, for each step after stim_off or, with a lead-in, after its beginning, and only if the network has such neurons.
+   * by one thread at a time, for each step after stim_off or, with a lead-in, after its beginning, and only if there are such neurons.
    */
   void feedForwardSpikes(int step, SpikeList spikes);
 

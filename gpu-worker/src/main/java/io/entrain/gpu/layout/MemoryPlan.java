@@ -180,7 +180,9 @@ public final class MemoryPlan {
     long rolling = (long) RollingWindow.of(time).overlappingRows() * Double.BYTES;
     long spikes = bitmaps(presynaptic().count(), time.learningInterval() + 2 * time.delaySteps() + 1) + bitmaps(neurons, time.delaySteps());
     long traces = size.learns() ? presynaptic().count() * (real + 2 * Double.BYTES) : 0;
-    return neurons * (arrays * real + FIXED_STATE + rolling) + spikes + traces;
+    long feedForward = presynaptic().feedForward();
+    long drawnAhead = bitmaps(feedForward, TrialSegments.STEPS) + (size.learns() ? feedForward * TrialSegments.EXPECTED_TRACES * real : 0);
+    return neurons * (arrays * real + FIXED_STATE + rolling) + spikes + traces + drawnAhead;
   }
 
   /** Bytes of a ring with the spikes of some neurons in at least this number of steps. */

@@ -28,4 +28,9 @@ public record PresynapticNeurons(int neurons, int feedForward) {
   public int words() {
     return Math.ceilDiv(count(), Blocks.WARP);
   }
+
+  /** The last words of such a bitmap, which belong to the feed-forward neurons. */
+  public int feedForwardWords() {
+    return Math.ceilDiv(feedForward, Blocks.WARP);
+  }
 }

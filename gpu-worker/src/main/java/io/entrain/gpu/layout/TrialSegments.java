@@ -10,6 +10,9 @@ public final class TrialSegments {
   /** Sums of sampled currents that a device keeps for each neuron until the host reads them. */
   public static final int CURRENT_SUMS = 8;
 
+  /** Updates of the weights for which the expected traces of feed-forward neurons are copied together. */
+  public static final int EXPECTED_TRACES = 16;
+
   private TrialSegments() {}
 
   /** The last step of the segment that contains {@code step}. */

@@ -30,6 +30,7 @@ final class DeviceNeurons {
   private final DeviceCells cells;
   private final DeviceNoise noise;
   private final DeviceStimulus stimulus;
+  private final DeviceFeedForward feedForward;
   private final int refractorySteps;
   private final DeviceBuffer potentials;
   private final DeviceBuffer potentialsBeforeReset;
@@ -57,6 +58,7 @@ final class DeviceNeurons {
     cells = DeviceCells.of(device, constants.cell(), range, constants.synapses().dtMs());
     noise = new DeviceNoise(device, constants.noise(), range, TrialSegments.STEPS, model.learning().noiseInError());
     stimulus = new DeviceStimulus(device, time, range.size());
+    feedForward = new DeviceFeedForward(device, time, inputs.presynaptic());
     refractorySteps = constants.refractorySteps();
     potentials = device.zeros(range.size());
     potentialsBeforeReset = device.zeros(range.size());
@@ -77,11 +79,16 @@ final class DeviceNeurons {
       noise.begin(inputs.noise(range));
     }
     stimulus.begin(kind == TrialKind.INITIAL ? null : inputs.stimulus(range));
+    feedForward.begin(kind, inputs);
     double share = kind == TrialKind.TRAINING ? inputs.guidance() : 0;
     guidance = share == 0 ? null : new DeviceGuidance(device, time, layout, inputs.targets(), targets, share);
     perturbation = inputs.perturbation().map(change -> new DevicePerturbation(device, change, range)).orElse(null);
     refractoryUntil.fill(-1);
     spikeCounts.fill(0);
+  }
+
+  DeviceFeedForward feedForward() {
+    return feedForward;
   }
 
   DeviceCurrents currents() {
@@ -100,6 +107,7 @@ final class DeviceNeurons {
   void simulate(
       int first, int last, SpikeHistory fired, SpikeHistory spikes, @Nullable DeviceSampler sampler, boolean connected) {
     noise.load(first, last);
+    feedForward.load(first);
     stimulus.load(first);
     arguments.clear();
     cells.addTo(arguments);
@@ -124,6 +132,7 @@ final class DeviceNeurons {
     synapses.addTo(arguments, kind != TrialKind.INITIAL);
     fired.addTo(arguments);
     spikes.addTo(arguments);
+    feedForward.addTo(arguments);
     exchange.addTo(arguments);
     arguments.pointer(potentials).pointer(refractoryUntil).pointer(spikeCounts).pointer(potentialsBeforeReset);
     arguments.int32(refractorySteps).int32(first).int32(last).int32(connected ? 1 : 0);

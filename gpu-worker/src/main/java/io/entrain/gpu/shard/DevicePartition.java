@@ -100,6 +100,15 @@ class DevicePartition implements Partition {
       Peers peers = new Peers(devices, all.stream().map(Partition::range).toList(), time.delaySteps());
       partitions.forEach(partition -> partition.exchange.connect(peers, partitions.indexOf(partition)));
     }
+    if (presynaptic.feedForward() > 0) {
+      FeedForwardSegments segments = new FeedForwardSegments(time, presynaptic, all.size());
+      partitions.forEach(partition -> partition.neurons.feedForward().connect(segments, partitions.indexOf(partition)));
+    }
+    return true;
+  }
+
+  @Override
+  public final boolean handlesFeedForward() {
     return true;
   }
 

@@ -6,7 +6,6 @@ import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PresynapticNeurons;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.synapse.SynapseConstants;
 
@@ -58,19 +57,17 @@ final class DeviceTraces {
     reached = 1;
   }
 
-  /** Computes r at the beginning of {@code step}, including all spikes that arrived in earlier steps. */
-  void advanceTo(int step) {
+  /**
+   * Computes r at the beginning of {@code step}, including all spikes that arrived in earlier steps.
+   *
+   * @param expected address of traces that replace those of the feed-forward neurons; 0: none
+   */
+  void advanceTo(int step, long expected) {
     arguments.clear().pointer(values).pointer(decay).pointer(gain);
     spikes.addTo(arguments);
-    arguments.int32(presynaptic.count()).int32(delay).int32(reached).int32(step);
+    arguments.int32(presynaptic.count()).int32(delay).int32(reached).int32(step).int64(expected).int32(presynaptic.firstFeedForward());
     kernel.launch(Launch.of(Math.ceilDiv(presynaptic.count(), THREADS), THREADS, 0), arguments);
     reached = step;
-  }
-
-  /** Replaces the traces of the feed-forward neurons. */
-  void setFeedForward(double[] replacement) {
-    RealArray numbers = RealArray.copyOf(device.precision(), replacement, replacement.length);
-    device.write(values, presynaptic.firstFeedForward(), numbers, 0, replacement.length);
   }
 
   /** Copies the traces of a range of the network. */

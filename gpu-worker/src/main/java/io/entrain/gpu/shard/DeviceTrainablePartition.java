@@ -5,7 +5,6 @@ import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.learning.WeightStep;
 import io.entrain.network.NeuronTable;
-import io.entrain.simulation.ExpectedTraces;
 import io.entrain.simulation.LearnedState;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.TrainablePartition;
@@ -23,7 +22,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
   private final DeviceTraces traces;
 
   /** Replaces the traces of the feed-forward neurons; null: they are those of their spikes. */
-  private final @Nullable ExpectedTraces expected;
+  private final @Nullable DeviceExpectedTraces expected;
 
   private final DeviceGain gain;
   private final WeightStep weightStep;
@@ -42,7 +41,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
     this.gain = gain;
     traces = new DeviceTraces(device, model.constants().synapses(), inputs.presynaptic(), spikes);
     expected =
-        model.feedForward() > 0 && model.learning().feedForwardTraces() == FeedForwardTraces.EXPECTED ? new ExpectedTraces(model) : null;
+        model.feedForward() > 0 && model.learning().feedForwardTraces() == FeedForwardTraces.EXPECTED ? new DeviceExpectedTraces(device, model) : null;
     view.show(traces);
     weightStep = WeightStep.of(model.learning());
     bounds = model.learning().bounds().exist() ? new DeviceBounds(device, model, inputs) : null;
@@ -65,9 +64,6 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
           bounds.rows().synchronise();
         }
         traces.begin();
-        if (expected != null) {
-          expected.begin();
-        }
         targets.begin(table);
       });
     }
@@ -91,9 +87,10 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
   }
 
   private void advanceTracesTo(int step) {
-    traces.advanceTo(step);
-    if (expected != null && trialInputs != null) {
-      traces.setFeedForward(expected.advanceTo(step, trialInputs));
+    if (expected != null && trialInputs != null && time.updatesWeights(step)) {
+      traces.advanceTo(step, expected.address(step, trialInputs));
+    } else {
+      traces.advanceTo(step, 0);
     }
   }
 
@@ -120,7 +117,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
       device.run(() -> {
         await();
         deliverCollected();
-        advanceTracesTo(time.steps() + 1);
+        traces.advanceTo(time.steps() + 1, 0);
         gain.flush();
         inputs.weights().requireFinite();
       });

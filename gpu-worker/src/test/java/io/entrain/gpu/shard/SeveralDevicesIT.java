@@ -57,7 +57,7 @@ class SeveralDevicesIT {
     return meter.correlations();
   }
 
-  /** The last network has feed-forward neurons, so that the host passes the spikes on. */
+  /** The last network has feed-forward neurons. */
   @ParameterizedTest
   @CsvSource({
     "29, 0.1 ms, 0, 32", "29, 0.1 ms, 0, 64", "29, 0.3 ms, 0, 32", "6, 0.3 ms, 0, 64", "15, 0.1 ms, 0, 96", "15, 0.3 ms, 0, 32",
