@@ -6,6 +6,7 @@
 #include "rows.cuh"
 #include "steps.cuh"
 #include "traces.cuh"
+#include "triangles.cuh"
 
 // The kernels in single and in double precision, with the most threads of a block. The comment of each function has the threads that it needs.
 #define KERNELS(name, threads, function, Arguments)                           \
@@ -74,6 +75,21 @@ using ShortRows = RowArguments<Real, Saturating<short>>;
 template <typename Real>
 using IntRows = RowArguments<Real, Saturating<int>>;
 
+template <typename Real>
+using OwnTriangles = TriangleArguments<Real, Real>;
+
+template <typename Real>
+using OtherTriangles = TriangleArguments<Real, typename Other<Real>::type>;
+
+#define TRIANGLE_KERNELS(name, function)                  \
+  KERNELS(name, TRIANGLE_THREADS, function, OwnTriangles) \
+  KERNELS(name##_other, TRIANGLE_THREADS, function, OtherTriangles)
+
+TRIANGLE_KERNELS(gather_triangles, gatherTraces)
+TRIANGLE_KERNELS(apply_triangles, applyToTriangles)
+TRIANGLE_KERNELS(gain_triangles, multiplyTriangles)
+TRIANGLE_KERNELS(defer_triangles, deferTriangles)
+TRIANGLE_KERNELS(columns_triangles, copyTriangleColumns)
 KERNELS(gain, LANES, updateGain<true>, OwnGain)
 KERNELS(gain_global, LANES, updateGain<false>, OwnGain)
 KERNELS(gain_other, LANES, updateGain<false>, OtherGain)

@@ -54,6 +54,10 @@ public final class MemoryPlan {
   private final ExperimentConfig config;
   private final long neurons;
   private final long lanes;
+
+  /** Number of covariances in a {@link TriangleLayout}; 0 if they are stored in the lanes. */
+  private final long triangles;
+
   private final long real;
   private final int blocks;
 
@@ -61,7 +65,9 @@ public final class MemoryPlan {
     this.size = size;
     config = size.config();
     neurons = new NeuronRange(0, size.neurons()).split(devices).stream().mapToInt(NeuronRange::size).max().orElseThrow();
-    lanes = padded(Math.ceilDiv(size.inputLists(), devices));
+    int lists = Math.ceilDiv(size.inputLists(), devices);
+    lanes = padded(lists);
+    triangles = TriangleLayout.suits(config.numerics(), lists, size.plasticInputs()) ? lists : 0;
     real = config.numerics().state().bytes();
     blocks = Blocks.of((int) neurons, facts.multiprocessors()).count();
   }
@@ -98,7 +104,9 @@ public final class MemoryPlan {
     long copy = 0;
     if (size.learns()) {
       covariances = covariances();
-      copied += transferred(covariances(size.plasticInputs()), pieces(), config.numerics().covariancePrecision().bytes());
+      if (triangles == 0) {
+        copied += transferred(covariances(size.plasticInputs()), pieces(), config.numerics().covariancePrecision().bytes());
+      }
       learning = vectors();
       copy = weights + covariances + copied;
       if (config.dynamics().learning().bounds().exist()) {
@@ -136,7 +144,7 @@ public final class MemoryPlan {
 
   private long covariances() {
     long bytes = config.numerics().covariance() instanceof CovarianceConfig.Stored stored ? stored.format().bytes() : real;
-    return lanes * covariances(size.plasticInputs()) * bytes;
+    return (triangles > 0 ? triangles : lanes) * covariances(size.plasticInputs()) * bytes;
   }
 
   /** What an update of the weights needs besides weights and P: traces and gain of each input, their numbers, and pending updates. */
@@ -147,7 +155,8 @@ public final class MemoryPlan {
       case CovarianceConfig.Stored stored -> switch (stored.format()) {
         case FLOAT32, FLOAT64 -> {
           long number = stored.format().bytes();
-          yield inputs * number * (GainState.pendingUpdates(config.numerics()) + (number == real ? 0 : 2));
+          int pending = GainState.pendingUpdates(config.numerics());
+          yield number * (triangles > 0 ? triangles * size.plasticInputs() * (pending + 2) : inputs * (pending + (number == real ? 0 : 2)));
         }
         case FLOAT16, INT32, INT16 -> 0;
       };

@@ -1,6 +1,7 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.gpu.driver.DeviceBuffer;
+import io.entrain.learning.LearnedRows;
 
 /** Computes the gain k of recursive least squares for a range of neurons, and keeps what it needs of earlier updates on the device. */
 interface DeviceGain {
@@ -18,7 +19,14 @@ interface DeviceGain {
   GainVectors vectors();
 
   /** P as the host sees it. There must be no pending updates. */
-  DeviceRows rows();
+  LearnedRows rows();
+
+  /** Completes the copies of the rows that the host has replaced. Must be called before an update. */
+  default void synchronise() {
+    if (rows() instanceof DeviceRows buffered) {
+      buffered.synchronise();
+    }
+  }
 
   /**
    * Copies the columns of P from {@code first} on, with all updates so far, for each lane.

@@ -59,7 +59,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
       loop = given.trial();
       tracesReached = 0;
       device.run(() -> {
-        gain.rows().synchronise();
+        gain.synchronise();
         if (bounds != null) {
           bounds.rows().synchronise();
         }

@@ -6,8 +6,10 @@ import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
+import io.entrain.gpu.layout.TriangleLayout;
 import io.entrain.learning.InitialCovariance;
 import io.entrain.learning.InputPenalties;
+import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
@@ -30,9 +32,12 @@ final class InitialCovariances {
       CovarianceConfig.Stored stored,
       InitialCovariance initial,
       NetworkModel model) {
+    TriangleLayout triangles = new TriangleLayout(inputs.layout());
     DeviceGain gain =
         switch (stored.format()) {
-          case FLOAT32, FLOAT64 -> new DeviceCovariances(device, inputs.layout(), vectors, model.numerics(), model.traceDecay());
+          case FLOAT32, FLOAT64 -> TriangleLayout.suits(model.numerics(), triangles.count(), inputs.layout().maxInputs())
+          ? new TriangleCovariances(device, triangles, vectors, model.numerics())
+          : new DeviceCovariances(device, inputs.layout(), vectors, model.numerics(), model.traceDecay());
           case FLOAT16, INT32, INT16 -> new RoundedCovariances(device, inputs.layout(), vectors, stored);
         };
     boolean onDevice = initial.changes() == null && stored.copyPrecision(device.precision()) == device.precision();
@@ -40,6 +45,7 @@ final class InitialCovariances {
       computeOnDevice(device, inputs, covariances.buffer(), initial.penalties());
     } else {
       compute(inputs.layout(), gain.rows(), initial, stored.scale(), model.plasticSynapses());
+      gain.synchronise();
     }
     return gain;
   }
@@ -61,7 +67,7 @@ final class InitialCovariances {
     }
   }
 
-  private static void compute(PlasticLayout layout, DeviceRows rows, InitialCovariance initial, double scale, SynapseTable plastic) {
+  private static void compute(PlasticLayout layout, LearnedRows rows, InitialCovariance initial, double scale, SynapseTable plastic) {
     for (int local = 0; local < layout.range().size(); local++) {
       if (layout.firstWithSameLane(local) != local) {
         continue;
@@ -78,6 +84,5 @@ final class InitialCovariances {
       }
       rows.set(local, RealArray.copyOf(rows.precision(), triangle, triangle.length), 0, triangle.length);
     }
-    rows.synchronise();
   }
 }

@@ -9,6 +9,7 @@ import io.entrain.config.Precision;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
+import io.entrain.gpu.layout.TriangleLayout;
 import io.entrain.learning.DoubleCovariance;
 import io.entrain.learning.DoubleGainSolver;
 import io.entrain.learning.DoubleInputTraces;
@@ -130,6 +131,17 @@ class DeviceCovariancesIT {
     "41, FLOAT32, true", "455, FLOAT64, true"
   })
   void shouldHaveTheBitsOfProcessors(int inputs, Precision precision, boolean byRows) {
+    compare(inputs, precision, byRows, false);
+  }
+
+  /** Sizes around the blocks of 64 threads. */
+  @ParameterizedTest
+  @CsvSource({"1, FLOAT32", "9, FLOAT64", "64, FLOAT32", "65, FLOAT64", "150, FLOAT32"})
+  void shouldHaveTheBitsOfProcessorsWithAThreadForEachRow(int inputs, Precision precision) {
+    compare(inputs, precision, false, true);
+  }
+
+  private void compare(int inputs, Precision precision, boolean byRows, boolean triangles) {
     SynapseTable plastic = synapses(precision, inputs);
     OnProcessors solver = precision == Precision.FLOAT32 ? inSinglePrecision(plastic, byRows) : inDoublePrecision(plastic, byRows);
     GainState processors = solver.covariance();
@@ -138,7 +150,10 @@ class DeviceCovariancesIT {
     Device device = new Device(TestBackend.device(0, new PtxDriver(1), Device.ptx()), precision);
     PlasticLayout layout = new PlasticLayout(plastic, plastic.rows(), Sharing.NONE);
     int[] sources = layout.sources(plastic, IntUnaryOperator.identity(), plastic.synapses());
-    DeviceCovariances covariances = new DeviceCovariances(device, layout, GainVectors.allocate(device, sources), numerics, DECAY);
+    GainVectors vectors = GainVectors.allocate(device, sources);
+    DeviceGain covariances = triangles
+        ? new TriangleCovariances(device, new TriangleLayout(layout), vectors, numerics)
+        : new DeviceCovariances(device, layout, vectors, numerics, DECAY);
     for (int neuron = 1; neuron < NEURONS; neuron++) {
       double[] triangle = random.doubles(processors.length(neuron), 0, 0.01).toArray();
       for (int i = 0; i < plastic.end(neuron) - plastic.begin(neuron); i++) {
@@ -148,7 +163,7 @@ class DeviceCovariancesIT {
       processors.set(neuron, row, 0, row.length());
       covariances.rows().set(neuron, row, 0, row.length());
     }
-    covariances.rows().synchronise();
+    covariances.synchronise();
     RealArray traces = RealArray.allocate(precision, plastic.synapses() + 1);
     int updates = inputs < LARGE ? 2 * GainState.pendingUpdates(numerics) + 2 : UPDATES_OF_LARGE;
     for (int update = 0; update < updates; update++) {

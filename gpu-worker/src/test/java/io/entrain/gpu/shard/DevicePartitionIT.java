@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.RollingWindow;
 import io.entrain.config.SynapticCurrent;
+import io.entrain.gpu.InterpretedGpus;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.learning.DivergenceException;
 import io.entrain.learning.LearnedRows;
@@ -151,6 +152,23 @@ class DevicePartitionIT {
     device.run(TrialKind.TRAINING, network.inputs(0), TrialObserver.NONE);
     assertThat(learned(device.learned())).isEqualTo(learned(processors.learned()));
     assertThat(device.learned().gainState().firstEqual(size - 1)).isEqualTo(processors.learned().gainState().firstEqual(size - 1)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"float32, float32", "float32, float64", "float64, float32", "float64, float64"})
+  void shouldUpdateFewCovariancesWithAThreadForEachRow(String state, String covariance) {
+    RandomNetwork network = new RandomNetwork(
+        SMALL, "PCompute = fast, PScale = 1, plastic_wiring.sign = dale, FloatPrecision = " + state + ", PPrecision = " + covariance);
+    NetworkModel model = withGroups(network.model(), 17);
+    InterpretedGpus gpus = new InterpretedGpus(1 << 30);
+    LocalNetworkPart processors = onProcessors(model);
+    LocalNetworkPart device = LocalNetworkPart.forTraining(gpus.backend(), model, processors.ranges(), null);
+    for (int loop = 0; loop < 2; loop++) {
+      processors.run(TrialKind.TRAINING, network.inputs(loop), TrialObserver.NONE);
+      device.run(TrialKind.TRAINING, network.inputs(loop), TrialObserver.NONE);
+    }
+    assertThat(learned(device.learned())).isEqualTo(learned(processors.learned()));
+    assertThat(gpus.driver(0).work().keySet()).anyMatch(kernel -> kernel.startsWith("columns_triangles"));
   }
 
   @Test
