@@ -87,8 +87,8 @@ public final class LocalNetworkPart implements NetworkPart {
   }
 
   /**
-   * Creates another network like this one, which must be without learning. It shares synapses and weights with this one, and both may run
-   * at the same time.
+   * Creates another network like this one, which must be without learning. Both may run at the same time. They may share their
+   * weights, which must not change any more.
    */
   public LocalNetworkPart replica() {
     if (replicas == null) {

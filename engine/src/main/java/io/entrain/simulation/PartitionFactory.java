@@ -14,7 +14,7 @@ public interface PartitionFactory {
   /** Creates a partition for trials without learning. */
   Partition withoutLearning(NeuronRange range, int index);
 
-  /** Creates another partition for trials without learning, which shares synapses and weights with {@code original}. */
+  /** Creates another partition for trials without learning, with the weights of {@code original}, which must not change any more. */
   Partition replica(Partition original);
 
   /** Creates the updater of the spike traces of neurons that no partition of this process simulates. */

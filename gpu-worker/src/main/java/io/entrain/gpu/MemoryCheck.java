@@ -49,7 +49,9 @@ final class MemoryCheck {
     List<String> help = new ArrayList<>();
     OptionalInt more =
         IntStream.rangeClosed(free.size() + 1, MOST_GPUS).filter(count -> needed(network, count, facts) <= least).findFirst();
-    more.ifPresent(count -> help.add(count + " GPUs"));
+    if (network.learns()) { // otherwise, each GPU simulates other trials of the whole network
+      more.ifPresent(count -> help.add(count + " GPUs"));
+    }
     NetworkSize smaller = network.with(inHalfPrecision(network.config()));
     if (network.learns() && needed(smaller, free.size(), facts) <= least) {
       help.add("PPrecision = float16");
