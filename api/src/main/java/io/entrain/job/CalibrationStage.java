@@ -22,6 +22,7 @@ import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
+import io.entrain.simulation.Backend;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrainOptions;
 import io.entrain.variability.RecordedVariability;
@@ -162,23 +163,31 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     JobContext context = reporter.context();
     int lastLoop = calibration.lastLoop(plannedLoops);
     TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
-    TrainJob.Result training = TrainJob.run(new TrainJob.Request(pilot, options, true), context.with(new PilotListener(reporter)));
-    if (!training.complete()) {
+    JobContext quiet = context.with(new PilotListener(reporter));
+    if (!TrainJob.run(new TrainJob.Request(pilot, options, true), quiet).complete()) {
       throw new CancellationException("cancelled during this step: " + Reporter.PILOT_RUN);
     }
     int sessions = ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(all -> SessionPart.of(all).size())
         .orElse(1);
     return calibration.errors(
         HardwareChoice.run(
-            training.backend(),
+            HardwareChoice.backend(quiet, pilot, calibration.trials(sessions)),
             backend -> PilotRun.simulate(
                 context.experiment(ExperimentDirectory.open(pilot), backend), round.stream(), calibration.trials(sessions),
                 context.parallelism(), reporter),
-            reporter));
+            context));
   }
 
   /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */
   record PilotListener(Reporter reporter) implements JobListener {
+    /** The exception is the loss of GPUs that the user insists on. */
+    @Override
+    public void warn(Warning warning) {
+      if (reporter.context().insistsOnGpus() && warning.message().startsWith(Backend.PROCESSORS_USED)) {
+        reporter.warn(warning);
+      }
+    }
+
     @Override
     public void advanced(String phase, long done, long total) {
       reporter.advanced(Reporter.PILOT_RUN, done, total);

@@ -237,11 +237,11 @@ public final class CrossValidationJob {
     }
   }
 
-  /** The number of fits that the threads and the heap allow at the same time. GPUs take one after the other. */
+  /** The number of fits that the threads and the heap allow at the same time. A fixed number of GPUs takes one after the other. */
   private int sideBySide() {
     long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * request.recording().toFile().length();
     JobContext context = reporter.context();
-    return context.gpus() == null ? Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism()) : 1;
+    return context.insistsOnGpus() ? 1 : Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism());
   }
 
   private void fit(Task task, FitSpec common, JobContext context) {

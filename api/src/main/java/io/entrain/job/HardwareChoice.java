@@ -5,12 +5,10 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkSize;
-import io.entrain.training.TrainingForecast;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The hardware that simulates a network.
@@ -22,47 +20,50 @@ record HardwareChoice(int gpus, String obstacle) {
   /**
    * Chooses the hardware for the network of a data directory.
    *
-   * @param gpus as in {@link JobContext}
-   * @param learns whether the network is trained, which needs more memory
+   * @param trials number of trials of each task; 0 for training, which needs more memory
    * @throws ConfigException if a number of GPUs was given that cannot be used
    */
-  static Backend backend(@Nullable Integer gpus, Path directory, boolean learns, Reporter reporter) {
+  static Backend backend(JobContext context, Path directory, int trials) {
+    Integer gpus = context.gpus();
     if (gpus == null) {
       return Backend.selected();
     }
     Optional<Backend> offered =
-        Optional.ofNullable(reporter.context().devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
+        Optional.ofNullable(context.devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
     // Perturbations leave out the tasks with stimulations, so a number of GPUs is refused for trials only when such a task is to run.
-    boolean holds = (learns || gpus == 0) && !ExperimentFiles.stimulations(directory).isEmpty();
-    HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> size(directory, learns), holds, gpus))
+    boolean holds = (trials == 0 || gpus == 0) && !ExperimentFiles.stimulations(directory).isEmpty();
+    HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> Workload.of(directory, trials, context), holds, gpus))
         .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
     if (choice.gpus() > 0) {
       return offered.orElseThrow().using(choice.gpus());
     } else if (gpus > 0) {
       throw new ConfigException("`gpu`=" + gpus + ": " + choice.obstacle());
     }
-    reporter.warn("processors are used: " + choice.obstacle());
+    context.listener().warn(Backend.PROCESSORS_USED + choice.obstacle());
     return Backend.processors();
-  }
-
-  private static NetworkSize size(Path directory, boolean learns) {
-    NetworkSize size = new TrainingForecast(directory, 1).network();
-    return learns ? size : size.withoutLearning();
   }
 
   /**
    * Chooses among the GPUs that a backend uses.
    *
-   * @param network computed only if there are GPUs
+   * @param workload computed only if there are GPUs
    * @param holds whether stimulated neurons must be held at their targets
-   * @param wanted number of GPUs; 0: as few as the memory of the network needs
+   * @param wanted number of GPUs; 0: as few as the memory of the network needs, if they should be faster than processors
    */
-  static HardwareChoice ofGpus(Backend backend, Supplier<NetworkSize> network, boolean holds, int wanted) {
+  static HardwareChoice ofGpus(Backend backend, Supplier<Workload> workload, boolean holds, int wanted) {
     Optional<String> obstacle = backend.unavailable().or(() -> holds ? backend.unableToHold() : Optional.empty());
     if (obstacle.isPresent()) {
       return new HardwareChoice(0, obstacle.get());
     }
-    NetworkSize size = network.get();
+    Workload work = workload.get();
+    NetworkSize size = work.network();
+    obstacle = wanted > 0 ? Optional.empty() : backend.unsupported(size.config()).or(() -> work.reasonForProcessors(backend));
+    if (obstacle.isEmpty() && !size.learns()) {
+      obstacle = backend.unsupported(size, 1); // each GPU simulates other trials of the whole network
+    }
+    if (obstacle.isPresent()) {
+      return new HardwareChoice(0, obstacle.get());
+    }
     int most = wanted > 0 ? wanted : backend.partitions(1);
     for (int gpus = Math.max(1, wanted); gpus <= most; gpus++) {
       obstacle = backend.unsupported(size, gpus);
@@ -73,12 +74,15 @@ record HardwareChoice(int gpus, String obstacle) {
     return new HardwareChoice(0, obstacle.orElseThrow());
   }
 
-  /** Does work on this hardware. If a GPU fails, says so and does the work again on processors. */
-  static <T> T run(Backend backend, Function<Backend, T> work, JobListener listener) {
+  /** Does work on this hardware. If a GPU fails, says so and does the work again on processors, unless the context insists on GPUs. */
+  static <T> T run(Backend backend, Function<Backend, T> work, JobContext context) {
     try {
       return work.apply(backend);
     } catch (DeviceFailedException e) {
-      listener.warn("processors are used: " + e.getMessage() + ".");
+      if (context.insistsOnGpus()) {
+        throw e;
+      }
+      context.listener().warn(Backend.PROCESSORS_USED + e.getMessage() + ".");
       return work.apply(Backend.processors());
     }
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * How a job runs. None of this changes its result.
  *
  * @param threads null: one for each processor, or fewer for a small network
- * @param gpus number of GPUs; 0: as few as the network needs, or processors if that is not possible; null: the default hardware
+ * @param gpus number of GPUs; 0: as few as the network needs, or processors if those are faster or needed; null: the default hardware
  * @param jobs number of jobs that run side by side on these threads
  * @param devices the GPUs among which {@code gpus} chooses, as many as this backend uses; null: all of this machine
  * @param otherNodes those of a cluster that can take a part of the job
@@ -54,9 +54,14 @@ public record JobContext(
     return new JobContext(threads, gpus, trainer, listener, jobs, others, otherNodes);
   }
 
+  /** Whether a number of GPUs was given, so that processors must not be chosen instead. */
+  boolean insistsOnGpus() {
+    return gpus != null && gpus > 0;
+  }
+
   /** The same with one thread. */
   JobContext onOneThread() {
-    return new JobContext(1, gpus, trainer, listener, 1, devices, otherNodes);
+    return new JobContext(1, gpus, trainer, listener, jobs, devices, otherNodes);
   }
 
   /** The context of each of this number of jobs that run side by side. */

@@ -91,7 +91,7 @@ public final class PerturbJob {
     Path path = request.directory();
     ExperimentDirectory directory = ExperimentDirectory.open(path);
     ExperimentConfig config = directory.loaded().experiment();
-    Backend backend = HardwareChoice.backend(reporter.context().gpus(), path, false, reporter);
+    Backend backend = HardwareChoice.backend(reporter.context(), path, request.trials());
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     List<PerturbationChoice> choices = choices(request, recorded);
     SpikeFormat spikes = request.spikes();
@@ -115,7 +115,7 @@ public final class PerturbJob {
         reporter.report(measured.getLast());
       });
       return measured;
-    }, reporter);
+    }, reporter.context());
     if (recorded.isPresent() && effects.getLast().results().tasks().size() > 1 && RecordedNetwork.isToldTheTask(config)) {
       reporter.warn(
           Warning.Kind.BUILT_IN_RECOVERY,

@@ -69,7 +69,7 @@ public final class SweepJob implements SweepListener {
 
   public static Result run(Request request, JobContext context) {
     List<Combination> combinations = Combination.of(request.parameters());
-    JobContext limited = context.gpus() == null ? context : context.onOneThread(); // GPUs take one network after the other
+    JobContext limited = context.insistsOnGpus() ? context.onOneThread() : context; // they take one network after the other
     return limited.run(
         reporter -> new SweepJob(reporter, combinations.size(), request.loops()).run(request, combinations, limited.parallelism()));
   }
@@ -83,7 +83,7 @@ public final class SweepJob implements SweepListener {
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
-    SweepSteps steps = new SweepStages(reporter.context(), options, provenance, variability);
+    SweepSteps steps = new SweepStages(reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability);
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
   }
 

@@ -47,7 +47,7 @@ public final class TestJob {
 
   private static Result run(Request request, Reporter reporter) {
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
-    Backend backend = HardwareChoice.backend(reporter.context().gpus(), directory.path(), false, reporter);
+    Backend backend = HardwareChoice.backend(reporter.context(), directory.path(), request.trials());
     RestorePoint checkpoint = Checkpoints.chosen(directory, request.checkpoint()).orElse(null);
     TestOptions.SpikeOutput spikes = request.spikes();
     TestOptions options =
@@ -56,10 +56,9 @@ public final class TestJob {
     Directories.create(folder);
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
-        HardwareChoice
-            .run(
-                backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
-                reporter);
+        HardwareChoice.run(
+        backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
+        reporter.context());
     List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, spikes.format().fileName());
     return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
   }

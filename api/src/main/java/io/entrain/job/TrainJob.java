@@ -46,7 +46,7 @@ public final class TrainJob implements TrainingListener {
 
   private Result run(JobContext context) {
     ExperimentConfig config = ExperimentDirectory.open(request.directory()).loaded().experiment();
-    Backend backend = HardwareChoice.backend(context.gpus(), request.directory(), true, reporter);
+    Backend backend = HardwareChoice.backend(reporter.context(), request.directory(), 0);
     reporter.report(new Started(request));
     reporter.advanced(Reporter.TRAINING, 0, request.options().loops());
     List<LoopSummary> loops = context.trainer().train(request, backend, context.threadsFor(config), this);

@@ -26,6 +26,9 @@ public interface Backend {
   /** Another name for it. */
   String CUDA = "cuda";
 
+  /** The beginning of each warning that says why processors take the place of GPUs. */
+  String PROCESSORS_USED = "processors are used: ";
+
   /** Name for the system property. */
   String name();
 
@@ -90,6 +93,16 @@ public interface Backend {
 
   /** Bytes of memory of the smallest device that is used; 0 if this is not known. Does not open a device. */
   default long deviceBytes() {
+    return 0;
+  }
+
+  /**
+   * Estimates the seconds of a trial in which a device waits instead of computing in parallel; 0 if they are not known. The device need not
+   * exist.
+   *
+   * @param acrossNodes whether other processes simulate parts of the network
+   */
+  default double latencySeconds(NetworkSize network, boolean acrossNodes) {
     return 0;
   }
 

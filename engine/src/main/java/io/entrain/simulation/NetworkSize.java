@@ -1,5 +1,6 @@
 package io.entrain.simulation;
 
+import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.InputPenalties;
@@ -9,7 +10,7 @@ import io.entrain.network.SynapseTable;
 import java.util.stream.IntStream;
 
 /**
- * Size of a network, as far as the memory that it needs depends on it.
+ * Size of a network, as far as the memory and the time that it needs depend on it.
  *
  * @param plasticInputs largest number of plastic inputs of a neuron
  * @param inputLists number of different lists of plastic inputs. Neurons with the same list share a P
@@ -34,6 +35,14 @@ public record NetworkSize(ExperimentConfig config, int plasticInputs, int inputL
     InputPenalties penalties = InputPenalties.of(config.dynamics().learning(), config.population().feedForward());
     double lists = new InputLists(sample, sampled, Sharing.of(config.numerics().covariance(), penalties)).count();
     return new NetworkSize(config, inputs, (int) Math.round(lists / sampled.size() * config.population().neurons()), true);
+  }
+
+  /** How many numbers a P has, or the history of spike traces that replaces it. */
+  public long covarianceLength() {
+    return switch (config.numerics().covariance()) {
+      case CovarianceConfig.Stored _ -> (long) plasticInputs * (plasticInputs + 1) / 2;
+      case CovarianceConfig.FromHistory(int updates) -> (long) plasticInputs * updates;
+    };
   }
 
   /** The same network for trials without learning. */

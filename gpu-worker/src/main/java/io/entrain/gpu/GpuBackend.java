@@ -44,6 +44,7 @@ public final class GpuBackend implements Backend {
   private final List<DeviceFacts> facts;
   private final Optional<String> problem;
   private final int count;
+  private final GpuLatency latency;
 
   /** All GPUs of this machine. They stay open until the process ends. */
   private static final class OfMachine {
@@ -58,7 +59,7 @@ public final class GpuBackend implements Backend {
 
   /** A backend for {@link java.util.ServiceLoader}. */
   public GpuBackend() {
-    this(OfMachine.DEVICES, Devices.find().facts(), Devices.find().problem());
+    this(OfMachine.DEVICES, Devices.find().facts(), Devices.find().problem(), 1, GpuLatency.ESTIMATED);
   }
 
   /**
@@ -66,19 +67,20 @@ public final class GpuBackend implements Backend {
    * @param problem why there are no devices; empty if there are
    */
   GpuBackend(List<SharedDevice> devices, List<DeviceFacts> facts, Optional<String> problem) {
-    this(devices, facts, problem, 1);
+    this(devices, facts, problem, 1, GpuLatency.UNKNOWN);
   }
 
-  private GpuBackend(List<SharedDevice> devices, List<DeviceFacts> facts, Optional<String> problem, int count) {
+  private GpuBackend(List<SharedDevice> devices, List<DeviceFacts> facts, Optional<String> problem, int count, GpuLatency latency) {
     this.devices = devices;
     this.facts = facts;
     this.problem = problem;
     this.count = count;
+    this.latency = latency;
   }
 
   @Override
   public Backend using(int devicesToUse) {
-    return new GpuBackend(devices, facts, problem, devicesToUse);
+    return new GpuBackend(devices, facts, problem, devicesToUse, latency);
   }
 
   @Override
@@ -86,9 +88,10 @@ public final class GpuBackend implements Backend {
     Optional<String> missing = numbers.stream().filter(number -> number >= devices.size()).findFirst()
         .map(number -> "There is no GPU " + number + "; 'entrain devices' lists the GPUs of this machine.");
     if (missing.isPresent()) {
-      return new GpuBackend(List.of(), List.of(), problem.or(() -> missing), count);
+      return new GpuBackend(List.of(), List.of(), problem.or(() -> missing), count, latency);
     }
-    return new GpuBackend(numbers.stream().map(devices::get).toList(), numbers.stream().map(facts::get).toList(), problem, count);
+    return new GpuBackend(
+        numbers.stream().map(devices::get).toList(), numbers.stream().map(facts::get).toList(), problem, count, latency);
   }
 
   @Override
@@ -134,9 +137,7 @@ public final class GpuBackend implements Backend {
 
   @Override
   public List<Backend> devices() {
-    return IntStream.range(0, devices.size())
-        .<Backend>mapToObj(number -> new GpuBackend(List.of(devices.get(number)), List.of(facts.get(number)), Optional.empty()))
-        .toList();
+    return IntStream.range(0, devices.size()).mapToObj(number -> restrictedTo(List.of(number)).using(1)).toList();
   }
 
   /** Opens the devices, so that those that refuse the kernels are known before training begins. */
@@ -172,6 +173,11 @@ public final class GpuBackend implements Backend {
   @Override
   public long deviceBytes() {
     return used().stream().mapToLong(device -> facts.get(devices.indexOf(device)).memoryBytes()).min().orElse(0);
+  }
+
+  @Override
+  public double latencySeconds(NetworkSize network, boolean acrossNodes) {
+    return latency.seconds(network, acrossNodes);
   }
 
   @Override

@@ -37,7 +37,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     boolean drawn =
         stimulus > ExperimentGenerator.LARGEST_STIMULUS && config.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS);
     boolean stored = config.numerics().covariance() instanceof CovarianceConfig.Stored;
-    long numbers = Math.round(neurons * rowLength(config.numerics().covariance(), plasticInputs) * (stored ? unshared : 1));
+    long numbers = Math.round(neurons * network.covarianceLength() * (stored ? unshared : 1));
     boolean byRows = config.numerics().byRows();
     long covariances = (byRows ? network.inputLists() * FloatRowCovariance.numbers(plasticInputs) : numbers) * bytes(config.numerics());
     long weights = real * plastic;
@@ -57,14 +57,6 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     long checkpoint = numbers * config.numerics().covariancePrecision().bytes() + weights + 2 * multipliers;
     int count = stored ? network.inputLists() : 0;
     return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + (drawn ? 0 : stimulus), checkpoint));
-  }
-
-  /** How many numbers are kept for each neuron. */
-  private static long rowLength(CovarianceConfig covariance, long inputs) {
-    return switch (covariance) {
-      case CovarianceConfig.Stored _ -> inputs * (inputs + 1) / 2;
-      case CovarianceConfig.FromHistory(int updates) -> inputs * updates;
-    };
   }
 
   private static int bytes(NumericsConfig numerics) {

@@ -84,11 +84,13 @@ public final class NetworkTrainer {
 
   /** The number of threads that simulate the network of these parameters fastest on this machine. */
   public static int usefulThreads(ExperimentConfig config) {
-    int neurons = config.population().neurons();
-    boolean noiseless = config.dynamics().noise().isZero();
-    return noiseless
-        ? usefulThreads(neurons)
-        : Math.clamp(neurons / NOISY_NEURONS_PER_THREAD, 1, Runtime.getRuntime().availableProcessors());
+    return Math.min(maxThreads(config), Runtime.getRuntime().availableProcessors());
+  }
+
+  /** The same on a machine with any number of processors. */
+  static int maxThreads(ExperimentConfig config) {
+    int each = config.dynamics().noise().isZero() ? NEURONS_PER_THREAD : NOISY_NEURONS_PER_THREAD;
+    return Math.max(1, config.population().neurons() / each);
   }
 
   /** Neurons of each shard of this process. */

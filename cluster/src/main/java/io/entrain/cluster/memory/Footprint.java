@@ -11,6 +11,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkSize;
+import io.entrain.training.SpeedEstimate;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -19,16 +20,18 @@ import java.util.Optional;
 import java.util.function.IntToLongFunction;
 
 /**
- * The memory that a network needs on the nodes.
+ * The memory and the time that a network needs on the nodes.
  *
  * @param neuronBytes heap that a neuron needs on processors
  * @param threadBytes heap that each thread needs for any number of them
  * @param gpusPossible whether GPUs can simulate the network
  * @param gpuBytes memory that a GPU needs for a number of neurons; a part of it depends on the whole network
+ * @param speed how long a trial takes
  */
-public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
-  /** A network whose parameters cannot be read. It is assumed to fit on every node. */
-  public static final Footprint UNKNOWN = new Footprint(1, 0, true, _ -> 0);
+public record Footprint(
+    int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes, SpeedEstimate speed) {
+  /** A network whose parameters cannot be read. It is assumed to fit on every node, and to gain nothing from GPUs. */
+  public static final Footprint UNKNOWN = new Footprint(1, 0, 0, true, _ -> 0, new SpeedEstimate(1, Integer.MAX_VALUE, 1, 1));
 
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
@@ -36,7 +39,12 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
   /** With fewer neurons on a node, the exchange of spikes usually takes longer than the node saves. */
   private static final int MIN_NEURONS_PER_NODE = 2000;
 
-  /** A network whose neurons share nothing. */
+  /** A network whose speed is proportional to that of the nodes. */
+  public Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
+    this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, new SpeedEstimate(1, Integer.MAX_VALUE, 0, 0));
+  }
+
+  /** Such a network whose neurons share nothing. */
   public Footprint(int neurons, long neuronBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
     this(neurons, neuronBytes, 0, gpusPossible, gpuBytes);
   }
@@ -65,7 +73,14 @@ public record Footprint(int neurons, long neuronBytes, long threadBytes, boolean
     NeuronMemory memory = NeuronMemory.of(size, tasks);
     return new Footprint(
         size.neurons(), memory.bytes(), memory.threadBytes(), possible,
-        count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L));
+        count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L),
+        SpeedEstimate.of(size, Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU)).orElseGet(Backend::processors)));
+  }
+
+  /** The estimated seconds of a trial on one node, with the faster hardware that it may use. */
+  public double seconds(Capacity node) {
+    double onGpus = node.useGpus(gpusPossible) ? speed.onGpus((double) node.speed(true), false) : Double.POSITIVE_INFINITY;
+    return node.gpusRequired() ? onGpus : Math.min(onGpus, speed.onProcessors(node.threads()));
   }
 
   /** An estimate of the largest number of nodes that make the network faster. */

@@ -152,7 +152,8 @@ final class Leases {
         .filter(node -> usable.test(node.name()))
         .sorted(
             Comparator.comparing((NodeFacts node) -> !node.name().equals(work.preferred()))
-                .thenComparingLong(node -> -node.capacity().speed(footprint.gpusPossible())))
+                .thenComparingDouble(node -> footprint.seconds(node.capacity()))
+                .thenComparingInt(node -> -node.capacity().threads()))
         .forEachOrdered(node -> room.put(node.name(), footprint.fitting(node)));
     return room;
   }

@@ -5,7 +5,9 @@ import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeFacts.Membership;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.network.NeuronRange;
+import io.entrain.training.SpeedEstimate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +22,7 @@ public final class ShardPlacement {
    * The neurons of each node.
    *
    * @param shares the nodes that hold neurons, in order of names
-   * @param notes messages about nodes that hold fewer because of their memory
+   * @param notes messages about nodes that hold fewer because of their memory, or that leave their GPUs unused
    */
   public record Placement(List<NodeShare> shares, List<String> notes) {
     /** The members that hold the shares, in their order. */
@@ -34,13 +36,16 @@ public final class ShardPlacement {
    * Gives each node a range in proportion to its speed, but not more neurons than fit into its memory if the others have room for them.
    * Splits it into the node's number of shards. All ranges begin at multiples of {@link NeuronRange#LANES}. A small network may leave nodes
    * without neurons; these are not in the result. A node gets more neurons than its GPUs hold if its processors have room for them, and if
-   * that is necessary or faster.
+   * that is necessary or faster. Nodes that need not use their GPUs leave them unused if the network is estimated to be faster then.
    */
   public static Placement place(Footprint network, List<NodeFacts> nodes) {
     List<NodeFacts> ordered = nodes.stream().sorted(Comparator.comparing(NodeFacts::name)).toList();
     Division onGpus = new Division(network, ordered, node -> node.capacity().useGpus(network.gpusPossible()));
     Division byMemory = new Division(network, ordered, node -> fitsBestOnGpus(network, node));
-    Division division = onGpus.fits() && onGpus.time() <= byMemory.time() ? onGpus : byMemory;
+    Division withGpus = onGpus.fits() && onGpus.time() <= byMemory.time() ? onGpus : byMemory;
+    Division onProcessors = new Division(network, ordered, node -> onGpus.onGpus.test(node) && insistsOnGpus(node));
+    boolean processorsFaster = onProcessors.fits() && onProcessors.seconds < withGpus.seconds;
+    Division division = processorsFaster ? onProcessors : withGpus;
     List<NodeShare> shares = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     int from = 0;
@@ -48,9 +53,14 @@ public final class ShardPlacement {
       NodeFacts node = ordered.get(i);
       int to = (int) Math.min(network.neurons(), from + division.sizes[i] * NeuronRange.LANES);
       if (to > from) {
-        List<NeuronRange> shards = new NeuronRange(from, to).split(node.capacity().useGpus(network.gpusPossible()) ? 1 : node.shards());
+        boolean gpusSlower = processorsFaster && onGpus.onGpus.test(node) && !insistsOnGpus(node);
+        if (gpusSlower) {
+          String times = SpeedEstimate.comparison(onProcessors.seconds, withGpus.seconds);
+          notes.add("%s uses its processors, because a trial takes %s".formatted(node.name(), times));
+        }
+        List<NeuronRange> shards = new NeuronRange(from, to).split(onGpus.onGpus.test(node) && !gpusSlower ? 1 : node.shards());
         Membership membership = node.membership();
-        shares.add(new NodeShare(shares.size(), node.name(), shards, membership == null ? null : membership.links()));
+        shares.add(new NodeShare(shares.size(), node.name(), shards, membership == null ? null : membership.links(), gpusSlower));
       }
       if (division.sizes[i] == division.limits[i]) {
         String neurons = to == from ? "no neurons" : "only " + (to - from) + " neurons";
@@ -59,6 +69,11 @@ public final class ShardPlacement {
       from = to;
     }
     return new Placement(shares, notes);
+  }
+
+  /** A process without a cluster has chosen its hardware already. */
+  private static boolean insistsOnGpus(NodeFacts node) {
+    return node.capacity().gpusRequired() || node.membership() == null;
   }
 
   private static boolean fitsBestOnGpus(Footprint network, NodeFacts node) {
@@ -82,6 +97,9 @@ public final class ShardPlacement {
     final long[] limits;
     final long[] sizes;
 
+    /** The estimated duration of a trial. */
+    final double seconds;
+
     Division(Footprint network, List<NodeFacts> nodes, Predicate<NodeFacts> onGpus) {
       this.onGpus = onGpus;
       speeds = nodes.stream().mapToLong(node -> node.capacity().speed(onGpus.test(node))).toArray();
@@ -89,6 +107,9 @@ public final class ShardPlacement {
           .mapToLong(node -> (onGpus.test(node) ? network.fittingOnGpus(node) : network.fittingOnProcessors(node)) / NeuronRange.LANES)
           .toArray();
       sizes = Proportions.divide(Math.ceilDiv(network.neurons(), NeuronRange.LANES), speeds, limits);
+      List<NodeFacts> used = IntStream.range(0, sizes.length).filter(node -> sizes[node] > 0).mapToObj(nodes::get).toList();
+      double threads = Arrays.stream(sizes).sum() / time();
+      seconds = used.stream().anyMatch(onGpus) ? network.speed().onGpus(threads, used.size() > 1) : network.speed().onProcessors(threads);
     }
 
     boolean fits() {

@@ -14,10 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the node, for messages
  * @param shards ranges of neurons, ascending and without gaps
  * @param links where the node accepts links from other nodes; null: there are none
+ * @param gpusSlower whether the node is to leave its GPUs unused, because processors are estimated to be faster
  */
-public record NodeShare(int node, String name, List<NeuronRange> shards, NodeFacts.@Nullable LinkAddress links) {
+public record NodeShare(int node, String name, List<NeuronRange> shards, NodeFacts.@Nullable LinkAddress links, boolean gpusSlower) {
   public NodeShare {
     shards = List.copyOf(shards);
+  }
+
+  /** A share for which the node uses its GPUs if it can. */
+  public NodeShare(int node, String name, List<NeuronRange> shards, NodeFacts.@Nullable LinkAddress links) {
+    this(node, name, shards, links, false);
   }
 
   /** All neurons of the node. */

@@ -22,6 +22,7 @@ import io.entrain.training.NetworkTrainer;
 import io.entrain.training.ShardTrials;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,7 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
   }
 
   private EpochShards initialPassShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
-    Backend backend = hardware.backend(Part.of(order), () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false), false);
+    Backend backend = backend(order, () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false), false);
     InitialPassRunner runner = InitialPassRunner
         .draw(backend, directory, order.own().shards(), threadsEach(order, directory.loaded().experiment()), links.remote());
     return new InitialPassShards(runner, hardware.isGpus(backend), links);
@@ -92,8 +93,8 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
 
   private EpochShards trialShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
     Experiment experiment = Experiment.read(directory, order.own().range());
-    Backend backend = hardware.backend(
-        Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning(),
+    Backend backend = backend(
+        order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning(),
         experiment.hasStimulations());
     NetworkCut cut = new NetworkCut(order.own().shards(), backend.partitions(threadsEach(order, experiment.config())));
     ShardTrials trials = new ShardTrials(Objects.requireNonNull(order.trials()), experiment, backend, cut, links.remote());
@@ -104,11 +105,15 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
 
   /** A separate method, so that the synapses of the experiment are garbage before a checkpoint is read. */
   private Placed place(EpochOrder order, Experiment experiment, EpochLinks links) {
-    Backend backend = hardware.backend(
-        Part.of(order), () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), experiment.hasStimulations());
+    Backend backend = backend(
+        order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), experiment.hasStimulations());
     NetworkTrainer trainer =
         NetworkTrainer.of(backend, experiment, order.own().shards(), threadsEach(order, experiment.config()), links.remote());
     return new Placed(trainer, hardware.isGpus(backend));
+  }
+
+  private Backend backend(EpochOrder order, Supplier<NetworkSize> network, boolean stimulated) {
+    return order.own().gpusSlower() ? Backend.processors() : hardware.backend(Part.of(order), network, stimulated);
   }
 
   /** A node leaves threads unused that would slow a small network down. A command has chosen its number already. */

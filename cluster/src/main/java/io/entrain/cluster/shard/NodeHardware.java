@@ -11,6 +11,7 @@ import io.entrain.simulation.NetworkSize;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,9 @@ public final class NodeHardware {
   private final int threads;
   private final int threadsPerGpu;
 
+  /** Is told why processors take the place of the GPUs. */
+  private final Consumer<String> fallback;
+
   /** Why parts did not fit on the GPUs although the estimate said that they would. */
   private final Map<Part, String> shortages = new ConcurrentHashMap<>();
 
@@ -37,25 +41,27 @@ public final class NodeHardware {
     }
   }
 
-  private NodeHardware(Optional<Backend> gpus, boolean required, int threads, int threadsPerGpu) {
+  private NodeHardware(Optional<Backend> gpus, boolean required, int threads, int threadsPerGpu, Consumer<String> fallback) {
     this.gpus = gpus;
     this.required = required;
     this.threads = threads;
     this.threadsPerGpu = threadsPerGpu;
+    this.fallback = fallback;
   }
 
   /** A node that simulates with its processors, by this number of threads. */
   public static NodeHardware processors(int threads) {
-    return new NodeHardware(Optional.empty(), false, threads, 1);
+    return new NodeHardware(Optional.empty(), false, threads, 1, _ -> {});
   }
 
   /**
    * A node that simulates on {@code backend}. If this fails, processors take its place.
    *
    * @param threads number of threads for processors
+   * @param fallback is told the reason then
    */
-  public static NodeHardware of(Backend backend, int threads) {
-    return backend.name().equals(Backend.CPU) ? processors(threads) : gpus(backend, false, threads, 1);
+  public static NodeHardware of(Backend backend, int threads, Consumer<String> fallback) {
+    return backend.name().equals(Backend.CPU) ? processors(threads) : new NodeHardware(Optional.of(backend), false, threads, 1, fallback);
   }
 
   /**
@@ -67,7 +73,8 @@ public final class NodeHardware {
    * @param threadsPerGpu number of threads that are about as fast as one GPU
    */
   public static NodeHardware gpus(Backend gpus, boolean required, int threads, int threadsPerGpu) {
-    return new NodeHardware(Optional.of(gpus), required, threads, threadsPerGpu);
+    return new NodeHardware(
+        Optional.of(gpus), required, threads, threadsPerGpu, reason -> LOG.warn("the network is simulated by processors: {}", reason));
   }
 
   /** The GPUs of the node, whether or not they work; empty if it has none. */
@@ -116,7 +123,7 @@ public final class NodeHardware {
       shortages.remove(part); // The run ends; if it is resumed, other processes may have left the GPUs.
       throw new ConfigException("this node may simulate with GPUs only: " + obstacle.get());
     }
-    obstacle.ifPresent(reason -> LOG.warn("the network is simulated by processors: {}", reason));
+    obstacle.ifPresent(fallback);
     return obstacle.isPresent() ? Backend.processors() : gpus.orElseGet(Backend::processors);
   }
 

@@ -13,6 +13,7 @@ import io.entrain.cluster.placement.SingleNodeDirectory;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
+import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunOptions;
@@ -75,7 +76,8 @@ public final class ActorTrainer {
             PluginLoader.ofAnySource(),
             Map::of);
     BlockingQueue<TrainingEvent> events = new LinkedBlockingQueue<>();
-    NodeHardware hardware = NodeHardware.of(backend, threads);
+    NodeHardware hardware =
+        NodeHardware.of(backend, threads, reason -> events.add(new TrainingEvent.Warned(Backend.PROCESSORS_USED + reason, Cause.PROGRESS)));
     ShardOpener opener = new DataDirectoryShards(null, hardware, PluginLoader.ofAnySource());
     ForkJoinPool actorThreads = threads(events);
     ActorSystem<TrainingSupervisor.Command> system =

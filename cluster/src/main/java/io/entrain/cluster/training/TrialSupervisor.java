@@ -92,6 +92,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
     Failure stopped = Failure.loss("the epoch stopped unexpectedly");
     getContext().watchWith(epoch, new TrainingSupervisor.FromEpoch(new EpochActor.EpochFailed(epochs, stopped)));
     observer.accept(new TrainingEvent.EpochStarted(epochs, placement.shares()));
+    placement.notes().forEach(note -> observer.accept(new TrainingEvent.Warned(note, Cause.PROGRESS)));
   }
 
   private Behavior<TrainingSupervisor.Command> onEpoch(EpochActor.Event event) {

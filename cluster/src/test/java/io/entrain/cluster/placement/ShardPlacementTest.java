@@ -9,6 +9,7 @@ import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeProcess;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.network.NeuronRange;
+import io.entrain.training.SpeedEstimate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,5 +131,44 @@ class ShardPlacementTest {
     List<NodeShare> shares = place(20, List.of(node("a", 1, 1), node("b", 1, 1), node("c", 1, 1)), true);
     assertThat(shares).extracting(NodeShare::range).containsExactly(new NeuronRange(0, 16), new NeuronRange(16, 20));
     assertThat(shares).extracting(NodeShare::node).containsExactly(0, 1);
+  }
+
+  /** A network that takes 1 s on one thread. */
+  private static Footprint withLatency(int neurons, double onOneNode, double acrossNodes) {
+    return new Footprint(neurons, 1000, 0, true, count -> 900L * count, new SpeedEstimate(1, 100, onOneNode, acrossNodes));
+  }
+
+  @Test
+  void shouldLeaveSlowerGpusUnusedAndSayWhy() {
+    ShardPlacement.Placement placement = ShardPlacement.place(withLatency(1600, 0.2, 1), List.of(withGpu("a", 100_000, false)));
+    assertThat(placement.shares()).extracting(NodeShare::gpusSlower).containsExactly(true);
+    assertThat(placement.notes())
+        .containsExactly("a uses its processors, because a trial takes an estimated 130 ms on processors and 220 ms on GPUs");
+  }
+
+  @Test
+  void shouldUseSlowerGpusIfTheyAreRequiredOrTheHeapIsTooSmall() {
+    assertThat(ShardPlacement.place(withLatency(1600, 0.2, 1), List.of(withGpu("a", 100_000, true))).shares())
+        .extracting(NodeShare::gpusSlower).containsExactly(false);
+    assertThat(ShardPlacement.place(withLatency(200_000, 0.2, 1), List.of(withGpu("a", 300_000, false))).shares())
+        .extracting(NodeShare::gpusSlower).containsExactly(false);
+  }
+
+  @Test
+  void shouldCountTheExchangeThroughTheHostAcrossNodes() {
+    Footprint network = withLatency(1600, 0.01, 1);
+    NodeFacts node = withGpu("a", 100_000, false);
+    assertThat(ShardPlacement.place(network, List.of(node)).shares()).extracting(NodeShare::gpusSlower).containsExactly(false);
+    assertThat(ShardPlacement.place(network, List.of(node, withHeap("b", 100_000))).shares()).extracting(NodeShare::gpusSlower)
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void shouldPreferANodeWithAGpuOnlyIfThatIsFaster() {
+    Capacity gpu = withGpu("a", 100_000, false).capacity();
+    Capacity processors = Capacity.ofThreads(16);
+    assertThat(withLatency(1600, 0.01, 1).seconds(gpu)).isLessThan(withLatency(1600, 0.01, 1).seconds(processors));
+    assertThat(withLatency(1600, 0.2, 1).seconds(gpu)).isGreaterThan(withLatency(1600, 0.2, 1).seconds(processors));
+    assertThat(Footprint.UNKNOWN.seconds(gpu)).isGreaterThan(Footprint.UNKNOWN.seconds(processors));
   }
 }

@@ -105,7 +105,7 @@ public final class MemoryPlan {
     if (size.learns()) {
       covariances = covariances();
       if (triangles == 0) {
-        copied += transferred(covariances(size.plasticInputs()), pieces(), config.numerics().covariancePrecision().bytes());
+        copied += transferred(size.covarianceLength(), pieces(), config.numerics().covariancePrecision().bytes());
       }
       learning = vectors();
       copy = weights + covariances + copied;
@@ -134,17 +134,9 @@ public final class MemoryPlan {
     return config.numerics().covariance() instanceof CovarianceConfig.FromHistory(int updates) ? updates : 1;
   }
 
-  /** How many numbers P, or what replaces it, has for {@code inputs} inputs. */
-  private long covariances(int inputs) {
-    return switch (config.numerics().covariance()) {
-      case CovarianceConfig.Stored _ -> PlasticLayout.triangle(inputs);
-      case CovarianceConfig.FromHistory(int updates) -> (long) inputs * updates;
-    };
-  }
-
   private long covariances() {
     long bytes = config.numerics().covariance() instanceof CovarianceConfig.Stored stored ? stored.format().bytes() : real;
-    return (triangles > 0 ? triangles : lanes) * covariances(size.plasticInputs()) * bytes;
+    return (triangles > 0 ? triangles : lanes) * size.covarianceLength() * bytes;
   }
 
   /** What an update of the weights needs besides weights and P: traces and gain of each input, their numbers, and pending updates. */

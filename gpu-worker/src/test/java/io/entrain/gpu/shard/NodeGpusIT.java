@@ -38,6 +38,7 @@ public class NodeGpusIT {
   /** Room for the network of 64 neurons, but not for that of 512. */
   private static final long MEMORY = 256 << 10;
   private static InterpretedGpus gpus = new InterpretedGpus();
+  private static double latencySeconds;
 
   @TempDir
   Path folder;
@@ -67,6 +68,11 @@ public class NodeGpusIT {
     }
 
     @Override
+    public double latencySeconds(NetworkSize network, boolean acrossNodes) {
+      return latencySeconds;
+    }
+
+    @Override
     public Backend using(int count) {
       return gpus.backend().using(count);
     }
@@ -80,6 +86,7 @@ public class NodeGpusIT {
   @AfterEach
   void useProcessors() {
     System.clearProperty(Backend.PROPERTY);
+    latencySeconds = 0;
   }
 
   /** A cluster with the data directories {@code small} and {@code large}, on a machine with GPUs that have this much memory. */
@@ -115,6 +122,15 @@ public class NodeGpusIT {
       assertThat(gpus.driver(0).refusals()).as("attempts to allocate").isZero();
       gpus.driver(0).refuseAllocations(false);
       assertTrainsOnGpu(node, 0);
+    }
+  }
+
+  @Test
+  void shouldTrainOnProcessorsIfTheyAreEstimatedToBeFaster() throws Exception {
+    latencySeconds = 1;
+    try (TestCluster cluster = cluster(MEMORY)) {
+      assertThat(train(cluster.start("node", Map.of("gpus", 1)), "small").state()).isEqualTo(RunState.COMPLETED);
+      assertThat(gpus.used()).isEmpty();
     }
   }
 

@@ -80,8 +80,10 @@ class OtherHardwareIT {
       }
     });
     assertThat(digests).isEqualTo(expected);
-    assertThat(warnings).filteredOn(warning -> !warning.startsWith("guided_loops")).singleElement().asString()
-        .startsWith("GPU 0 (interpreter) has failed: a kernel failed: CUDA_ERROR_ILLEGAL_ADDRESS; continuing from the last checkpoint");
+    assertThat(warnings).filteredOn(warning -> !warning.startsWith("guided_loops")).satisfiesExactly(
+        failure -> assertThat(failure)
+            .startsWith("GPU 0 (interpreter) has failed: a kernel failed: CUDA_ERROR_ILLEGAL_ADDRESS; continuing from the last checkpoint"),
+        fallback -> assertThat(fallback).startsWith("processors are used: GPU 0 (interpreter) has failed"));
   }
 
   /** The second node has a GPU, which fails in the second case. */

@@ -1,0 +1,50 @@
+package io.entrain.job;
+
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.simulation.Backend;
+import io.entrain.simulation.NetworkMemory;
+import io.entrain.simulation.NetworkSize;
+import io.entrain.training.DataSizes;
+import io.entrain.training.SpeedEstimate;
+import io.entrain.training.TrainingForecast;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * What a step of a job asks of the hardware, as far as the choice between processors and GPUs depends on it.
+ *
+ * @param threads those that would simulate: together if the network learns, and otherwise one trial each
+ * @param networks number of such networks that are simulated side by side, each with these threads, but all on the same GPUs
+ * @param heapBytes memory that they share on processors
+ */
+record Workload(NetworkSize network, int threads, int networks, long heapBytes) {
+  /** Reading a network takes memory besides the network, and so do its checkpoints. */
+  private static final int MEMORY_FACTOR = 2;
+
+  /** The workload of a data directory. {@code trials}: their number for each task; 0 for training. */
+  static Workload of(Path directory, int trials, JobContext context) {
+    ExperimentFiles files = ExperimentDirectory.open(directory).files();
+    NetworkSize size = files.storedSize().orElseGet(() -> new TrainingForecast(directory, 1).network());
+    long maxThreads = trials == 0 ? Integer.MAX_VALUE : (long) trials * files.tasks();
+    int threads = (int) Math.max(1, Math.min(context.parallelism() / context.jobs(), maxThreads));
+    return new Workload(trials == 0 ? size : size.withoutLearning(), threads, context.jobs(), Runtime.getRuntime().maxMemory());
+  }
+
+  /** Why processors are the better choice, as sentences; empty if GPUs should be faster, or if the heap is too small. Opens no GPU. */
+  Optional<String> reasonForProcessors(Backend gpus) {
+    if (networks > 1 && networks * gpus.minDeviceBytes(network) > gpus.deviceBytes()) {
+      return Optional.of("A GPU has no room for %d networks side by side. With `gpu`=1, they take turns.".formatted(networks));
+    }
+    NetworkMemory memory = DataSizes.of(network, 1).memory();
+    long bytes = memory.total() - (network.learns() ? 0 : memory.covariances());
+    SpeedEstimate speed = SpeedEstimate.of(network, gpus);
+    double onProcessors = network.learns() ? speed.onProcessors(threads) : speed.oneThread() / threads;
+    double onGpu = networks * speed.onGpus(SpeedEstimate.THREADS_PER_GPU, false);
+    if (onGpu <= onProcessors || MEMORY_FACTOR * bytes * networks > heapBytes) {
+      return Optional.empty();
+    }
+    String unit = network.learns() ? "loop" : "trial";
+    return Optional.of("A %s takes %s. Set `gpu`=1 to use a GPU anyway.".formatted(unit, SpeedEstimate.comparison(onProcessors, onGpu)));
+  }
+}

@@ -1,0 +1,32 @@
+package io.entrain.gpu;
+
+import io.entrain.config.TimeConfig;
+import io.entrain.gpu.layout.TriangleLayout;
+import io.entrain.simulation.NetworkSize;
+
+/**
+ * Estimates the part of a trial that a GPU cannot shorten by working in parallel.
+ *
+ * @param step seconds for the barriers of a time step
+ * @param exchange seconds to pass the spikes of a synaptic delay through the host
+ * @param update seconds to launch the kernels of an update of the weights
+ * @param element seconds for each element that one thread reads after the other in such an update
+ */
+record GpuLatency(double step, double exchange, double update, double element) {
+  /** From the cycles of the kernels in GPGPU-Sim, and 5 to 7 microseconds for a call of the driver. None was measured on a GPU. */
+  static final GpuLatency ESTIMATED = new GpuLatency(4e-6, 30e-6, 30e-6, 30e-9);
+
+  static final GpuLatency UNKNOWN = new GpuLatency(0, 0, 0, 0);
+
+  /** Passes over the inputs in an update besides the product with P: two for the gain, and three for the weights. */
+  private static final int PASSES = 5;
+
+  /** As {@link Backend#latencySeconds}. */
+  double seconds(NetworkSize network, boolean acrossNodes) {
+    TimeConfig time = network.config().time();
+    double steps = time.steps() * (step + (acrossNodes ? exchange / time.delaySteps() : 0));
+    int inputs = network.plasticInputs();
+    long product = TriangleLayout.suits(network.config().numerics(), network.inputLists(), inputs) ? inputs : network.covarianceLength();
+    return steps + (network.learns() ? time.targetRows() * (update + element * (product + (long) PASSES * inputs)) : 0);
+  }
+}

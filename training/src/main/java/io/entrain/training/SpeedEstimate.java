@@ -1,0 +1,53 @@
+package io.entrain.training;
+
+import io.entrain.config.TimeConfig;
+import io.entrain.simulation.Backend;
+import io.entrain.simulation.NetworkSize;
+import java.math.BigDecimal;
+import java.math.MathContext;
+
+/**
+ * A rough estimate of the duration of a trial on processors and on GPUs, by which the hardware is chosen. Times are in seconds.
+ *
+ * @param oneThread the duration on one thread
+ * @param maxThreads the number of threads above which a trial becomes no faster
+ * @param latency the time that GPUs need in addition to their share of {@code oneThread}
+ * @param latencyAcrossNodes the same if the network is divided among nodes
+ */
+public record SpeedEstimate(double oneThread, int maxThreads, double latency, double latencyAcrossNodes) {
+  /** The number of threads that compute about as fast as a GPU, unless the settings of a node say otherwise. */
+  public static final int THREADS_PER_GPU = 50;
+
+  /** Seconds for a step of a neuron, and for an element of P or a weight in an update; fitted to the benchmark of scaling. */
+  private static final double NEURON_STEP = 4e-9;
+
+  private static final double ELEMENT_UPDATE = 0.6e-9;
+
+  public static SpeedEstimate of(NetworkSize network, Backend gpus) {
+    TimeConfig time = network.config().time();
+    long elements = network.inputLists() * network.covarianceLength() + (long) network.neurons() * network.plasticInputs();
+    double learning = network.learns() ? ELEMENT_UPDATE * time.targetRows() * elements : 0;
+    return new SpeedEstimate(
+        NEURON_STEP * time.steps() * network.neurons() + learning, NetworkTrainer.maxThreads(network.config()),
+        gpus.latencySeconds(network, false), gpus.latencySeconds(network, true));
+  }
+
+  /** The duration if these threads simulate a trial together. */
+  public double onProcessors(double threads) {
+    return oneThread / Math.min(threads, maxThreads);
+  }
+
+  /** The duration on GPUs that compute as fast as this number of threads. */
+  public double onGpus(double threads, boolean acrossNodes) {
+    return oneThread / threads + (acrossNodes ? latencyAcrossNodes : latency);
+  }
+
+  /** Both durations, as a part of a sentence. */
+  public static String comparison(double onProcessors, double onGpus) {
+    return "an estimated %s ms on processors and %s ms on GPUs".formatted(milliseconds(onProcessors), milliseconds(onGpus));
+  }
+
+  private static String milliseconds(double seconds) {
+    return BigDecimal.valueOf(1000 * seconds).round(new MathContext(2)).toPlainString();
+  }
+}
