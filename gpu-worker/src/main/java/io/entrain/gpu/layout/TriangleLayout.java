@@ -8,6 +8,12 @@ import java.util.stream.IntStream;
 
 /** Where a device keeps a few large covariances P: as packed lower triangles, one after another, without padding. */
 public final class TriangleLayout {
+  /** With more rows, a single thread needs a large part of a millisecond for a P. */
+  private static final int MAX_ROWS_PER_THREAD = 128;
+
+  /** With more covariances, a thread for each of them is enough to use the bandwidth of the memory. */
+  private static final int MAX_COVARIANCES = 4096;
+
   private final PlasticLayout layout;
 
   /** The first neuron that has each P, ascending. */
@@ -27,11 +33,12 @@ public final class TriangleLayout {
   }
 
   /**
-   * Whether a device uses this layout, with a thread for each row of P, instead of a thread for each P. It does so if there are no more
-   * covariances than rows, unless they are rounded or updated with {@code PCompute = rows}.
+   * Whether a device uses this layout, with a thread for each row of P, instead of a thread for each P. It does so if the covariances
+   * are few for their size, unless they are rounded or updated with {@code PCompute = rows}.
    */
   public static boolean suits(NumericsConfig numerics, int covariances, int inputs) {
-    return covariances > 0 && covariances <= inputs && !numerics.byRows() && numerics.covariance() instanceof CovarianceConfig.Stored stored
+    boolean few = covariances <= (inputs > MAX_ROWS_PER_THREAD ? MAX_COVARIANCES : inputs);
+    return covariances > 0 && few && !numerics.byRows() && numerics.covariance() instanceof CovarianceConfig.Stored stored
         && (stored.format() == CovarianceFormat.FLOAT32 || stored.format() == CovarianceFormat.FLOAT64);
   }
 
