@@ -92,7 +92,7 @@ measure() {
 require_gpu() {
   grep MemTotal /proc/meminfo >&2
   for direct in false true; do
-    export ENTRAIN_JAVA_OPTS="-Dentrain.gpu.direct=$direct $ENTRAIN_JAVA_OPTS"
+    export ENTRAIN_JAVA_OPTS="$ENTRAIN_JAVA_OPTS -Dentrain.gpu.direct=$direct"
     step 'devices' 60 $entrain devices >"$data/devices"
     cat "$data/devices" >&2
     if grep -q '^gpu [0-9]' "$data/devices"; then
