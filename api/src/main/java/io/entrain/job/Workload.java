@@ -22,6 +22,8 @@ record Workload(NetworkSize network, int threads, int networks, long heapBytes) 
   /** Reading a network takes memory besides the network, and so do its checkpoints. */
   private static final int MEMORY_FACTOR = 2;
 
+  private static final String OVERRIDE = " To use a GPU anyway, set `gpu`=1, or gpus-required on a node.";
+
   /** The workload of a data directory. {@code trials}: their number for each task; 0 for training. */
   static Workload of(Path directory, int trials, JobContext context) {
     ExperimentFiles files = ExperimentDirectory.open(directory).files();
@@ -34,7 +36,7 @@ record Workload(NetworkSize network, int threads, int networks, long heapBytes) 
   /** Why processors are the better choice, as sentences; empty if GPUs should be faster, or if the heap is too small. Opens no GPU. */
   Optional<String> reasonForProcessors(Backend gpus) {
     if (networks > 1 && networks * gpus.minDeviceBytes(network) > gpus.deviceBytes()) {
-      return Optional.of("A GPU has no room for %d networks side by side. With `gpu`=1, they take turns.".formatted(networks));
+      return Optional.of("A GPU has no room for %d networks side by side.".formatted(networks) + OVERRIDE);
     }
     NetworkMemory memory = DataSizes.of(network, 1).memory();
     long bytes = memory.total() - (network.learns() ? 0 : memory.covariances());
@@ -45,6 +47,6 @@ record Workload(NetworkSize network, int threads, int networks, long heapBytes) 
       return Optional.empty();
     }
     String unit = network.learns() ? "loop" : "trial";
-    return Optional.of("A %s takes %s. Set `gpu`=1 to use a GPU anyway.".formatted(unit, SpeedEstimate.comparison(onProcessors, onGpu)));
+    return Optional.of("A %s takes %s.".formatted(unit, SpeedEstimate.comparison(onProcessors, onGpu)) + OVERRIDE);
   }
 }

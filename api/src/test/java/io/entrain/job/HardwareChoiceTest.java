@@ -118,8 +118,8 @@ class HardwareChoiceTest {
   @Test
   void shouldUseProcessorsThatAreEstimatedToBeFasterUnlessANumberIsGiven() {
     Workload work = new Workload(NETWORK, 64, 1, HEAP);
-    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, false, 0)).isEqualTo(
-        new HardwareChoice(0, "A loop takes an estimated 190 ms on processors and 220 ms on GPUs. Set `gpu`=1 to use a GPU anyway."));
+    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, false, 0).obstacle()).isEqualTo(
+        "A loop takes an estimated 190 ms on processors and 220 ms on GPUs. To use a GPU anyway, set `gpu`=1, or gpus-required on a node.");
     assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, false, 1).gpus()).isEqualTo(1);
   }
 
