@@ -2,9 +2,11 @@
 // A kernel "echo_N" copies its N bytes of arguments to the address that they begin with, and the shape of the launch behind them. Other
 // kernels do nothing. CUDA_DEVICES and CUDA_DRIVER_VERSION in the environment say what it finds; with CUDA_HANGS, kernels do not end.
 // From the first use of the function or kernel on that CUDA_FAILS names, nothing works, as after an error that ends CUDA in a process.
+// With CUDA_COMPILES, loading kernels lasts until the test closes the named pipe at this path.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 typedef unsigned long long address;
 
@@ -67,6 +69,10 @@ int cuMemsetD32Async(address target, unsigned value, size_t words, void *stream)
 }
 int cuModuleLoadDataEx(void **module, const char *text, unsigned count, int *options, void **values) {
   WORKS;
+  if (getenv("CUDA_COMPILES")) {
+    alarm(120);
+    fgetc(fopen(getenv("CUDA_COMPILES"), "r"));
+  }
   if (strstr(text, ".entry")) {
     *module = strdup(text);
     return 0;
