@@ -8,6 +8,7 @@ import io.entrain.LearningCurve;
 import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.training.ActorTrainer;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.fit.FitSpec;
@@ -15,10 +16,15 @@ import io.entrain.job.FitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.TestJob;
+import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TimeOrigin;
+import io.entrain.ptx.PtxDriver;
 import io.entrain.ptx.Work;
+import io.entrain.training.LoopSummary;
+import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fits that ask for GPUs as {@code entrain fit --gpu} does. */
 class FitOnGpuIT {
@@ -43,25 +51,30 @@ class FitOnGpuIT {
       1, null, List.of(), List.of(), null, false, 2, 7L,
       List.of("dt = 1 ms", "stim_on = 0 ms", "stim_off = 10 ms", "u0_skip_time = 10 ms"));
 
+  /** The bounds include the creation of the network and its checkpoint. */
+  private static final double MAX_WAITS_PER_STEP = 0.04;
+
+  private static final double MAX_COPIES_PER_STEP = 0.15;
+
   private final InterpretedGpus gpus = new InterpretedGpus(1 << 30);
 
   @TempDir
   Path folder;
 
   /** A converted recording in which each unit responds to a cue and excites the next one. */
-  private Path recording(ConvertOptions options) throws IOException {
+  private Path recording(int units, ConvertOptions options) throws IOException {
     StringBuilder spikes = new StringBuilder("unit,time\n");
     StringBuilder trials = new StringBuilder("start_time,stop_time,cue,light\n");
     SplittableRandom random = new SplittableRandom(1);
     for (int trial = 0; trial < TRIALS; trial++) {
       trials.append(trial + "," + (trial + 0.16) + "," + (trial + 0.01) + "," + trial % 2 + "\n");
-      double[] traces = new double[UNITS];
+      double[] traces = new double[units];
       for (int ms = 0; ms < DURATION_MS; ms++) {
-        for (int unit = 0; unit < UNITS; unit++) {
+        for (int unit = 0; unit < units; unit++) {
           traces[unit] *= 1 - 1 / TAU_MS;
           if (random.nextDouble() < (Math.abs(ms - 30 - 8 * unit) < 20 ? 0.03 : 0.01) + 0.6 * traces[unit]) {
             spikes.append(unit + "," + (trial + (ms + 0.5) / 1000) + "\n");
-            traces[(unit + 1) % UNITS] += 1 / TAU_MS;
+            traces[(unit + 1) % units] += 1 / TAU_MS;
           }
         }
       }
@@ -80,17 +93,64 @@ class FitOnGpuIT {
     return Entrain.open(directory).learningCurve().loops().stream().map(LearningCurve.Loop::digest).toList();
   }
 
+  private static PerturbJob.Request silence(Path network) {
+    return new PerturbJob.Request(network, new Change.Silence("50%"), null, null, TimeOrigin.ALIGNMENT_EVENT, null, 2, 0, null, null, null);
+  }
+
+  private static byte[] perturbed(Path network, JobContext context) throws IOException {
+    return Files.readAllBytes(PerturbJob.run(silence(network), context).effects().getFirst().files().getFirst());
+  }
+
+  /** A job of four trials, and its result. */
+  private interface FourTrials {
+    Object run(JobContext context) throws IOException;
+  }
+
   @Test
+  void shouldRarelyWaitOrCopyForAFittedNetwork() throws IOException {
+    Path network = folder.resolve("network");
+    FitSpec spec = SPEC.withSettings(List.of("stim_on = 0 ms", "stim_off = 60 ms", "u0_skip_time = 10 ms"));
+    FitJob.run(new FitJob.Request(network, recording(20, ConvertOptions.defaults()), spec), JobContext.local(1, JobListener.NONE));
+    ExperimentConfig config = ConfigLoader.load(network).experiment();
+    assertThat(config.population().feedForward()).isPositive();
+    int steps = 4 * config.time().steps();
+
+    TestJob.Request test = new TestJob.Request(network, 4, null, null, null);
+    assertFewCalls("test", steps, context -> Files.readAllBytes(TestJob.run(test, context).files().getFirst()));
+    assertFewCalls("perturb", steps, context -> perturbed(network, context));
+    TrainJob.Request train = new TrainJob.Request(network, TrainOptions.ofLoops(4), false);
+    assertFewCalls("train", steps, context -> TrainJob.run(train, context).loops().stream().map(LoopSummary::digest).toList());
+  }
+
+  private static void assertFewCalls(String name, int steps, FourTrials job) throws IOException {
+    Object expected = job.run(JobContext.local(1, JobListener.NONE));
+    for (int count = 1; count <= 2; count++) {
+      InterpretedGpus machine = new InterpretedGpus(1 << 30, 1 << 30);
+      JobContext context = new JobContext(2, count, JobContext.Trainer.LOCAL, JobListener.NONE).restrictedTo(machine.backend());
+      assertThat(job.run(context)).as("%s on %d GPUs", name, count).isEqualTo(expected);
+      for (int number = 0; number < count; number++) {
+        PtxDriver driver = machine.driver(number);
+        String place = "%s on GPU %d of %d".formatted(name, number, count);
+        assertThat(driver.work()).as(place).containsKey("steps_lif_f32").doesNotContainKey("gain_f32");
+        assertThat((double) driver.waits() / steps).as("waits of " + place).isPositive().isLessThan(MAX_WAITS_PER_STEP);
+        assertThat((double) driver.copies() / steps).as("copies of " + place).isLessThan(MAX_COPIES_PER_STEP);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   @Tag("slow")
-  void shouldRunThePilotRunOnTheGpuWithTheBitsOfProcessors() throws IOException {
-    Path recording = recording(ConvertOptions.defaults());
+  void shouldFitAndPerturbOnTheGpuWithTheBitsOfProcessors(boolean variability) throws IOException {
+    FitSpec spec = SPEC.withVariability(variability);
+    Path recording = recording(UNITS, ConvertOptions.defaults());
     Path expected = folder.resolve("processors");
-    FitJob.run(new FitJob.Request(expected, recording, SPEC), JobContext.local(1, JobListener.NONE));
+    FitJob.run(new FitJob.Request(expected, recording, spec), JobContext.local(1, JobListener.NONE));
     assertThat(expected.resolve("wpPenalty.h5")).exists();
 
     Map<String, Set<Work>> simulated = new ConcurrentHashMap<>();
     Path network = folder.resolve("gpu");
-    FitJob.run(new FitJob.Request(network, recording, SPEC), withGpus(new JobListener() {
+    FitJob.run(new FitJob.Request(network, recording, spec), withGpus(new JobListener() {
       @Override
       public void advanced(String phase, long done, long total) {
         if (done == 1 || done == total) {
@@ -102,25 +162,24 @@ class FitOnGpuIT {
     for (String phase : List.of("pilot run", "trials of the pilot run")) {
       assertThat(simulated.get(phase)).as("work of the GPU during the " + phase).hasSizeGreaterThan(1);
     }
-    for (String file : List.of("utarg.h5", "wpWeightIn.h5", "X_trial.h5", "comparison-variance.csv")) {
+    for (String file : List.of("utarg.h5", "wpWeightIn.h5", variability ? "X_trial.h5" : "test.h5", "comparison-variance.csv")) {
       assertThat(network.resolve(file)).hasSameBinaryContentAs(expected.resolve(file));
     }
     assertThat(digests(network)).isEqualTo(digests(expected));
+    assertThat(perturbed(network, withGpus(JobListener.NONE))).isEqualTo(perturbed(expected, JobContext.local(1, JobListener.NONE)));
   }
 
   @Test
   void shouldUseProcessorsForARecordingWithStimulations() throws IOException {
     Path table = Files.writeString(folder.resolve("light.csv"), "name,trials,units,from,to\nlight,light == 1,id < 2,cue+20ms,cue+60ms\n");
-    Path recording = recording(ConvertOptions.defaults().stimulations(table));
+    Path recording = recording(UNITS, ConvertOptions.defaults().stimulations(table));
     Path network = folder.resolve("network");
     JobContext context = withGpus(JobListener.NONE);
     FitJob.Result fit = FitJob.run(new FitJob.Request(network, recording, SPEC), context);
     assertThat(fit.warnings()).extracting(Warning::message)
         .contains("processors are used: GPUs cannot hold stimulated neurons at their recorded rates.");
     assertThat(fit.evaluation()).isPresent();
-    PerturbJob.Request silence = new PerturbJob.Request(
-        network, new Change.Silence("50%"), null, null, TimeOrigin.ALIGNMENT_EVENT, null, 2, 0, null, null, null);
-    assertThat(PerturbJob.run(silence, context).effects()).hasSize(1);
+    assertThat(PerturbJob.run(silence(network), context).effects()).hasSize(1);
     assertThat(gpus.used()).isEmpty();
 
     LoadedConfig config = ConfigLoader.load(network);

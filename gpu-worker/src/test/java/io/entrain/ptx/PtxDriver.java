@@ -45,6 +45,11 @@ public final class PtxDriver implements GpuDriver {
   private @Nullable GpuException failure;
   private final Map<String, Work> work = new ConcurrentHashMap<>();
   private int copies;
+  private int waits;
+
+  /** Whether a kernel was launched since the host last waited. */
+  private boolean launched;
+
   private volatile boolean refusing;
   private final AtomicInteger refusals = new AtomicInteger();
 
@@ -84,6 +89,11 @@ public final class PtxDriver implements GpuDriver {
   /** How often the host has waited for a copy from or to the device. */
   public int copies() {
     return copies;
+  }
+
+  /** How often the host would have waited for the kernels of a real device, where fills and copies within the device do not wait. */
+  public int waits() {
+    return waits;
   }
 
   @Override
@@ -156,14 +166,14 @@ public final class PtxDriver implements GpuDriver {
 
   @Override
   public void copy(long source, long target, long bytes) {
-    synchronise();
+    awaitSuccess();
     memory.find(source, bytes)
         .copyTo(memory.find(target, bytes), (int) DeviceMemory.offset(source), (int) DeviceMemory.offset(target), Math.toIntExact(bytes));
   }
 
   @Override
   public void fill(long address, int value, long words) {
-    synchronise();
+    awaitSuccess();
     memory.find(address, words * Integer.BYTES).fill((int) DeviceMemory.offset(address), Math.toIntExact(words), value);
   }
 
@@ -189,6 +199,12 @@ public final class PtxDriver implements GpuDriver {
 
   @Override
   public void synchronise() {
+    waits += launched ? 1 : 0;
+    launched = false;
+    awaitSuccess();
+  }
+
+  private void awaitSuccess() {
     await();
     if (failure != null) {
       throw failure;
@@ -237,6 +253,7 @@ public final class PtxDriver implements GpuDriver {
     }
     ParameterMemory parameters = new ParameterMemory(arguments.structure());
     SplittableRandom order = random.split();
+    launched = true;
     Future<?> before = last;
     last = thread.submit(() -> {
       if (before != null) {
