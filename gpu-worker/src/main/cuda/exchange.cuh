@@ -80,7 +80,8 @@ struct Exchange {
    * @param goesOn in shared memory; overwritten
    * @return false if the kernel must end
    */
-  __device__ bool complete(const SpikeHistory& fired, const SpikeHistory& all, int words, int first, int last, int round, int* goesOn) const {
+  __device__ bool complete(
+      const SpikeHistory& fired, const SpikeHistory& all, int words, int first, int last, int round, int* goesOn) const {
     __syncthreads();
     if (count == 0 && gridDim.x == 1) {
       return true;

@@ -57,8 +57,8 @@ public final class TestJob {
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
         HardwareChoice.run(
-        backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
-        reporter.context());
+            backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
+            reporter.context());
     List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, spikes.format().fileName());
     return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
   }

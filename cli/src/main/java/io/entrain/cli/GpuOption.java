@@ -23,8 +23,8 @@ final class GpuOption {
       converter = Count.class,
       description = {
         "Use NVIDIA GPUs: as few as the memory of the network needs. If that is not possible, or estimated to be slower, use processors "
-              + "and say why. With N: use exactly N GPUs, or fail. Experimental: results equal those of CPUs in an interpreter, but no "
-              + "real GPU was tested."
+            + "and say why. With N: use exactly N GPUs, or fail. Experimental: results equal those of CPUs in an interpreter, but no "
+            + "real GPU was tested."
       })
   private @Nullable Integer count;
 

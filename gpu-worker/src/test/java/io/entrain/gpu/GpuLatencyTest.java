@@ -17,13 +17,13 @@ class GpuLatencyTest {
   @CsvSource(
       delimiter = ';',
       value = {
-          "Ncells = 4096; 58; 4096; false; true",
-          "Ncells = 4096; 58; 4096; true; false",
-          "Ncells = 66002, K = 0, L = 64; 128; 66002; true; true",
-          FIT + "Ncells = 100; 150; 1; false; false",
-          FIT + "Ncells = 12000; 500; 750; false; true",
-          FIT + "Ncells = 970; 1034; 1; false; true",
-          FIT + "Ncells = 970, PPrecision = float16; 1034; 1; false; false"
+        "Ncells = 4096; 58; 4096; false; true",
+        "Ncells = 4096; 58; 4096; true; false",
+        "Ncells = 66002, K = 0, L = 64; 128; 66002; true; true",
+        FIT + "Ncells = 100; 150; 1; false; false",
+        FIT + "Ncells = 12000; 500; 750; false; true",
+        FIT + "Ncells = 970; 1034; 1; false; true",
+        FIT + "Ncells = 970, PPrecision = float16; 1034; 1; false; false"
       })
   void shouldBeFasterThanTwoThreadsOnlyWithEnoughParallelWork(String parameters, int inputs, int lists, boolean nodes, boolean faster) {
     NetworkSize network = new NetworkSize(ConfigLoader.parse("seed = 1, " + parameters, Path.of("")).experiment(), inputs, lists, true);

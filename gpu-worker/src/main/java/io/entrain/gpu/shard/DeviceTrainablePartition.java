@@ -40,8 +40,9 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
     super(device, model, inputs);
     this.gain = gain;
     traces = new DeviceTraces(device, model.constants().synapses(), inputs.presynaptic(), spikes);
-    expected =
-        model.feedForward() > 0 && model.learning().feedForwardTraces() == FeedForwardTraces.EXPECTED ? new DeviceExpectedTraces(device, model) : null;
+    expected = model.feedForward() > 0 && model.learning().feedForwardTraces() == FeedForwardTraces.EXPECTED
+        ? new DeviceExpectedTraces(device, model)
+        : null;
     view.show(traces);
     weightStep = WeightStep.of(model.learning());
     bounds = model.learning().bounds().exist() ? new DeviceBounds(device, model, inputs) : null;

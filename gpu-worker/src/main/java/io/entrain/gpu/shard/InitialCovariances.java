@@ -36,8 +36,8 @@ final class InitialCovariances {
     DeviceGain gain =
         switch (stored.format()) {
           case FLOAT32, FLOAT64 -> TriangleLayout.suits(model.numerics(), triangles.count(), inputs.layout().maxInputs())
-          ? new TriangleCovariances(device, triangles, vectors, model.numerics())
-          : new DeviceCovariances(device, inputs.layout(), vectors, model.numerics(), model.traceDecay());
+              ? new TriangleCovariances(device, triangles, vectors, model.numerics())
+              : new DeviceCovariances(device, inputs.layout(), vectors, model.numerics(), model.traceDecay());
           case FLOAT16, INT32, INT16 -> new RoundedCovariances(device, inputs.layout(), vectors, stored);
         };
     boolean onDevice = initial.changes() == null && stored.copyPrecision(device.precision()) == device.precision();
