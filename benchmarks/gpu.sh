@@ -1,11 +1,14 @@
 #!/bin/sh
-# Checks the GPUs of this machine and measures their speed, in two parts of at most nine minutes each:
-#   benchmarks/gpu.sh all       both parts
+# Checks the GPUs of this machine and measures their speed, in three parts of at most nine minutes each:
+#   benchmarks/gpu.sh all       all parts
 #   benchmarks/gpu.sh speed     compares GPUs with processors, and prints the table for benchmarks/README.md, line by line
 #   benchmarks/gpu.sh results   all known results, ten loops of training on one and on all GPUs, and compute-sanitizer, if it is installed
-#   benchmarks/gpu.sh --try     tries the script itself: both parts with small networks, on processors
+#   benchmarks/gpu.sh fit       a fit and a perturbation on processors and on a GPU, with their times and digests. RECORDING=FILE names a
+#                               converted recording; the default is that of the quickstart, which is too small to gain from a GPU
+#   benchmarks/gpu.sh --try     tries the script itself: all parts with small networks, on processors
 # It runs in the source tree, in an unpacked release, and in the archive that gpu-bundle.sh makes. A step that fails does not stop the
 # others; the exit code is then 1.
+recording=${RECORDING:+$(realpath -e "$RECORDING")} || exit 2
 cd "$(dirname "$0")/.." || exit 1
 part=${1:-}
 data=$(mktemp -d)
@@ -14,8 +17,8 @@ end=$(($(date +%s) + 540))
 backend=gpu one=--gpu=1 loops=10 cases=engine/src/test/resources/golden/*.h5 small=
 short='train_duration = 50 ms, stim_on = 20 ms, stim_off = 30 ms, learn_every = 10 ms, u0_skip_time = 50 ms, L = 4, K = 8'
 case $part in
-  all) end=$((end + 540)) ;;
-  speed | results) ;;
+  all) end=$((end + 1080)) ;;
+  speed | results | fit) ;;
   --try)
     backend=cpu one=--gpu loops=2 cases=engine/src/test/resources/golden/ricciardi.h5
     small=$short
@@ -65,6 +68,13 @@ step() {
   return $code
 }
 
+# Fails if the lines of the file of digests differ. $1 says what they belong to.
+compare_digests() {
+  if [ "$(sort -u "$data/digests" | wc -l)" -gt 1 ]; then
+    fail "$1: the digests differ"
+  fi
+}
+
 # Measures a network: its description, the aim in s per loop, the number of neurons, other parameters, the most seconds that it may take on
 # each device, and the devices. Each has its line as soon as it is measured, so a device that hangs does not hide the others. All must have
 # the same digest.
@@ -83,9 +93,7 @@ measure() {
       'NR > 1 { printf "| %s | %s | %s | %s | %s | %s | %s | %s |\n", network, $1, $7, aim, $6, $3, $5, $2 }' "$data/speed"
     awk -F '   +' 'NR > 1 { print $8 }' "$data/speed" >>"$data/digests"
   done
-  if [ "$(sort -u "$data/digests" | wc -l)" -gt 1 ]; then
-    fail "$description: the digests differ"
-  fi
+  compare_digests "$description"
 }
 
 # Without a GPU, nothing that follows is worth the time. Some drivers cannot be called by JCuda, but directly.
@@ -112,6 +120,8 @@ speed() {
   groups='plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 32 }'
   measure 'default' 0.10 4096 '' 60 $backend cpu
   measure '20 000 neurons, 40 inputs, K = 100' - 20000 'K = 100, L = 20' 60 $backend cpu
+  shared='K = 0, L = 485, LX = 64, sig = 0.65, penmu = 0, dt = 0.5 ms, refrac = 0.5 ms'
+  measure '970 neurons with one P' - 970 "$shared, $groups, plastic_wiring.args.group = 970" 60 $backend cpu
   measure '66 002 neurons, 128 inputs, 40 000 steps, 150 updates' 0.30 66002 "$published" 90 $backend
   measure 'the same in groups of 32' - 66002 "$published, $groups" 60 $backend
   measure '1 000 000 neurons, 100 inputs, K = 500' 1.6 1000000 'K = 500, L = 50' 300 $backend
@@ -157,9 +167,51 @@ results() {
   fi
 }
 
+# Runs a command on the network of some hardware: its name, then the command and its arguments. Sets "seconds".
+timed() {
+  hardware=$1 job=$2 began=$(date +%s)
+  shift 2
+  [ "$hardware" = processors ] || set -- "$@" $one
+  step "$job, $hardware" 300 $entrain "$job" "$data/fit-$hardware" "$@" >"$data/messages" 2>&1
+  seconds=$(($(date +%s) - began))
+  cat "$data/messages" >&2
+  if [ $backend = gpu ] && grep -q 'processors are used' "$data/messages"; then
+    fail "$job, $hardware: $(grep -m 1 'processors are used' "$data/messages")"
+  fi
+  return "$code"
+}
+
+fit() {
+  if [ -z "$recording" ]; then
+    step 'example recording' 120 $entrain quickstart --recording -n 1 "$data/example" >&2 || return
+    recording=$data/example/session.h5
+  fi
+  printf '\n| hardware | fit, s | digest of the weights | perturbation, s | digest of its results |\n| --- | --- | --- | --- | --- |\n'
+  : >"$data/digests"
+  for hardware in processors gpu; do
+    timed "$hardware" fit "$recording" --seed 1 ${small:+-n 2} || continue
+    fit_seconds=$seconds
+    weights=$(awk -F , 'NR == 1 { for (i = 1; i <= NF; i++) if ($i == "digest") column = i } { last = $column } END { print last }' \
+      "$data/fit-$hardware/learning-curve.csv")
+    effects=-
+    if timed "$hardware" perturb --silence 10% --no-plot ${small:+-n 2}; then
+      effects=$(cat "$data/fit-$hardware"/perturbations/*.h5 | sha256sum | cut -c 1-16)
+    fi
+    echo "| $hardware | $fit_seconds | $weights | $seconds | $effects |"
+    echo "$weights $effects" >>"$data/digests"
+  done
+  compare_digests 'fit and perturbation'
+}
+
 [ $backend = cpu ] || require_gpu
-[ "$part" = results ] || speed
-[ "$part" = speed ] || results
+case $part in
+  speed | results | fit) $part ;;
+  *)
+    fit
+    speed
+    results
+    ;;
+esac
 if [ -n "$failed" ]; then
   printf '\nFailed:\n%s' "$failed"
   exit 1
