@@ -58,8 +58,9 @@ record HardwareChoice(int gpus, String obstacle) {
     Workload work = workload.get();
     NetworkSize size = work.network();
     obstacle = wanted > 0 ? Optional.empty() : backend.unsupported(size.config()).or(() -> work.reasonForProcessors(backend));
-    if (obstacle.isEmpty() && !size.learns()) {
-      obstacle = backend.unsupported(size, 1); // each GPU simulates other trials of the whole network
+    // Here, each GPU simulates other trials of the whole network. A number of GPUs is not refused for this, since shards can divide it.
+    if (obstacle.isEmpty() && wanted == 0 && !size.learns()) {
+      obstacle = backend.unsupported(size, 1);
     }
     if (obstacle.isPresent()) {
       return new HardwareChoice(0, obstacle.get());

@@ -143,6 +143,12 @@ class HardwareChoiceTest {
   }
 
   @Test
+  void shouldAcceptRequiredGpusThatHoldATestedNetworkTogether() {
+    assertThat(HardwareChoice.ofGpus(new Gpus(2, 2), () -> new Workload(NETWORK.withoutLearning(), 1, 1, HEAP), false, 2).gpus())
+        .isEqualTo(2);
+  }
+
+  @Test
   void shouldFailWithTheGpusThatTheUserInsistsOn() {
     JobContext context = new JobContext(1, 1, JobContext.Trainer.LOCAL, JobListener.NONE);
     assertThatThrownBy(() -> HardwareChoice.run(new Gpus(1, 1), backend -> {
