@@ -5,13 +5,13 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
 import io.entrain.provenance.ProvenanceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -85,7 +85,7 @@ final class FitDirectory {
       if (!Files.exists(source)) {
         Directories.remove(target);
       } else if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
-        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        RetryingFiles.move(source, target);
       }
     } catch (IOException e) {
       throw IoFailures.writing(target, e);

@@ -5,7 +5,6 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +76,7 @@ public final class AtomicFileSet implements AutoCloseable {
         }
       }
       AtomicFile.forceDirectory(folder);
-      Files.move(folder, complete(directory, name), StandardCopyOption.ATOMIC_MOVE);
+      RetryingFiles.move(folder, complete(directory, name));
       AtomicFile.forceDirectory(directory);
     } catch (IOException e) {
       throw IoFailures.writing(folder, e);
@@ -111,14 +110,16 @@ public final class AtomicFileSet implements AutoCloseable {
   private static void move(Path file, Path directory) throws IOException {
     String target = file.getFileName().toString();
     if (target.endsWith(ABSENT)) {
-      Files.deleteIfExists(directory.resolve(target.substring(0, target.length() - ABSENT.length())));
+      RetryingFiles.deleteIfExists(directory.resolve(target.substring(0, target.length() - ABSENT.length())));
       Files.deleteIfExists(file);
       return;
     }
     try {
-      Files.move(file, directory.resolve(target), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      RetryingFiles.move(file, directory.resolve(target));
     } catch (NoSuchFileException _) {
       // another process has already moved it
+    } catch (FileInUseException e) {
+      throw IoFailures.writing(directory.resolve(target), e);
     }
   }
 

@@ -47,7 +47,7 @@ public final class Directories {
         return; // another process has deleted it meanwhile
       }
     }
-    Files.deleteIfExists(path);
+    RetryingFiles.deleteIfExists(path);
   }
 
   /**

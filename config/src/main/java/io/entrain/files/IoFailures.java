@@ -30,9 +30,10 @@ public final class IoFailures {
   }
 
   /** Problems with names and permissions are reported as {@link FileSystemException}; a full disk only when a file is created. */
-  private static boolean isStorageFailure(IOException failure) {
+  static boolean isStorageFailure(IOException failure) {
     String reason = reason(failure).toLowerCase(Locale.ROOT);
-    return !(failure instanceof FileSystemException) || reason.contains("no space left") || reason.contains("quota");
+    return !(failure instanceof FileSystemException) || reason.contains("no space left") || reason.contains("not enough space")
+        || reason.contains("quota");
   }
 
   /** The reason for a failure, without the file name. */

@@ -7,7 +7,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.time.Duration;
@@ -123,7 +122,7 @@ final class TemporaryFile implements AutoCloseable {
 
   /** Renames the file to {@code target}. */
   void moveTo(Path target) throws IOException {
-    Files.move(path, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    RetryingFiles.move(path, target);
   }
 
   /** Closes the file. Deletes it if it was not moved. */

@@ -4,7 +4,9 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
+import io.entrain.files.FileInUseException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.RetryingFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileAlreadyExistsException;
@@ -134,7 +136,7 @@ final class CheckpointDirectory {
       List<String> files = names().stream().filter(name -> CheckpointNames.epochOf(name).isPresent())
           .sorted(Comparator.comparing(name -> CheckpointNames.dataOf(name).isEmpty())).toList();
       for (String file : files) {
-        Files.move(path.resolve(file), folder.resolve(file));
+        RetryingFiles.move(path.resolve(file), folder.resolve(file));
       }
       AtomicFile.forceDirectory(folder);
       AtomicFile.forceDirectory(path);
@@ -229,7 +231,12 @@ final class CheckpointDirectory {
     List<String> names = names().stream().filter(condition).toList();
     for (String name : names) {
       try {
-        Files.deleteIfExists(path.resolve(name));
+        RetryingFiles.deleteIfExists(path.resolve(name));
+      } catch (FileInUseException e) {
+        // Data without a manifest is never read, and the next checkpoint tries again to delete it.
+        if (CheckpointNames.dataOf(name).isEmpty()) {
+          throw IoFailures.writing(path.resolve(name), "cannot be deleted", e);
+        }
       } catch (IOException e) {
         throw new DataFileException(path.resolve(name), "cannot be deleted", IoFailures.reason(e), e);
       }

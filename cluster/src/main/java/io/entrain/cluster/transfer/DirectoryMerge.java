@@ -3,11 +3,11 @@ package io.entrain.cluster.transfer;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
+import io.entrain.files.RetryingFiles;
 import io.entrain.training.LearningCurveFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ public final class DirectoryMerge {
       Path target = directory.resolve(name);
       if (!Files.exists(target) || Files.mismatch(target, staging.resolve(name)) >= 0) {
         Files.createDirectories(Directories.of(target));
-        Files.move(staging.resolve(name), target, StandardCopyOption.ATOMIC_MOVE);
+        RetryingFiles.move(staging.resolve(name), target);
       }
     }
     AtomicFile.forceDirectory(directory);
@@ -95,7 +95,7 @@ public final class DirectoryMerge {
       }
     }
     for (String name : moved) {
-      Files.move(folder.resolve(name), earlier.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      RetryingFiles.move(folder.resolve(name), earlier.resolve(name));
     }
     AtomicFile.forceDirectory(earlier);
     return Optional.of(earlier);

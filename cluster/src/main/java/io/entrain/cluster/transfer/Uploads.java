@@ -11,6 +11,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
 import io.entrain.provenance.SentDirectory;
@@ -22,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,7 +158,7 @@ public final class Uploads {
       try {
         SentParameters.check(target, GivenSettings.NONE);
       } catch (ConfigException e) {
-        Files.move(target.resolve(ConfigLoader.FILE_NAME), target.resolve("refused.conf"), StandardCopyOption.REPLACE_EXISTING);
+        RetryingFiles.move(target.resolve(ConfigLoader.FILE_NAME), target.resolve("refused.conf"));
         throw e;
       }
       AtomicFile.writeText(target.resolve(MARK), id);
@@ -200,7 +200,7 @@ public final class Uploads {
       AtomicFile.forceDirectory(directory);
     }
     Files.createDirectories(Directories.of(target));
-    Files.move(files, target, StandardCopyOption.ATOMIC_MOVE); // can replace only an empty folder
+    RetryingFiles.move(files, target);
     AtomicFile.forceDirectory(Directories.of(target));
     discard(folder);
   }

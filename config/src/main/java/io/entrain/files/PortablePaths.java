@@ -1,0 +1,24 @@
+package io.entrain.files;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Paths that are stored or sent, and that another operating system may read. */
+public final class PortablePaths {
+  private PortablePaths() {}
+
+  /** A relative path with {@code /} between its names. An absolute one means nothing elsewhere, and keeps the form of its system. */
+  public static String text(Path path) {
+    return isWindows(path) && path.getRoot() == null ? path.toString().replace('\\', '/') : path.toString();
+  }
+
+  /** The file that a stored path means. Releases before 0.6.0 wrote backslashes on Windows, but elsewhere they can be part of a name. */
+  public static Path locate(Path stored) {
+    String text = stored.toString();
+    return text.contains("\\") && !Files.exists(stored) ? stored.getFileSystem().getPath(text.replace('\\', '/')) : stored;
+  }
+
+  static boolean isWindows(Path path) {
+    return path.getFileSystem().getSeparator().equals("\\");
+  }
+}
