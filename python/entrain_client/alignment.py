@@ -88,13 +88,18 @@ def recording_files(directory: Path) -> List[Path]:
     provenance = read_json(directory / "provenance.json")
     if not provenance.get("recording"):
         return []
-    recording = directory / provenance.recording.file
-    files = [recording, *(directory / name for name in (provenance.get("sources") or {}).get("rates", []))]
+    recording = _locate(directory, provenance.recording.file)
+    files = [recording, *(_locate(directory, name) for name in (provenance.get("sources") or {}).get("rates", []))]
     changed = recording.is_file() and fingerprint(recording) != provenance.recording.sha256
     if changed and not _have_same_origin(directory / "estimated-rates.h5", recording):
         command.warn(f"{recording}: has changed since the network in {directory} learned it, so it is not used")
         files = [file for file in files if file != recording]
     return [file for file in files if file.is_file()]
+
+
+def _locate(directory: Path, stored: str) -> Path:
+    """Releases before 0.6.0 stored backslashes on Windows."""
+    return directory / (stored if (directory / stored).exists() else stored.replace("\\", "/"))
 
 
 def origin(source: h5py.File) -> Record:

@@ -5,6 +5,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConvertedSession.Content;
 import io.entrain.conversion.ConvertedSession.Rows;
+import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
 import io.entrain.recording.ConvertedRecording;
@@ -98,7 +99,7 @@ final class PooledRecording {
             tables(whole, parts, content -> content.heldOut().get(fold), false)))
         .toList();
     ConvertedRecording result = new ConvertedRecording(
-        neurons, trials.table(), tasks, timing, rates, folds, activity(whole, parts), whole.stimulations(), provenance.toPrettyString());
+        neurons, trials.table(), tasks, timing, rates, folds, activity(whole, parts), whole.stimulations(), Json.pretty(provenance));
     int[] counts = new int[tasks.size()];
     Arrays.stream(trials.table().numbers(ConvertedRecording.TASK)).filter(task -> task > 0).forEach(task -> counts[(int) task - 1]++);
     return new Conversion(result, units.table(), units.choice(), trials.choice(), counts, missingConditions(parts, tasks));

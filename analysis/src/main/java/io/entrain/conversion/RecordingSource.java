@@ -10,6 +10,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.Json;
 import io.entrain.files.Sha256;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.BinnedRecording;
@@ -218,9 +219,9 @@ public record RecordingSource(
       SessionRows.whyUnused(recording).ifPresent(found::add);
       Recording prepared = Preparation.of(recording, settings, found::add);
       ObjectNode provenance = provenance(program, settings);
-      Conversion conversion = Converter.convert(prepared, settings, provenance.toPrettyString(), progress);
+      Conversion conversion = Converter.convert(prepared, settings, Json.pretty(provenance), progress);
       provenance.putObject(RATES_CHECKSUM).put(settings.smoothing().toString(), Sha256.fingerprint(conversion.result().rates()));
-      return conversion.withProvenance(provenance.toPrettyString()).withNotes(found);
+      return conversion.withProvenance(Json.pretty(provenance)).withNotes(found);
     } catch (ConfigException e) {
       throw failure("", e);
     }

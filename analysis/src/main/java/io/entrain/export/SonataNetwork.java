@@ -1,12 +1,12 @@
 package io.entrain.export;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.cell.GlifModel;
 import io.entrain.config.PopulationConfig;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
+import io.entrain.files.Json;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
@@ -232,11 +232,7 @@ final class SonataNetwork {
   }
 
   private void json(String name, Map<String, Object> content) {
-    try {
-      text(name, JsonMapper.builder().build().writerWithDefaultPrettyPrinter().writeValueAsString(new TreeMap<>(content)) + "\n");
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    text(name, Json.pretty(new JsonMapper().valueToTree(new TreeMap<>(content))) + "\n");
   }
 
   private void text(String name, String text) {

@@ -9,6 +9,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ProgressListener;
+import io.entrain.files.Json;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
@@ -201,7 +202,7 @@ public final class EstimatedRates implements RatesToLearn {
     try {
       ObjectNode json = (ObjectNode) new ObjectMapper().readTree(session.provenance());
       settings.forEach(json.withObject("/settings")::put);
-      return json.toPrettyString();
+      return Json.pretty(json);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the provenance was read before", e);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.config.DatasetReference;
 import io.entrain.files.Json;
+import io.entrain.files.PortablePaths;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ public record InitSources(
 
   /** The same sources with each file replaced. {@code change} receives the files resolved against {@code base}. */
   public InitSources withFiles(Path base, UnaryOperator<Path> change) {
-    UnaryOperator<String> rename = name -> change.apply(base.resolve(file(name))) + name.substring(file(name).length());
+    UnaryOperator<String> rename = name -> PortablePaths.text(change.apply(base.resolve(file(name)))) + name.substring(file(name).length());
     UnaryOperator<List<String>> renameAll = names -> split(names, base).stream().map(rename).toList();
     return new InitSources(
         renameAll.apply(targets), renameAll.apply(rates), renameAll.apply(feedforwardRates), dataset, timeAxis, rows,

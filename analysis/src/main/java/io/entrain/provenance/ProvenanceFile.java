@@ -8,6 +8,7 @@ import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.files.PortablePaths;
 import io.entrain.fit.FitSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,7 +136,10 @@ public final class ProvenanceFile {
   /** Says where a file is that the provenance of a directory names. */
   private static UnaryOperator<Path> located(Path directory) {
     Optional<SentDirectory> sent = SentDirectory.around(real(directory));
-    return file -> sent.map(confined -> confined.confine(file.normalize())).orElse(file.normalize());
+    return stored -> {
+      Path file = PortablePaths.locate(stored).normalize();
+      return sent.map(confined -> confined.confine(file)).orElse(file);
+    };
   }
 
   private static Provenance ofEarlierRelease(Path directory) {

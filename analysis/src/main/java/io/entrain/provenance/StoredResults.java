@@ -9,6 +9,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.SpikeFormat;
@@ -59,7 +60,7 @@ public final class StoredResults {
   /** The results in a directory. Messages have commands that can be run as they are. */
   public static StoredResults in(Path directory) {
     String recording = ProvenanceFile.stored(directory).map(Provenance::recording)
-        .map(learned -> SafeText.shellWord(directory.resolve(learned.file()).normalize())).orElse("RECORDING");
+        .map(learned -> SafeText.shellWord(PortablePaths.locate(directory.resolve(learned.file())).normalize())).orElse("RECORDING");
     String path = directory.toString().isEmpty() ? "." : SafeText.shellWord(directory);
     return new StoredResults(directory, ConfigLoader.inspect(directory).experiment().digest(), path, recording);
   }

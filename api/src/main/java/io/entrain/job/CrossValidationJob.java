@@ -159,7 +159,7 @@ public final class CrossValidationJob {
     fitHere(fits.all.stream().filter(fit -> outcome(fit, plan).isEmpty()).toList(), plan.spec());
     Result result = result(plan);
     if (result.complete()) {
-      AtomicFile.writeText(directory.resolve(SUMMARY), Json.of(result).put("format_version", 1).toPrettyString() + "\n");
+      AtomicFile.writeText(directory.resolve(SUMMARY), Json.pretty(Json.of(result).put("format_version", 1)) + "\n");
     }
     return result;
   }

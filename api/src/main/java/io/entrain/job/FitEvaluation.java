@@ -49,7 +49,7 @@ record FitEvaluation(
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
         reporter.warnings(), inputs(scored));
-    AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.of(summary).toPrettyString() + "\n");
+    AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
     return scored;

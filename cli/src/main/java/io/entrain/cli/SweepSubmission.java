@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.client.ControlClient;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.ConfigException;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.Sha256;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.training.TrainOptions;
@@ -67,6 +68,6 @@ record SweepSubmission(ControlClient client, Path root, Screen screen) {
     if (!absolute.startsWith(top)) {
       throw new ConfigException(directory + ": must be in the root directory of the nodes; name it with --root");
     }
-    return top.relativize(absolute).toString().replace('\\', '/');
+    return PortablePaths.text(top.relativize(absolute));
   }
 }

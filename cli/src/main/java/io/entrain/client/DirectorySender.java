@@ -14,9 +14,11 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
 import io.entrain.job.DirectoryIdentity;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -63,7 +65,8 @@ public final class DirectorySender {
   }
 
   /** The same, with further files of this machine, which the directory on the cluster gets under their last names. */
-  String provide(String given, @Nullable String as, boolean init, List<Path> sources) {
+  String provide(String typed, @Nullable String as, boolean init, List<Path> sources) {
+    String given = portable(typed);
     Optional<Path> found = local(given);
     if (found.isEmpty()) {
       if (as != null) {
@@ -105,11 +108,12 @@ public final class DirectorySender {
    * As {@link #provide}, for a directory that a fit may create. If the nodes lack the recording, the directory is created with the
    * recording in it, so that it is complete when it is fetched.
    */
-  String provideForFit(String given, @Nullable String as, Job.OfRecording job) {
+  String provideForFit(String typed, @Nullable String as, Job.OfRecording job) {
+    String given = portable(typed);
     if (local(given).isPresent()) {
       return provide(given, as, true);
     }
-    String recording = job.recording();
+    String recording = portable(job.recording());
     String options = Sha256.fingerprint(Json.of(job.spec().withLoops(null)).toString());
     String name = as == null ? lastName(given) : as;
     Optional<String> held =
@@ -165,7 +169,12 @@ public final class DirectorySender {
    * @param directory data directory of the job on the nodes, which may have the file
    */
   public String provideFile(String given, String directory) {
-    return held(given, directory).orElseGet(() -> sendFile(given, folderOf(FileTree.fingerprint(Path.of(given))), null));
+    return held(portable(given), directory).orElseGet(() -> sendFile(given, folderOf(FileTree.fingerprint(Path.of(given))), null));
+  }
+
+  /** A relative path that was typed on Windows, as nodes of any system read it. */
+  private static String portable(String typed) {
+    return File.separatorChar == '\\' && typed.contains("\\") ? PortablePaths.text(Path.of(typed)) : typed;
   }
 
   private static String folderOf(String fingerprint) {

@@ -29,7 +29,7 @@ public final class ChecksummedJson {
     ObjectNode stamped = object().put(VERSION, FORMAT_VERSION);
     stamped.setAll(content);
     stamped.put(CHECKSUM, checksum(stamped));
-    return stamped.toPrettyString() + "\n";
+    return Json.pretty(stamped) + "\n";
   }
 
   /**

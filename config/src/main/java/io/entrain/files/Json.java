@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -31,7 +32,7 @@ public final class Json {
       JsonMapper.builder()
           .addModule(
               new SimpleModule().addSerializer(Double.class, new FiniteNumbers()).addSerializer(double.class, new FiniteNumbers())
-                  .addSerializer(Path.class, ToStringSerializer.instance).addSerializer(Duration.class, ToStringSerializer.instance)
+                  .addSerializer(Path.class, new PathSerializer()).addSerializer(Duration.class, ToStringSerializer.instance)
                   .addDeserializer(Path.class, new TextParser<>(Path::of))
                   .addDeserializer(Duration.class, new TextParser<>(Duration::parse)))
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -42,7 +43,7 @@ public final class Json {
 
   private static final ObjectMapper EXACT_MAPPER = JsonMapper.builder()
       .addModule(
-          new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance)
+          new SimpleModule().addSerializer(Path.class, new PathSerializer())
               .addSerializer(Duration.class, ToStringSerializer.instance)
               .addDeserializer(Path.class, new TextParser<>(Path::of)).addDeserializer(Duration.class, new TextParser<>(Duration::parse)))
       .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -81,6 +82,18 @@ public final class Json {
    */
   public static <T> T read(JsonNode json, Class<T> type) {
     return MAPPER.convertValue(json, type);
+  }
+
+  /** Indented text with the same line ends on all systems, and without one at its end. */
+  public static String pretty(JsonNode json) {
+    return json.toPrettyString().replace("\r\n", "\n");
+  }
+
+  private static final class PathSerializer extends JsonSerializer<Path> {
+    @Override
+    public void serialize(Path path, JsonGenerator output, SerializerProvider provider) throws IOException {
+      output.writeString(PortablePaths.text(path));
+    }
   }
 
   private static final class TextParser<T> extends JsonDeserializer<T> {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.config.Precision;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.NormalField;
@@ -67,7 +68,7 @@ final class ManifestJson {
     put(json.putArray("weights"), manifest.weights());
     put(json.putArray("covariance"), manifest.covariance());
     json.put("checksum", checksum(lines(manifest)));
-    return json.toPrettyString() + "\n";
+    return Json.pretty(json) + "\n";
   }
 
   private static void put(ArrayNode list, List<NeuronFile> files) {

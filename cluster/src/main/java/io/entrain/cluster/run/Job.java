@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.files.PortablePaths;
 import io.entrain.fit.FitSpec;
 import io.entrain.provenance.InitSources;
 import io.entrain.sweep.SweptParameter;
@@ -88,7 +89,7 @@ public sealed interface Job {
 
     @Override
     public Init withFiles(UnaryOperator<String> rename) {
-      InitSources renamed = InitSources.ofLines(sources).withFiles(Path.of(""), file -> Path.of(rename.apply(file.toString())));
+      InitSources renamed = InitSources.ofLines(sources).withFiles(Path.of(""), file -> Path.of(rename.apply(PortablePaths.text(file))));
       return new Init(renamed.toLines(), set, inputs, binS);
     }
 

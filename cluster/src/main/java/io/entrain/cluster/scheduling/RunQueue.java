@@ -33,6 +33,8 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.files.PortablePaths;
+import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
 import io.entrain.plugin.PluginLoader;
@@ -40,7 +42,6 @@ import io.entrain.training.LoopView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -167,7 +168,7 @@ final class RunQueue {
   private static void moveToTrash(Path directory, Path trash) {
     try {
       Files.createDirectories(Directories.of(trash));
-      Files.move(directory, trash, StandardCopyOption.ATOMIC_MOVE);
+      RetryingFiles.move(directory, trash);
     } catch (IOException e) {
       if (FailureKind.of(e) != FailureKind.STORAGE_FULL) {
         throw IoFailures.writing(directory, e);
@@ -245,7 +246,7 @@ final class RunQueue {
    * @throws io.entrain.cluster.security.PathRefusedException if it is outside the root
    */
   String relative(String directory) {
-    return roots.roots().getFirst().relativize(roots.resolve(directory)).toString();
+    return PortablePaths.text(roots.roots().getFirst().relativize(roots.resolve(directory)));
   }
 
   Optional<RunEntry> find(String run) {

@@ -6,6 +6,7 @@ import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.provenance.SentDirectory;
 import java.nio.file.Files;
@@ -102,7 +103,7 @@ public final class DirectoryOwners {
           TransferException.Reason.FORBIDDEN,
           "%s belongs to %s, who can let %s change it with 'entrain share'; or fetch it, and submit your own copy"
               .formatted(
-                  nameOf(root().relativize(top).toString(), caller),
+                  nameOf(PortablePaths.text(root().relativize(top)), caller),
                   owner.get().isEmpty() ? "the holder of the cluster's token" : owner.get(), caller.name()));
     }
   }
@@ -172,7 +173,7 @@ public final class DirectoryOwners {
 
   private Listed describe(Path top, Caller caller) {
     return new Listed(
-        nameOf(root().relativize(top).toString(), caller), owner(top).orElse(null), FileTree.of(top).bytes(),
+        nameOf(PortablePaths.text(root().relativize(top)), caller), owner(top).orElse(null), FileTree.of(top).bytes(),
         Directories.names(top.resolve(WRITERS)).stream().filter(FileTree::isName).sorted().toList());
   }
 }

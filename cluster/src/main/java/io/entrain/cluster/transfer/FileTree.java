@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.parsing.ParameterFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
 import io.entrain.job.DirectoryIdentity;
@@ -169,7 +170,7 @@ public record FileTree(List<Entry> files, List<String> skipped) {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
       if (!isHidden(file) && !file.endsWith(LOCK)) {
-        String name = top.relativize(file).toString().replace(top.getFileSystem().getSeparator(), "/");
+        String name = PortablePaths.text(top.relativize(file));
         if (attributes.isRegularFile() && isName(name)) {
           files.add(new Entry(name, attributes.size(), attributes.lastModifiedTime().toMillis()));
         } else {

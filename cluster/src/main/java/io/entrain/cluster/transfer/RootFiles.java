@@ -6,6 +6,7 @@ import io.entrain.cluster.transfer.TransferException.Reason;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,7 @@ public final class RootFiles {
   /** Whether a real path is below the root, and neither hidden nor in a hidden folder. */
   public boolean isVisible(Path path) {
     Path root = roots.roots().getFirst();
-    return path.startsWith(root) && FileTree.isName(root.relativize(path).toString().replace(root.getFileSystem().getSeparator(), "/"));
+    return path.startsWith(root) && FileTree.isName(PortablePaths.text(root.relativize(path)));
   }
 
   /** Whether a directory has come from an upload, or has no files, or does not exist. */

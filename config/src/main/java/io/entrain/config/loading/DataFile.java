@@ -1,6 +1,7 @@
 package io.entrain.config.loading;
 
 import io.entrain.config.expression.ValueException;
+import io.entrain.files.PortablePaths;
 import io.entrain.files.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ record DataFile(Path path, String shown, String fingerprint) {
       throw new ValueException("there is no file " + path);
     }
     try {
-      String shown = path.startsWith(directory) ? directory.relativize(path).toString() : path.toString();
+      String shown = path.startsWith(directory) ? relativeName(directory, path) : path.toString();
       return new DataFile(path, shown, Sha256.fingerprint(path));
     } catch (IOException e) {
       throw new ValueException("the file cannot be read: " + e.getMessage());
@@ -54,6 +55,15 @@ record DataFile(Path path, String shown, String fingerprint) {
     } catch (IOException e) {
       throw new ValueException("the file cannot be read: " + e.getMessage());
     }
+  }
+
+  /** Releases before 0.6.0 recorded backslashes on Windows. Such a directory keeps them, because they are part of its digest. */
+  private static String relativeName(Path directory, Path path) {
+    String name = PortablePaths.text(directory.relativize(path));
+    String earlier = name.replace('/', '\\');
+    boolean recorded = !earlier.equals(name) && ParameterSnapshot.in(directory).stream().flatMap(each -> each.values().values().stream())
+        .anyMatch(value -> value.equals(earlier) || value.startsWith(earlier + ":/"));
+    return recorded ? earlier : name;
   }
 
   private static ValueException outside() {
