@@ -3,6 +3,7 @@ package io.entrain.cli;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.files.DerivedFiles;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitJob;
@@ -53,12 +54,13 @@ final class FitOutput extends TrainOutput {
 
   private final Path directory;
   private final Format format;
+  private final DerivedFiles figures;
 
   /** Figures of the test are drawn during the comparison, and while its figures are drawn. */
   private JobExecutor drawing = Parallel.executor();
   private CompletableFuture<Void> warmUp = CompletableFuture.completedFuture(null);
   private CompletableFuture<Void> firstFigures = CompletableFuture.completedFuture(null);
-  private CompletableFuture<Path> typicalNeurons = CompletableFuture.completedFuture(Path.of(""));
+  private CompletableFuture<Optional<Path>> typicalNeurons = CompletableFuture.completedFuture(Optional.empty());
   private @Nullable TestResults tested;
   private int stage;
   private long stageBeganNs = System.nanoTime();
@@ -69,6 +71,7 @@ final class FitOutput extends TrainOutput {
     super(screen, command);
     this.directory = directory;
     this.format = format;
+    figures = new DerivedFiles(message -> screen.notice(message + " So may other figures; the same command draws them again."));
     screen.keepDetailsIn(directory.resolve(DETAILS));
   }
 
@@ -111,7 +114,8 @@ final class FitOutput extends TrainOutput {
       }
       case TestJob.Result result -> {
         tested = result.results();
-        firstFigures = warmUp.thenRunAsync(() -> DirectoryFigures.drawBeforeComparison(result.results(), directory, format), drawing);
+        Runnable draw = () -> DirectoryFigures.drawBeforeComparison(result.results(), directory, format);
+        firstFigures = warmUp.thenRunAsync(() -> figures.write(draw), drawing);
         printStage("Simulated %d trials per condition with the weights of loop %d".formatted(tested.trials(), tested.checkpointLoop()));
       }
       case CompareJob.Result result -> {
@@ -119,7 +123,7 @@ final class FitOutput extends TrainOutput {
         drawTest();
         CompareOutput.print(result, this);
         warmUp.join(); // if this machine cannot draw, only the first attempt says why
-        CompareOutput.draw(result, format, this);
+        figures.write(() -> CompareOutput.draw(result, format, this));
       }
       default -> super.report(event);
     }
@@ -134,7 +138,8 @@ final class FitOutput extends TrainOutput {
   /** Begins to draw the figures of the test that show the held-out trials, which are known after the comparison. */
   private void drawTest() {
     TestResults results = Objects.requireNonNull(tested);
-    typicalNeurons = firstFigures.thenApplyAsync(_ -> DirectoryFigures.drawAfterComparison(results, directory, format), drawing);
+    typicalNeurons =
+        firstFigures.thenApplyAsync(_ -> figures.written(() -> DirectoryFigures.drawAfterComparison(results, directory, format)), drawing);
   }
 
   @Override
@@ -179,11 +184,11 @@ final class FitOutput extends TrainOutput {
     if (evaluation.comparison().isEmpty()) {
       drawTest();
     }
-    Path figure = during("drawing figures", () -> drawing.await(typicalNeurons));
+    Optional<Path> drawn = during("drawing figures", () -> drawing.await(typicalNeurons));
     screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
     FitSummary.print(evaluation, warnings, screen);
     screen.line("");
-    screen.line("Figure  " + figure);
+    drawn.ifPresent(figure -> screen.line("Figure  " + figure));
     if (screen.isBrief()) {
       screen.line("Log     " + directory.resolve(DETAILS));
     }

@@ -36,7 +36,12 @@ final class ResourceMonitor implements AutoCloseable {
    * @param continued whether earlier measurements of the data directory are kept
    */
   static @Nullable ResourceMonitor start(int seconds, Path directory, boolean continued, Screen screen) {
-    return seconds > 0 ? new ResourceMonitor(seconds, ResourceFile.open(directory, continued), screen) : null;
+    try {
+      return seconds > 0 ? new ResourceMonitor(seconds, ResourceFile.open(directory, continued), screen) : null;
+    } catch (DataFileException e) {
+      screen.notice(e.getMessage() + "; resources are not measured");
+      return null;
+    }
   }
 
   private void begin(int seconds) {

@@ -5,7 +5,11 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
+import io.entrain.files.DerivedFiles;
+import io.entrain.files.Directories;
+import io.entrain.files.FileInUseException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.RetryingFiles;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
@@ -19,6 +23,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The learning curve of a data directory, one row per loop. Each loop is appended to {@code learning-curve.csv} immediately; {@link #save}
@@ -32,21 +39,27 @@ public final class LearningCurveFile implements AutoCloseable {
   /** Name of the HDF5 file in a data directory. */
   public static final String HDF5 = "learning-curve.h5";
 
+  /** Takes the place of the table while another program has that open, as a spreadsheet does on Windows. */
+  static final String PENDING_CSV = "learning-curve-pending.csv";
+
   /** A parameter that exists since the explained variance has its present definition. */
   private static final String ADDED_WITH_DEFINITION = "learning";
 
   private final Path directory;
   private final String parametersDigest;
   private final List<LoopSummary> loops;
-  private FileChannel csv;
-  private boolean started;
+  private final DerivedFiles derived;
+
+  /** Null until a loop is appended. */
+  private @Nullable FileChannel csv;
+  private boolean pending;
   private ValidationColumns validation = ValidationColumns.NONE;
 
-  private LearningCurveFile(Path directory, String parametersDigest, List<LoopSummary> loops, FileChannel csv) {
+  private LearningCurveFile(Path directory, String parametersDigest, List<LoopSummary> loops, DerivedFiles derived) {
     this.directory = directory;
     this.parametersDigest = parametersDigest;
     this.loops = loops;
-    this.csv = csv;
+    this.derived = derived;
   }
 
   /**
@@ -57,6 +70,10 @@ public final class LearningCurveFile implements AutoCloseable {
    * @throws DataFileException if the table cannot be read or written, or is not a learning curve
    */
   public static LearningCurveFile open(Path directory, int loop, String parametersDigest) {
+    return open(directory, loop, parametersDigest, new DerivedFiles(LoggerFactory.getLogger(LearningCurveFile.class)::warn));
+  }
+
+  static LearningCurveFile open(Path directory, int loop, String parametersDigest, DerivedFiles derived) {
     List<LoopSummary> kept = new ArrayList<>(read(directory));
     kept.removeIf(summary -> summary.loop() > loop);
     requireKnownFormat(directory.resolve(HDF5));
@@ -64,13 +81,13 @@ public final class LearningCurveFile implements AutoCloseable {
     if (!Files.exists(file)) {
       AtomicFile.writeText(file, LearningCurveCsv.format(List.of(), 1, ValidationColumns.NONE));
     }
-    return new LearningCurveFile(directory, parametersDigest, kept, appending(file));
+    return new LearningCurveFile(directory, parametersDigest, kept, derived);
   }
 
   /** Copies the curve of a directory to another one, if there is a curve. */
   static void copy(Path directory, Path target) {
     for (String name : List.of(CSV, HDF5)) {
-      Path file = directory.resolve(name);
+      Path file = name.equals(CSV) ? table(directory) : directory.resolve(name);
       try {
         if (Files.exists(file)) {
           Files.copy(file, target.resolve(name));
@@ -90,7 +107,7 @@ public final class LearningCurveFile implements AutoCloseable {
 
   private static FileChannel appending(Path file) {
     try {
-      return FileChannel.open(file, StandardOpenOption.APPEND);
+      return RetryingFiles.retry(file, () -> FileChannel.open(file, StandardOpenOption.APPEND));
     } catch (IOException e) {
       throw cannotWrite(file, e);
     }
@@ -101,11 +118,35 @@ public final class LearningCurveFile implements AutoCloseable {
     if (validated) {
       validation = isEarlier(directory) ? ValidationColumns.RESULTS_AND_DEFINITION : ValidationColumns.RESULTS;
     }
-    Path file = directory.resolve(CSV);
-    csv.close();
-    AtomicFile.writeText(file, LearningCurveCsv.format(loops, tasks, validation));
-    csv = appending(file);
-    started = true;
+    if (csv != null) {
+      csv.close();
+    }
+    String text = LearningCurveCsv.format(loops, tasks, validation);
+    try {
+      AtomicFile.writeText(directory.resolve(CSV), text);
+      csv = appending(directory.resolve(CSV));
+      pending = false;
+      derived.write(() -> Directories.remove(directory.resolve(PENDING_CSV)));
+    } catch (DataFileException e) {
+      if (!(e.getCause() instanceof FileInUseException)) {
+        throw e;
+      }
+      derived.warn(e, "Meanwhile, the loops are written to " + PENDING_CSV + ".");
+      AtomicFile.writeText(directory.resolve(PENDING_CSV), text);
+      csv = appending(directory.resolve(PENDING_CSV));
+      pending = true;
+    }
+  }
+
+  /** The table with the newest loops. A pending one no longer counts once the other was replaced or deleted. */
+  private static Path table(Path directory) {
+    Path usual = directory.resolve(CSV);
+    Path other = directory.resolve(PENDING_CSV);
+    try {
+      return Files.exists(other) && Files.getLastModifiedTime(other).compareTo(Files.getLastModifiedTime(usual)) >= 0 ? other : usual;
+    } catch (IOException _) {
+      return usual;
+    }
   }
 
   /**
@@ -114,7 +155,7 @@ public final class LearningCurveFile implements AutoCloseable {
    * @throws DataFileException if the table cannot be read or is not a learning curve
    */
   public static List<LoopSummary> read(Path directory) {
-    Path file = directory.resolve(CSV);
+    Path file = table(directory);
     try {
       return Files.exists(file)
           ? LearningCurveCsv.parse(file, Files.readString(file, StandardCharsets.ISO_8859_1), isEarlier(directory))
@@ -148,11 +189,11 @@ public final class LearningCurveFile implements AutoCloseable {
     boolean wasValidated = validation != ValidationColumns.NONE;
     boolean validated = wasValidated || summary.validation() != null || hasValidation();
     try {
-      if (!started || validated != wasValidated) {
+      if (csv == null || validated != wasValidated) {
         rewrite(tasks, validated);
       }
       String line = LearningCurveCsv.line(summary, tasks, validation);
-      AtomicFile.writeFully(csv, ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)));
+      AtomicFile.writeFully(Objects.requireNonNull(csv), ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)));
     } catch (IOException e) {
       throw cannotWrite(directory.resolve(CSV), e);
     }
@@ -165,10 +206,10 @@ public final class LearningCurveFile implements AutoCloseable {
    * loop; {@code task_correlation}, the last correlation of each task after each loop; and, if any loop was validated, the columns of the
    * table with the results, NaN for other loops.
    *
-   * @throws DataFileException if one cannot be written
+   * @throws DataFileException if the table cannot be written
    */
   public void save() {
-    if (!started) {
+    if (csv == null) {
       return;
     }
     try {
@@ -196,11 +237,11 @@ public final class LearningCurveFile implements AutoCloseable {
     if (validation == ValidationColumns.RESULTS_AND_DEFINITION) {
       writer.ints(LearningCurveCsv.DEFINITION_COLUMN, loops.stream().mapToInt(LearningCurveCsv::definition).toArray());
     }
-    writer.write(directory.resolve(HDF5));
+    derived.write(() -> writer.write(directory.resolve(HDF5)));
   }
 
   private boolean hasValidation() {
-    return !started && loops.stream().anyMatch(loop -> loop.validation() != null);
+    return csv == null && loops.stream().anyMatch(loop -> loop.validation() != null);
   }
 
   /** The last correlation of each task after each loop. Loops that an earlier release has trained may lack some tasks. */
@@ -217,17 +258,24 @@ public final class LearningCurveFile implements AutoCloseable {
 
   @Override
   public void close() {
-    try (FileChannel _ = csv) {
+    try {
       save();
+      if (pending && !loops.isEmpty()) {
+        rewrite(loops.getLast().correlations().tasks(), false);
+      }
     } catch (IOException e) {
       throw cannotWrite(directory.resolve(CSV), e);
+    } finally {
+      closeWithoutSaving();
     }
   }
 
   /** Closes without saving, because the directory now holds another experiment. */
   void closeWithoutSaving() {
     try {
-      csv.close();
+      if (csv != null) {
+        csv.close();
+      }
     } catch (IOException e) {
       throw cannotWrite(directory.resolve(CSV), e);
     }

@@ -8,6 +8,7 @@ import io.entrain.checkpoint.LearnedFormat;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ExperimentIdentity;
+import io.entrain.files.DerivedFiles;
 import io.entrain.simulation.LearnedState;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public final class TrainingJournal implements AutoCloseable {
   private final CheckpointStore store;
   private final LearningCurveFile curve;
   private final ShardTimesFile times = new ShardTimesFile();
+  private final DerivedFiles derived;
   private final TrainingPlan plan;
   private final long start = System.nanoTime();
   private Duration nextIdentityCheck = Duration.ZERO;
@@ -48,6 +50,7 @@ public final class TrainingJournal implements AutoCloseable {
     this.store = store;
     this.curve = curve;
     this.plan = plan;
+    derived = new DerivedFiles(listener::warn);
   }
 
   /**
@@ -84,7 +87,7 @@ public final class TrainingJournal implements AutoCloseable {
   public static TrainingJournal continueAfter(
       int restoredLoop, Path directory, ExperimentConfig config, CheckpointStore store, TrainingPlan plan, TrainingListener listener) {
     ExperimentIdentity experiment = ExperimentIdentity.readOrCreate(directory);
-    LearningCurveFile curve = LearningCurveFile.open(directory, restoredLoop, config.digest());
+    LearningCurveFile curve = LearningCurveFile.open(directory, restoredLoop, config.digest(), new DerivedFiles(listener::warn));
     plan.warning().ifPresent(listener::warn);
     return new TrainingJournal(listener, directory, experiment, store, curve, plan);
   }
@@ -128,7 +131,7 @@ public final class TrainingJournal implements AutoCloseable {
     plan.loopCompleted(summary);
     times.add(shards);
     if (elapsed().compareTo(nextTimes) >= 0) {
-      times.save(directory);
+      derived.write(() -> times.save(directory));
       nextTimes = elapsed().plus(TIMES_INTERVAL);
     }
   }
@@ -191,7 +194,7 @@ public final class TrainingJournal implements AutoCloseable {
   public void close() {
     if (experiment.isIn(directory)) {
       curve.close();
-      times.save(directory);
+      derived.write(() -> times.save(directory));
     } else {
       curve.closeWithoutSaving();
     }

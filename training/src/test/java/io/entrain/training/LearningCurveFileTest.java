@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.files.DataFileException;
+import io.entrain.files.DerivedFiles;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.Validation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +69,30 @@ final class LearningCurveFileTest {
     try (Hdf5File file = Hdf5File.open(directory.resolve(LearningCurveFile.HDF5))) {
       assertThat(file.ints("validation_definition")).containsExactly(1, 2);
     }
+  }
+
+  @Test
+  void shouldWarnOnceAndContinueIfTheHdf5FileCannotBeReplaced() throws IOException {
+    List<String> warnings = new ArrayList<>();
+    try (LearningCurveFile curve = LearningCurveFile.open(directory, 0, "0123456789abcdef", new DerivedFiles(warnings::add))) {
+      Files.createDirectories(directory.resolve(LearningCurveFile.HDF5).resolve("obstacle"));
+      curve.append(MEASURED);
+      curve.save();
+      curve.append(NOT_MEASURED);
+    }
+    assertThat(warnings).singleElement().asString().contains("learning-curve.h5: cannot be written");
+    assertThat(LearningCurveFile.read(directory)).containsExactly(MEASURED, NOT_MEASURED);
+  }
+
+  @Test
+  void shouldContinueWithTheLoopsOfAPendingTable() throws IOException {
+    write(0, MEASURED, NOT_MEASURED);
+    String both = Files.readString(directory.resolve(LearningCurveFile.CSV));
+    write(0, MEASURED);
+    Path pending = Files.writeString(directory.resolve(LearningCurveFile.PENDING_CSV), both);
+    write(2, WITHOUT_ANY_CORRELATION);
+    assertThat(pending).doesNotExist();
+    assertThat(LearningCurveFile.read(directory)).containsExactly(MEASURED, NOT_MEASURED, WITHOUT_ANY_CORRELATION);
   }
 
   @Test
