@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  */
 final class FileNames {
   private static final Path WORKING_DIRECTORY = Path.of("/proc/self/cwd");
+  private static final boolean WINDOWS = File.separatorChar == '\\';
   private static final String REPLACEMENT = "\uFFFD";
 
   private FileNames() {}
@@ -28,7 +30,12 @@ final class FileNames {
   /** Explains why a string is not a valid file name. */
   static String refusal(InvalidPathException e) {
     String name = e.getInput();
-    return characterSet().newEncoder().canEncode(name)
+    if (WINDOWS && name.contains("?")) {
+      return "'%s': is not a valid file name. Java on Windows reads letters outside of the code page %s as '?'; "
+          .formatted(name, characterSet())
+          + "use the command 'entrain' that pip installs, which passes all letters, or rename the file";
+    }
+    return WINDOWS || characterSet().newEncoder().canEncode(name)
         ? "'%s': is not a valid file name: %s".formatted(name, e.getReason())
         : notInCharacterSet(name);
   }

@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +26,8 @@ public final class Main {
   /** Set by the same script, to the name of the command, if the JVM has the profiles that {@link KernelWarmUp} needs. */
   private static final String WARM_UP = "entrain.warm-up";
 
-  public static void main(String[] args) {
+  public static void main(String[] commandLine) {
+    String[] args = CallingProgram.connect(commandLine);
     if (args.length > 0 && args[0].equals("node")) {
       // The command itself starts to listen more than half a second later.
       TerminationSignals.EndSignal.listen();
@@ -38,8 +38,8 @@ public final class Main {
       System.setProperty("user.home", ""); // otherwise the JDK creates a directory '?' for its font cache
     }
     Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT); // programs read the output
-    PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-    PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+    PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, VisibleWriter.charsetOf(System.out));
+    PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, VisibleWriter.charsetOf(System.err));
     if (Boolean.getBoolean(ERASE_WARNING)) {
       err.print(ERASE_FROM_SAVED_POSITION);
       err.flush();
@@ -59,8 +59,8 @@ public final class Main {
   /** Runs a command and returns its exit code. */
   static int run(String[] args, Map<String, String> environment, PrintStream out, PrintStream err) {
     CommandLine line = EntrainCommand.line(environment, args);
-    line.setOut(new VisibleWriter(out));
-    line.setErr(new VisibleWriter(err));
+    line.setOut(new VisibleWriter(out, out.charset()));
+    line.setErr(new VisibleWriter(err, err.charset()));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setUsageHelpLongOptionsMaxWidth(OPTION_WIDTH);
     line.setUsageHelpWidth(HELP_WIDTH);

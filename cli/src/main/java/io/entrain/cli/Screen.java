@@ -6,6 +6,7 @@ import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.job.OptionNames;
 import java.io.Console;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -15,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,13 @@ final class Screen {
   static Screen of(PrintWriter out, PrintWriter err) {
     Console console = System.console();
     boolean terminal = console != null && console.isTerminal();
-    return new Screen(out, err, terminal && !"dumb".equals(System.getenv("TERM")));
+    return new Screen(out, err, terminal && understandsEscapeSequences());
+  }
+
+  /** The classic console of Windows would show them as text. It sets none of these variables, unlike newer terminals. */
+  private static boolean understandsEscapeSequences() {
+    return !"dumb".equals(System.getenv("TERM"))
+        && (File.separatorChar == '/' || Stream.of("WT_SESSION", "TERM_PROGRAM", "TERM").anyMatch(System.getenv()::containsKey));
   }
 
   /** The output of a job that a node runs. {@code lines} receives those of standard output and error. */
@@ -141,9 +149,11 @@ final class Screen {
       return;
     }
     try {
-      Files.writeString(file, text + System.lineSeparator(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.writeString(file, text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      throw IoFailures.writing(file, e);
+      details = null;
+      notice(IoFailures.writing(file, e).getMessage() + "; its lines are printed here");
+      detail(text);
     }
   }
 

@@ -3,8 +3,8 @@ package io.entrain.cli;
 import io.entrain.Entrain;
 import io.entrain.LearningCurve;
 import io.entrain.Progress;
+import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
@@ -15,7 +15,7 @@ public final class ShellSession implements Progress {
   private static @Nullable Entrain network;
 
   private final Screen screen =
-      Screen.of(new PrintWriter(System.out, true, StandardCharsets.UTF_8), new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+      Screen.of(writer(System.out), writer(System.err));
   private final ProgressDisplay bar = new ProgressDisplay(screen);
 
   private ShellSession() {}
@@ -49,5 +49,9 @@ public final class ShellSession implements Progress {
   @Override
   public void notice(String message) {
     screen.notice(message);
+  }
+
+  private static PrintWriter writer(PrintStream stream) {
+    return new VisibleWriter(stream, VisibleWriter.charsetOf(stream));
   }
 }
