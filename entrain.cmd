@@ -3,6 +3,7 @@ rem Starts Entrain on Windows, like the script "entrain" on other systems. In a 
 rem distribution, this script is there twice, beside the folder lib and in bin.
 rem   JAVA_HOME           the JDK to try first
 rem   ENTRAIN_JAVA_OPTS   options for the JVM, e.g. -Xmx16g; they override those set here
+rem   ENTRAIN_JAVA_COMMAND=print   prints the command line of Java instead of running it, for the Python package
 setlocal EnableExtensions DisableDelayedExpansion
 set "LEAST_JAVA=25"
 set "ROOT=%~dp0"
@@ -36,7 +37,9 @@ if exist "%INSTALLATION%lib\compute.options" (
 set "MEMORY=-XX:MaxRAMPercentage=75"
 set "COLLECTOR=-XX:+UseSerialGC"
 set "PROFILE=-XX:TieredStopAtLevel=1"
-call :find_command %*
+rem COMMAND is the first argument, or the one after --debug. The others are not looked at, because cmd.exe would interpret them again.
+set "COMMAND=%~1"
+if "%COMMAND%"=="--debug" set "COMMAND=%~2"
 rem These commands simulate. The others only read, print or draw, and must start quickly.
 for %%c in (quickstart fit cross-validate plan init import train test perturb sweep analyse analyze compare shell verify devices node) do (
   if "%COMMAND%"=="%%c" (
@@ -49,9 +52,14 @@ for %%c in (submit fetch convert inspect) do if "%COMMAND%"=="%%c" set "PROFILE=
 rem A node leaves as much memory to its job as it takes. If it runs out of memory, it must exit, so that its supervisor can restart it.
 if "%COMMAND%"=="node" set "MEMORY=-XX:MaxRAMPercentage=40 -XX:+ExitOnOutOfMemoryError"
 rem The JVM does not start with two garbage collectors.
-if defined ENTRAIN_JAVA_OPTS echo %ENTRAIN_JAVA_OPTS%| findstr /r /c:"+Use[A-Za-z0-9]*GC" >nul && set "COLLECTOR="
-"%JDK%\bin\java.exe" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true ^
-  %MEMORY% %COLLECTOR% "%PROFILE%" %ENTRAIN_JAVA_OPTS% -cp "%CLASSES%" io.entrain.cli.Main %*
+for %%o in (%ENTRAIN_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "COLLECTOR="
+set "COMMON=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true %MEMORY% %COLLECTOR%"
+if "%ENTRAIN_JAVA_COMMAND%"=="print" goto print_command
+rem The commands that Entrain suggests begin with the path of this script, unless it is installed.
+set "TYPED=%ROOT%entrain"
+if /i "%ROOT%"=="%CD%\" set "TYPED=.\entrain"
+for %%e in (entrain.cmd entrain.exe) do if not "%%~$PATH:e"=="" set "TYPED=entrain"
+"%JDK%\bin\java.exe" %COMMON% "%PROFILE%" "-Dentrain.typed=%TYPED%" %ENTRAIN_JAVA_OPTS% -cp "%CLASSES%" io.entrain.cli.Main %*
 exit /b %ERRORLEVEL%
 
 :find_jdk
@@ -93,27 +101,15 @@ if errorlevel 1 (
 )
 set "REASON=first use, building; this takes about half a minute"
 if exist "%JAR%" set "REASON=the sources have changed, building; this takes about half a minute"
-echo entrain: %REASON% (log: %LOG%) 1>&2
+echo entrain: %REASON% (log: "%LOG%") 1>&2
 if not exist "%ROOT%target\quick" mkdir "%ROOT%target\quick"
 set "JAVA_HOME=%JDK%"
 call mvn -q -B -f "%ROOT%pom.xml" -Dquick package >"%LOG%" 2>&1
 if not errorlevel 1 exit /b 0
-echo entrain: the build failed; its log is %LOG% 1>&2
+echo entrain: the build failed; its log is "%LOG%" 1>&2
 exit /b 1
 
-rem Sets COMMAND to the first argument that is not an option, or to nothing if the arguments ask for help or the version.
-:find_command
-set "COMMAND="
-:next_argument
-if "%~1"=="" exit /b 0
-if "%~1"=="-h" goto no_command
-if "%~1"=="--help" goto no_command
-if "%~1"=="-V" goto no_command
-if "%~1"=="--version" goto no_command
-set "ARGUMENT=%~1"
-if not defined COMMAND if not "%ARGUMENT:~0,1%"=="-" set "COMMAND=%~1"
-shift
-goto next_argument
-:no_command
-set "COMMAND="
+:print_command
+set ENTRAIN_JAVA_COMMAND="%JDK%\bin\java.exe" %COMMON% "%PROFILE%" %ENTRAIN_JAVA_OPTS% -cp "%CLASSES%" io.entrain.cli.Main
+set ENTRAIN_JAVA_COMMAND
 exit /b 0

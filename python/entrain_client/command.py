@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Callable, Generator, List, Mapping, Sequence, Set
 
 from .messages import for_python
+from .process import started
 from .progress import Progress
 from .record import Record
 
@@ -60,20 +61,16 @@ def ready() -> str:
     command = find()
     if command not in _ready:
         reason = "cannot be run"
-        with subprocess.Popen(
-            [command, "--version"],
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.DEVNULL,
-            stderr=subprocess.PIPE,
-            encoding="utf-8",
-            errors="replace",
-        ) as process:
-            assert process.stderr is not None
-            for line in process.stderr:
-                if not _WARNING.match(line):
-                    reason = line.strip()
-                    print(reason, file=sys.stderr)
-        if process.returncode != 0:
+        try:
+            with started(command, ["--version"], subprocess.DEVNULL, subprocess.DEVNULL, subprocess.PIPE) as engine:
+                for line in engine.process.stderr or ():
+                    if not _WARNING.match(line):
+                        reason = line.strip()
+                        print(reason, file=sys.stderr)
+                code = engine.process.wait()
+        except OSError as error:
+            raise EntrainError(f"{command}: {error}") from error
+        if code != 0:
             raise EntrainError(f"{command}: {reason.removeprefix('entrain: ')}")
         _ready.add(command)
     return command
@@ -110,26 +107,15 @@ def lines(*words: object, ended: Callable[[], None] = lambda: None) -> Generator
     checkpoint. This waits for it. A second interrupt ends the command at once. ``ended`` is called before warnings are issued.
     """
     with tempfile.TemporaryFile("w+", encoding="utf-8", errors="replace") as messages:
-        process = subprocess.Popen(
-            [ready(), *map(str, words), "--output", "json"],
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=messages,
-            encoding="utf-8",
-        )
-        assert process.stdout is not None
-        completed = False
-        try:
-            for line in process.stdout:
-                yield json.loads(line, object_hook=Record)
-            completed = True
-        finally:
-            if not completed:
-                _stop(process)
-            process.stdout.close()
-            code = process.wait()
-            messages.seek(0)
-            text = _WARNING.sub("", messages.read()).strip()
+        with started(ready(), [*map(str, words), "--output", "json"], subprocess.DEVNULL, subprocess.PIPE, messages) as engine:
+            try:
+                for line in engine.process.stdout or ():
+                    yield json.loads(line, object_hook=Record)
+                code = engine.process.wait()
+            finally:
+                engine.stop()
+        messages.seek(0)
+        text = _WARNING.sub("", messages.read()).strip()
         ended()
         if code != 0:
             raise _error(words, code, text)
@@ -151,32 +137,13 @@ def follow(*words: object) -> List[Record]:
 
 def show(*words: object) -> List[str]:
     """Runs a command that prints text, and returns its notes. Deprecated: the results of ``run`` have the warnings as values."""
-    done = subprocess.run([ready(), *map(str, words)], stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", errors="replace")
-    if done.returncode != 0:
-        raise _error(words, done.returncode, _WARNING.sub("", done.stderr).strip())
-    return re.findall("(?m)^note: (.*)", done.stdout)
+    with started(ready(), list(map(str, words)), subprocess.DEVNULL, subprocess.PIPE, subprocess.PIPE) as engine:
+        output, messages = engine.process.communicate()
+    if engine.process.returncode != 0:
+        raise _error(words, engine.process.returncode, _WARNING.sub("", messages).strip())
+    return re.findall("(?m)^note: (.*)", output)
 
 
 def _error(words: Sequence[object], code: int, messages: str) -> EntrainError:
     message = for_python(re.sub("(?m)^entrain: ", "", messages), str(words[0]))
     return EntrainError(message or f"entrain {words[0]} ended with exit code {code}")
-
-
-def _stop(process: "subprocess.Popen[str]") -> None:
-    """Asks the command to end, and waits until it has.
-
-    Ctrl-C has already reached the command, because it belongs to the same process group. So this sends another signal: a second interrupt
-    would end the command at once. On Windows, the command ends at once in any case, and the last complete checkpoint is kept.
-    """
-    assert process.stdout is not None
-    if process.poll() is not None:
-        return
-    print("entrain: stopping after this loop, with a checkpoint; interrupt again to stop at once", file=sys.stderr)
-    process.terminate()
-    try:
-        for _ in process.stdout:  # the command could not end if nobody read its output
-            pass
-        process.wait()
-    except KeyboardInterrupt:
-        process.kill()
-        raise

@@ -77,6 +77,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldPassArgumentsUnchangedAndStopTheEngine() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_process.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldRunTheProgramsOfEachRelease() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_releases.py").toString())).endsWith("OK\n");
   }
