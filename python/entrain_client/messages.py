@@ -9,7 +9,7 @@ _SAVED = re.compile(re.escape(tempfile.gettempdir()) + r"\S*?" + _FOLDER + r"\w+
 
 # A command that the user is to type keeps its flags, up to the end of its clause.
 _COMMAND = r"entrain [a-z].*?(?=[;\n]|[.,] |$)"
-_FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =])('[^']*'|\S*[^\s.,;:)]))?""")
+_FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =])('[^']*'|"[^"]*"|\S*[^\s.,;:)]))?""")
 _NUMBERED = re.compile(r"\((silence|drive) (\d+(?:[,:]\d+)*)(?=\)|: )")
 _SWITCH = re.compile(r"no-.*|(keep|drop)-silence|contiguous|save-best|dry-run|replace")
 _WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore")
@@ -37,7 +37,7 @@ def _argument(command: str, flag: str, separator: str, following: str) -> str:
     name = _RENAMED.get(command, {}).get(flag, flag.replace("-", "_"))
     if _SWITCH.fullmatch(flag):
         return f"{name}=True{separator}{following}"
-    if re.fullmatch(r"-?[\d.]+|[A-Z]+|'.*'", following):
+    if re.fullmatch(r"""-?[\d.]+|[A-Z]+|(['"]).*\1""", following):
         return f"{name}={following}"
     if re.search(r"[\d/,_]", following) and not following.startswith("--") or flag in _WITH_WORDS and following in _WORDS:
         return f"{name}={following!r}"

@@ -156,7 +156,7 @@ final class Converter {
     if (partly > 0) {
       notes.add(
           partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
-              + (partly < kept.length ? ". --keep-units 'observed == 1' leaves them out" : ""));
+              + (partly < kept.length ? ". --keep-units \"observed == 1\" leaves them out" : ""));
     }
     return new Conversion(result, table, choice, plan.choice(), trials, notes);
   }

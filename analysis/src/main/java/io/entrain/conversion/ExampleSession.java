@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  */
 public final class ExampleSession {
   /** Condition for the units of area A, which drives area B. */
-  public static final String DRIVING_UNITS = "area == \"A\"";
+  public static final String DRIVING_UNITS = "area == 'A'";
 
   /** Units of each area. */
   private static final int EXCITATORY = 40;

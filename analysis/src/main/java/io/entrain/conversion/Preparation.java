@@ -1,6 +1,7 @@
 package io.entrain.conversion;
 
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
@@ -46,9 +47,8 @@ final class Preparation {
     if (found.isPresent() && cleared.isEmpty()) {
       notes.accept(
           Readings.IN_DOUBT + event
-              + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials '"
-              + event + " > 0'");
-
+              + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials "
+              + SafeText.shellWord(event + " > 0"));
     }
     cleared.ifPresent(_ -> notes.accept("placeholders: where " + event + " is 0 or less, it is taken not to have happened"));
     Optional<Trials> moved = cleared.orElse(recording.trials()).withBeginnings(event);

@@ -50,7 +50,7 @@ public final class RecordingNotes {
             String.format(
                 Locale.ROOT,
                 "only %.0f %% of the variance of the mean responses is signal, the rest is noise; use more trials for each task, such as"
-                    + " fewer conditions in --by, or only units that fire more, such as --keep-units 'rate > 1'",
+                    + " fewer conditions in --by, or only units that fire more, such as --keep-units \"rate > 1\"",
                 100 * Math.max(0, signal)));
       }
     }
@@ -60,7 +60,7 @@ public final class RecordingNotes {
     AttributeTable units = converted.neurons();
     long noise = IntStream.range(0, units.rows()).filter(unit -> units.textOr("quality", unit, "").equals("noise")).count();
     if (noise > 0) {
-      notes.add(noise + " of the units are labelled as noise; --keep-units 'quality != \"noise\"' leaves them out");
+      notes.add(noise + " of the units are labelled as noise; --keep-units \"quality != 'noise'\" leaves them out");
     }
     if (converted.trials().rows() == converted.rates().size()) {
       notes.add("no task has more than one trial, so a network also learns noise, and cannot be tested on trials that it has not seen");

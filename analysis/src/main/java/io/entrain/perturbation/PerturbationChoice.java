@@ -125,7 +125,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
 
       /** Reads {@code CONDITION: CURRENT}. */
       public static Drive parse(String text) {
-        InputChange.Pair pair = InputChange.Pair.of("--drive", text, "neurons and a current, such as 'area == \"ALM\": 0.2'");
+        InputChange.Pair pair = InputChange.Pair.of("--drive", text, "neurons and a current, such as \"area == 'ALM': 0.2\"");
         if (!ValueText.isNumber(pair.value())) {
           throw pair.wrong();
         }

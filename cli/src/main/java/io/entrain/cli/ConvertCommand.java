@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain convert session.nwb m1.h5 --align go_cue_time --window -1s:2s --by side",
-      "  entrain convert phy-folder m1.h5 --trials trials.csv --keep-units 'rate > 1'",
+      "  entrain convert phy-folder m1.h5 --trials trials.csv --keep-units \"rate > 1\"",
       "  entrain convert day1.nwb day2.nwb day3.nwb m1.h5 --by side --folds 5",
       "  entrain fit my-network m1.h5"
     })

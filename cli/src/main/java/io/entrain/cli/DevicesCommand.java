@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     footer = {
       "  entrain devices",
       "  entrain devices --measure",
-      "  entrain devices --measure --neurons 20000 --parameters 'K = 500, L = 50'"
+      "  entrain devices --measure --neurons 20000 --parameters \"K = 500, L = 50\""
     })
 final class DevicesCommand extends BaseCommand {
   @Mixin

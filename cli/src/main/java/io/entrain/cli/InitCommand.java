@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain init my-data",
-      "  entrain init my-data --set Ncells=1000 --set 'stim_off = 1 s'",
+      "  entrain init my-data --set Ncells=1000 --set \"stim_off = 1 s\"",
       "  entrain init my-data --rates left.jld,right.jld --rows 0:99 --bin 20ms",
       "  entrain init my-data --rates left.jld,right.jld --rows 0:99 --embed",
       "  entrain init my-data --feedforward-rates thalamus.h5:/rates",

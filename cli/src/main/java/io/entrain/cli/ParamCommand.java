@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "  entrain param my-data dt                 only the value",
       "  entrain param my-data stimulus           all that begin with stimulus",
       "  entrain param my-data --output json      value, unit and origin of each, as JSON",
-      "  entrain param my-data --set 'K = 100'    what they would be with another value"
+      "  entrain param my-data --set \"K = 100\"    what they would be with another value"
     })
 final class ParamCommand extends BaseCommand {
   @Mixin

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
     description = "Silence or drive neurons, or cut synapses, and check the predicted effect.",
     footerHeading = "%nExamples:%n",
     footer = {
-      "  entrain perturb my-network --silence 'area == \"ALM\"' --from 0.2s --to 0.6s",
-      "  entrain perturb my-network --drive 'type == \"inh\": 0.2' --from go-100ms --to go"
+      "  entrain perturb my-network --silence \"area == 'ALM'\" --from 0.2s --to 0.6s",
+      "  entrain perturb my-network --drive \"type == 'inh': 0.2\" --from go-100ms --to go"
     })
 final class PerturbCommand extends BaseCommand {
   @Mixin

@@ -11,7 +11,7 @@ final class PerturbationArguments {
   @Option(
       names = "--silence",
       paramLabel = "EXPR",
-      description = "Show the effect of silencing neurons, such as 'area == \"ALM\"', 'neuron <= 100' or 10%%. Columns are those of "
+      description = "Show the effect of silencing neurons, such as \"area == 'ALM'\", \"neuron <= 100\" or 10%%. Columns are those of "
           + "neurons.csv, and neuron, excitatory, feedforward.")
   @Nullable
   String silence;
@@ -19,36 +19,36 @@ final class PerturbationArguments {
   @Option(
       names = "--drive",
       paramLabel = "EXPR:CURRENT",
-      description = "Show the effect of a current into neurons, such as 'area == \"ALM\": 0.2'; the threshold is 1.")
+      description = "Show the effect of a current into neurons, such as \"area == 'ALM': 0.2\"; the threshold is 1.")
   @Nullable
   String drive;
 
   @Option(
       names = "--cut",
       paramLabel = "EXPR",
-      description = "Show the effect of switching synapses off, such as 'from.area == \"TH\" && to.area == \"ALM\"'.")
+      description = "Show the effect of switching synapses off, such as \"from.area == 'TH' && to.area == 'ALM'\".")
   @Nullable
   String cut;
 
   @Option(
       names = "--shift",
       paramLabel = "EVENT:TIME",
-      description = "Show the effect of an event that comes later or earlier than in the training trials, such as 'go: 300ms' or "
-          + "'go: -200ms'.")
+      description = "Show the effect of an event that comes later or earlier than in the training trials, such as \"go: 300ms\" or "
+          + "\"go: -200ms\".")
   @Nullable
   String shift;
 
   @Option(
       names = "--strength",
       paramLabel = "EVENT:SHARE",
-      description = "Show the effect of a weaker event, such as 'cue: 50%%', or of leaving it out: 'cue: 0%%'.")
+      description = "Show the effect of a weaker event, such as \"cue: 50%%\", or of leaving it out: \"cue: 0%%\".")
   @Nullable
   String strength;
 
   @Option(
       names = "--mix",
       paramLabel = "TASK:SHARE,...",
-      description = "Show what the network does in a condition between those it has learned, such as 'left: 75%%, right: 25%%'.")
+      description = "Show what the network does in a condition between those it has learned, such as \"left: 75%%, right: 25%%\".")
   @Nullable
   String mix;
 

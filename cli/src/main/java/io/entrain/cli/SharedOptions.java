@@ -76,7 +76,7 @@ final class SharedOptions {
     @Option(
         names = SET,
         paramLabel = "KEY=VALUE",
-        description = "Set a parameter, as a last line of entrain.conf would do it: --set 'K = 100'. Can be repeated.")
+        description = "Set a parameter, as a last line of entrain.conf would do it: --set \"K = 100\". Can be repeated.")
     private List<String> lines = List.of();
 
     GivenSettings given() {

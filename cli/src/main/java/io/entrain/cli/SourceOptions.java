@@ -67,7 +67,7 @@ final class SourceOptions {
   @Option(
       names = "--train-only",
       paramLabel = "EXPR",
-      description = "Give targets only to these neurons, such as 'area == \"ALM\"'; columns are those of neurons.csv.")
+      description = "Give targets only to these neurons, such as \"area == 'ALM'\"; columns are those of neurons.csv.")
   @Nullable
   String trainOnly;
 
@@ -135,14 +135,14 @@ final class SourceOptions {
   @Option(
       names = "--excitatory",
       paramLabel = "EXPR",
-      description = "The excitatory neurons, such as 'type == \"pyramidal\"'; columns are those of neurons.csv (default: the first Ne).")
+      description = "The excitatory neurons, such as \"type == 'pyramidal'\"; columns are those of neurons.csv (default: the first Ne).")
   @Nullable
   String excitatory;
 
   @Option(
       names = "--connect",
       paramLabel = "EXPR",
-      description = "Draw only these plastic synapses, such as 'from.area == \"TH\" && to.area == \"ALM\"'.")
+      description = "Draw only these plastic synapses, such as \"from.area == 'TH' && to.area == 'ALM'\".")
   @Nullable
   String connect;
 }

@@ -25,9 +25,9 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain sweep my-data --seeds 10 -n 100",
-      "  entrain sweep my-data --seeds 10 --set 'penlambda = 0.01, 0.04' -n 100",
-      "  entrain sweep my-data --set 'K = 50, 100' --set 'stim_off = 1 s, 2 s'       all four combinations",
-      "Commas separate values, unless they are in quotes, brackets or braces: --set 'tau_Ij = [10, 20], [10, 50]' gives two lists."
+      "  entrain sweep my-data --seeds 10 --set \"penlambda = 0.01, 0.04\" -n 100",
+      "  entrain sweep my-data --set \"K = 50, 100\" --set \"stim_off = 1 s, 2 s\"       all four combinations",
+      "Commas separate values, unless they are in quotes, brackets or braces: --set \"tau_Ij = [10, 20], [10, 50]\" gives two lists."
     })
 final class SweepCommand extends BaseCommand {
   @Mixin

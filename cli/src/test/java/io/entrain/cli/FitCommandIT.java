@@ -55,7 +55,7 @@ class FitCommandIT {
     assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");
     assertThat(directory.resolve("network/report.html")).isNotEmptyFile();
-    assertThat(run.out()).contains(" --silence '" + ExampleSession.DRIVING_UNITS + "' --from tone+200ms --to tone+400ms");
+    assertThat(run.out()).contains(" --silence \"" + ExampleSession.DRIVING_UNITS + "\" --from tone+200ms --to tone+400ms");
     assertThat(directory.resolve("network/report.html")).content().contains("\"held_out\":true", "\"single_trials\":{");
     assertFindsThatAreaADrivesAreaB(directory.resolve("network"));
     assertRefusesAnotherRecording(directory.resolve("network"));

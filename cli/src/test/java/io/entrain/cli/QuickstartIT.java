@@ -22,7 +22,7 @@ class QuickstartIT {
     CommandRun run = CommandRun.of("quickstart", directory, "-n", 1, "--format", "svg");
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(directory.resolve("test-syninput-task1.svg")).isNotEmptyFile();
-    assertThat(run.out()).contains("Figures:", "entrain train '" + directory + "' -n 50 -r latest");
+    assertThat(run.out()).contains("Figures:", "entrain train \"" + directory + "\" -n 50 -r latest");
     CommandRun again = CommandRun.of("quickstart", directory, "-n", 2, "--format", "svg");
     assertThat(again.code()).as(again.err()).isZero();
     assertThat(again.out()).contains("Found a checkpoint of loop 1.").containsPattern("(?m)^ +2 +1 ");

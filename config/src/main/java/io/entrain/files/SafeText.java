@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Makes text from outside safe for messages, logs and shells. */
@@ -13,8 +14,11 @@ public final class SafeText {
   private static final int MAX_QUOTED = 80;
   private static final int MAX_LENGTH = 200;
 
-  /** Paths that a shell takes as they are. A backslash is one of them only where it separates folders. */
-  private static final String PLAIN_PATH = File.separatorChar == '\\' ? "[\\w./:@%+=,\\\\-]+" : "[\\w./:@%+=,-]+";
+  /** Words that all shells take as they are. PowerShell reads a variable after a leading {@code @}. */
+  private static final Pattern PLAIN_WORD = Pattern.compile("(?!@)[\\w./:@%+=,-]+");
+
+  /** What sh interprets within double quotes. */
+  private static final Pattern SPECIAL_IN_QUOTES = Pattern.compile("[\"$`\\\\]|![^= ]|!$");
 
   private SafeText() {}
 
@@ -47,14 +51,27 @@ public final class SafeText {
     return items.stream().limit(most).map(text).collect(Collectors.joining(", ", "", items.size() > most ? ", ..." : ""));
   }
 
-  /** A path as one word of a shell command; in single quotes where necessary. */
+  /** A path as one word of a shell command. */
   public static String shellWord(Path path) {
     return shellWord(path.toString());
   }
 
-  /** A text as one word of a shell command; in single quotes where necessary. */
+  /** A text as one word of a shell command. Where possible, it is quoted so that sh, PowerShell and cmd.exe all read it alike. */
   public static String shellWord(String text) {
-    return text.matches(PLAIN_PATH) ? text : "'" + text.replace("'", "'\\''") + "'";
+    return shellWord(text, File.separatorChar == '\\');
+  }
+
+  static String shellWord(String text, boolean windows) {
+    if (PLAIN_WORD.matcher(windows ? text.replace('\\', '/') : text).matches()) {
+      return text;
+    }
+    if (!windows) {
+      return SPECIAL_IN_QUOTES.matcher(text).find() ? "'" + text.replace("'", "'\\''") + "'" : '"' + text + '"';
+    }
+    // No quotation suits both shells of Windows if PowerShell would expand the text, so the one that runs nothing there is chosen.
+    return text.contains("$") || text.contains("`")
+        ? "'" + text.replace("'", "''") + "'"
+        : '"' + text.replaceFirst("\\\\+$", "$0$0").replace("\"", "\"\"") + '"';
   }
 
   private static String escape(String text, IntPredicate kept) {

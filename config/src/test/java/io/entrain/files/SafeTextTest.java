@@ -2,7 +2,6 @@ package io.entrain.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,9 +45,20 @@ class SafeTextTest {
   }
 
   @ParameterizedTest
-  @CsvSource(quoteCharacter = '"', value = {"data/a-1.h5, data/a-1.h5", "my data, 'my data'", "it's, 'it'\\''s'", "$HOME, '$HOME'"})
-  void shouldQuotePathsForAShellWhereNecessary(Path path, String word) {
-    assertThat(SafeText.shellWord(path)).isEqualTo(word);
+  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+      data/a-1.h5 | data/a-1.h5   | data/a-1.h5
+      my data     | "my data"     | "my data"
+      V1&LM       | "V1&LM"       | "V1&LM"
+      @lab/net    | "@lab/net"    | "@lab/net"
+      area != 'A' | "area != 'A'" | "area != 'A'"
+      $it's       | '$it'\\''s'   | '$it''s'
+      a!b         | 'a!b'         | "a!b"
+      C:\\data    | 'C:\\data'    | C:\\data
+      a b\\       | 'a b\\'       | "a b\\\\"
+      """)
+  void shouldQuoteWordsForAShellWhereNecessary(String text, String onUnix, String onWindows) {
+    assertThat(SafeText.shellWord(text, false)).isEqualTo(onUnix);
+    assertThat(SafeText.shellWord(text, true)).isEqualTo(onWindows);
   }
 
   @Test

@@ -154,7 +154,7 @@ public final class TableFiles {
   static String conversion(Path file, String function) {
     Path converted = file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("(\\.csv)?\\.\\w+$", "") + ".csv");
     Path target = Files.exists(converted) ? Path.of(file + ".csv") : converted;
-    return "save it as CSV: python3 -c 'import sys, pandas; pandas.%s(sys.argv[1]).to_csv(sys.argv[2])' %s %s"
+    return "save it as CSV: python3 -c \"import sys, pandas; pandas.%s(sys.argv[1]).to_csv(sys.argv[2])\" %s %s"
         .formatted(function, SafeText.shellWord(file), SafeText.shellWord(target));
   }
 }

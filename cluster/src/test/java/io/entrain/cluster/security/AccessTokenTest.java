@@ -23,6 +23,8 @@ import java.util.concurrent.Future;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +42,7 @@ final class AccessTokenTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldMakeFileAndNewFoldersPrivate() throws IOException {
     AccessToken.readOrCreate(file());
 
@@ -114,6 +117,7 @@ final class AccessTokenTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rw-r--r--", "rw-r-----", "rw-----w-", "rw----r--", "rwx------", "rw-rw----"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldRefuseWiderPermissions(String permissions) throws IOException {
     AccessToken token = AccessToken.readOrCreate(file());
     Permissions.set(file(), permissions);
@@ -125,6 +129,7 @@ final class AccessTokenTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldNameTheWrongPermission() throws IOException {
     AccessToken.readOrCreate(file());
     Permissions.set(file(), "rw-r--r--");
@@ -133,15 +138,17 @@ final class AccessTokenTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldQuoteAPathWithSpecialCharacters() throws IOException {
     Path special = folder.resolve("it's here").resolve("token");
     AccessToken.readOrCreate(special);
     Permissions.set(special, "rw-r--r--");
 
-    assertThatThrownBy(() -> AccessToken.read(special)).hasMessageContaining("chmod 0600 '" + folder + "/it'\\''s here/token'");
+    assertThatThrownBy(() -> AccessToken.read(special)).hasMessageContaining("chmod 0600 \"" + folder + "/it's here/token\"");
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldAcceptNarrowerPermissions() throws IOException {
     AccessToken token = AccessToken.readOrCreate(file());
     Permissions.set(file(), "r--------");
@@ -150,6 +157,7 @@ final class AccessTokenTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldRefuseAFileOfAnotherOwner() throws IOException {
     Path notOwned = Path.of("/etc/passwd"); // belongs to root; refused for ordinary users
     if (new UnixSystem().getUid() == 0) {
@@ -165,6 +173,7 @@ final class AccessTokenTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseASymbolicLink() throws IOException {
     AccessToken.readOrCreate(file());
     Path link = Files.createSymbolicLink(folder.resolve("link"), file());
@@ -173,6 +182,7 @@ final class AccessTokenTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNotWriteThroughABrokenLink() throws IOException {
     Path nowhere = folder.resolve("nowhere");
     Path link = Files.createSymbolicLink(folder.resolve("link"), nowhere);

@@ -56,7 +56,7 @@ final class CaimanFormat implements RecordingFormat {
         double[] cell = new double[numbers.length];
         Arrays.stream(accepted.get()).filter(index -> index >= 0 && index < cell.length).forEach(index -> cell[(int) index] = 1);
         units = units.with("accepted", cell);
-        log.note("some components may be no cells; --keep-units 'accepted == 1' leaves those out that CaImAn rejected");
+        log.note("some components may be no cells; --keep-units \"accepted == 1\" leaves those out that CaImAn rejected");
       }
       return table.recording(units, Trials.none(), known, log);
     }

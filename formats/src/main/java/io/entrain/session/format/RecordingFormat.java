@@ -94,8 +94,8 @@ public interface RecordingFormat {
     }
     String advice = "save it as HDF5, with the export of NWBZarrIO if it is NWB, or with to_netcdf of xarray";
     if (Files.exists(source.resolve("unit_ids")) || Files.exists(source.resolve("sorting/unit_ids"))) {
-      advice = "save the sorting as a folder: python3 -c 'import sys, spikeinterface as si; s = si.load(sys.argv[1]); "
-          + "getattr(s, \"sorting\", s).save(folder=sys.argv[2])' " + SafeText.shellWord(source) + " sorting";
+      advice = "save the sorting as a folder: python3 -c \"import sys, spikeinterface as si; s = si.load(sys.argv[1]); "
+          + "getattr(s, 'sorting', s).save(folder=sys.argv[2])\" " + SafeText.shellWord(source) + " sorting";
     }
     throw new DataFileException(source, "is a Zarr store, and is not read", advice);
   }

@@ -73,7 +73,7 @@ final class Suite2pFormat implements RecordingFormat {
     double[] probability = new double[count];
     Arrays.setAll(cell, unit -> values[2 * unit]);
     Arrays.setAll(probability, unit -> values[2 * unit + 1]);
-    log.note("some regions may be no cells; --keep-units 'iscell == 1' leaves those out that suite2p rejected");
+    log.note("some regions may be no cells; --keep-units \"iscell == 1\" leaves those out that suite2p rejected");
     log.use(CELLS, Role.UNIT_COLUMN);
     return units.with("iscell", cell).with("cell_probability", probability);
   }
