@@ -41,6 +41,7 @@ public final class ExclusiveFile {
     try {
       boolean created;
       try (TemporaryFile temporary = TemporaryFile.create(target, attributes)) {
+        removeInheritedAccess(temporary.path(), attributes);
         write(temporary.channel(), content);
         created = link(temporary.path(), target, content, attributes);
       }
@@ -48,6 +49,15 @@ public final class ExclusiveFile {
       return created;
     } catch (IOException e) {
       throw IoFailures.writing(target, e);
+    }
+  }
+
+  /** Windows may add entries of the folder to the access control list of a new file. Setting the list again removes them. */
+  private static void removeInheritedAccess(Path file, FileAttribute<?>... attributes) throws IOException {
+    for (FileAttribute<?> attribute : attributes) {
+      if (attribute.name().startsWith("acl:")) {
+        Files.setAttribute(file, attribute.name(), attribute.value());
+      }
     }
   }
 

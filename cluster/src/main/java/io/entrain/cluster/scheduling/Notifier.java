@@ -4,8 +4,11 @@ import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.run.store.RunEntry;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -47,15 +50,24 @@ final class Notifier {
         "ENTRAIN_TEXT", event.text());
   }
 
+  /** On Windows, cmd.exe would run the content of variables as commands, which PowerShell does not. */
+  private List<String> shell() {
+    if (File.separatorChar == '/') {
+      return List.of("sh", "-c", command);
+    }
+    String encoded = Base64.getEncoder().encodeToString(command.getBytes(StandardCharsets.UTF_16LE));
+    return List.of("powershell", "-NoProfile", "-NonInteractive", "-EncodedCommand", encoded);
+  }
+
   private void run(Map<String, String> variables) {
     ProcessBuilder builder =
-        new ProcessBuilder("sh", "-c", command).directory(directory.toFile())
-            .redirectInput(new File("/dev/null"))
+        new ProcessBuilder(shell()).directory(directory.toFile())
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().putAll(variables);
     try {
       Process process = builder.start();
+      process.getOutputStream().close();
       if (!process.waitFor(LONGEST.toSeconds(), TimeUnit.SECONDS)) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();

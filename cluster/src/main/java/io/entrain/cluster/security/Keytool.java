@@ -1,6 +1,7 @@
 package io.entrain.cluster.security;
 
 import io.entrain.config.ConfigException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ final class Keytool {
 
   /** @param javaHome directory that contains {@code bin/keytool} */
   Keytool(Path javaHome) {
-    this.program = javaHome.resolve("bin").resolve("keytool");
+    this.program = javaHome.resolve("bin").resolve(File.separatorChar == '\\' ? "keytool.exe" : "keytool");
   }
 
   static Keytool ofThisJava() {

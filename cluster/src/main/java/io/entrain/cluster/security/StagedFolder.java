@@ -4,15 +4,15 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.files.RetryingFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 
-/** A temporary folder with permission 0700 that gets its final name when it is complete. Closing it before that deletes it. */
+/** A private temporary folder that gets its final name when it is complete. Closing it before that deletes it. */
 final class StagedFolder implements AutoCloseable {
   private final Path path;
 
@@ -26,11 +26,7 @@ final class StagedFolder implements AutoCloseable {
    * @throws ConfigException if {@code parent} cannot be written
    */
   static StagedFolder in(Path parent) {
-    try {
-      return new StagedFolder(Files.createTempDirectory(parent, ".making-")); // 0700 by its contract
-    } catch (IOException e) {
-      throw new ConfigException(parent + ": cannot be written: " + IoFailures.reason(e), e);
-    }
+    return new StagedFolder(PrivateFile.createTemporaryFolder(parent, ".making-"));
   }
 
   Path path() {
@@ -48,7 +44,7 @@ final class StagedFolder implements AutoCloseable {
       if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
         return false;
       }
-      Files.move(path, target, StandardCopyOption.ATOMIC_MOVE); // can replace only an empty folder
+      RetryingFiles.move(path, target);
       AtomicFile.forceDirectory(Directories.of(target));
       return true;
     } catch (IOException e) {
@@ -68,14 +64,14 @@ final class StagedFolder implements AutoCloseable {
   void replace(Path target) {
     try (StagedFolder trash = in(Objects.requireNonNull(target.toAbsolutePath().getParent()))) {
       Path old = trash.path().resolve("replaced");
-      Files.move(target, old, StandardCopyOption.ATOMIC_MOVE);
+      RetryingFiles.move(target, old);
       try {
         if (!publish(target)) {
           throw new ConfigException(target + ": was created by another process at the same time: try again");
         }
       } finally {
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-          Files.move(old, target, StandardCopyOption.ATOMIC_MOVE);
+          RetryingFiles.move(old, target);
         }
       }
     } catch (IOException e) {

@@ -25,9 +25,10 @@ final class Permissions {
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
   }
 
-  /** Writes a file with this text and permission 0600. */
+  /** Writes a file with this text for its owner alone. */
   static Path secret(Path file, String text) throws IOException {
-    return set(Files.writeString(file, text), "rw-------");
+    Files.deleteIfExists(file);
+    return Files.writeString(Files.createFile(file, FileProtection.of(file).privateFile()), text);
   }
 
   /** Returns everything below a folder, including hidden files. */
