@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SentDirectoryTest {
@@ -21,6 +23,7 @@ class SentDirectoryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldLeadToNoFileOutsideOfTheRootAndNoHiddenOne() throws IOException {
     Path real = folder.toRealPath();
     Path sent = Files.createDirectories(real.resolve("root/@anna/net"));

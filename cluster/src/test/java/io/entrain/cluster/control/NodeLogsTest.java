@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeLogsTest {
@@ -45,6 +47,7 @@ class NodeLogsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNotFollowLinks() throws IOException {
     write("n1", Duration.ZERO, "WARN slow\n");
     Path secret = Files.writeString(root.resolve("secret"), "token");

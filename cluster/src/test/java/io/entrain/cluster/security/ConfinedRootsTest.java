@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +61,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldFollowLinksBelowTheRoots() throws IOException {
     Path run = Files.createDirectory(second.resolve("run"));
     Files.createSymbolicLink(first.resolve("link"), run);
@@ -67,6 +70,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldAcceptALinkToARootAsRoot() throws IOException {
     Path alias = Files.createSymbolicLink(base.resolve("alias"), first);
 
@@ -116,6 +120,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseALinkToARoot() throws IOException {
     Files.createSymbolicLink(first.resolve("link"), second);
 
@@ -123,6 +128,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseALinkThatLeavesTheRoots() throws IOException {
     Path link = Files.createSymbolicLink(first.resolve("link"), Path.of("/etc"));
 
@@ -132,6 +138,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseARelativeLinkThatLeavesTheRoots() throws IOException {
     Files.createDirectory(first.resolve("a"));
     Files.createSymbolicLink(first.resolve("a").resolve("link"), Path.of("../../outside"));
@@ -140,6 +147,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseAChainOfLinksThatLeavesTheRoots() throws IOException {
     Files.createSymbolicLink(first.resolve("one"), Path.of("two"));
     Files.createSymbolicLink(first.resolve("two"), outside);
@@ -148,6 +156,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseABrokenLink() throws IOException {
     Files.createSymbolicLink(first.resolve("link"), outside.resolve("later"));
 
@@ -156,6 +165,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseALinkToItself() throws IOException {
     Files.createSymbolicLink(first.resolve("loop"), Path.of("loop"));
 
@@ -190,6 +200,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNoticeThatTheDirectoryWasReplacedByALink() throws IOException {
     Path run = roots.resolve("run");
     Files.createSymbolicLink(run, Path.of("/etc"));
@@ -199,6 +210,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNoticeThatAParentWasReplacedByALink() throws IOException {
     Path run = Files.createDirectories(first.resolve("a").resolve("run"));
     Path resolved = roots.resolve("a/run");
@@ -211,6 +223,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNoticeALinkToAnotherRun() throws IOException {
     Path run = roots.resolve("run");
     Files.createSymbolicLink(run, Files.createDirectory(first.resolve("other")));
@@ -219,6 +232,7 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNoticeThatARootWasReplacedByALink() throws IOException {
     Path run = roots.resolve("run");
     Files.delete(first);

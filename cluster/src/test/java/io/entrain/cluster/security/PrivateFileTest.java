@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class PrivateFileTest {
@@ -25,6 +27,7 @@ final class PrivateFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldCreateAPrivateFile() {
     assertThat(PrivateFile.create(file, CONTENT)).isTrue();
     assertThat(file).hasBinaryContent(CONTENT);
@@ -41,6 +44,7 @@ final class PrivateFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldNotWriteThroughALink() throws IOException {
     Files.createSymbolicLink(file, folder.resolve("nowhere"));
 
@@ -58,6 +62,7 @@ final class PrivateFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldAllowOthersToReadTrustedFilesButNotSecrets() throws IOException {
     PrivateFile.create(file, CONTENT);
     Permissions.set(file, "rw-r--r--");
@@ -67,6 +72,7 @@ final class PrivateFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldRefuseATrustedFileThatOthersMayWrite() throws IOException {
     PrivateFile.create(file, CONTENT);
     Permissions.set(file, "rw-rw-r--");
@@ -77,6 +83,7 @@ final class PrivateFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldNotChangeExistingFolders() throws IOException {
     Permissions.set(folder, "rwxr-x---");
     PrivateFile.createFolders(folder.resolve("a").resolve("b"));

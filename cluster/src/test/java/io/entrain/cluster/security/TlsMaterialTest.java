@@ -17,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +131,7 @@ final class TlsMaterialTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"keystore.p12", "password"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldRefuseSecretsThatOthersMayRead(String file) throws IOException {
     Permissions.set(node.resolve(file), "rw-r--r--");
 
@@ -137,6 +140,7 @@ final class TlsMaterialTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldAllowOthersToReadButNotToWriteTheTrustStore() throws IOException {
     Permissions.set(files.trustStore(), "rw-r--r--");
     assertThat(TlsMaterial.load(files).warnings()).isEmpty();
@@ -164,6 +168,7 @@ final class TlsMaterialTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"keystore.p12", "truststore.p12", "password"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseSymbolicLinks(String file) throws IOException {
     Path moved = Files.move(node.resolve(file), node.resolve("moved"));
     Files.createSymbolicLink(node.resolve(file), moved);
@@ -200,6 +205,7 @@ final class TlsMaterialTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "tests Unix permissions")
   void shouldRefuseACertificateForServersOnly() throws IOException {
     Path store = folder.resolve("server-only.p12");
     Keytool.ofThisJava().run(

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +97,7 @@ class PluginReaderTest {
 
   @ParameterizedTest
   @CsvSource({"../My.java", "part/../../My.java", "link/My.java", "Linked.java"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void shouldRefuseSourcesOutsideTheDataDirectory(String name) throws IOException {
     Path outside = new DataDirectory(path).write("My.java", "class My {}");
     Files.createDirectories(directory.path());

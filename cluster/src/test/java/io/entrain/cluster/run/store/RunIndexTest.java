@@ -33,6 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
@@ -149,6 +151,7 @@ class RunIndexTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a program or a device of Unix")
   void shouldNameTheDirectoryThatCannotBeCreated() {
     Path unwritable = Path.of("/proc/self"); // not writable for root either
     assumeTrue(Files.isDirectory(unwritable), "needs a directory that is not writable for any user");
