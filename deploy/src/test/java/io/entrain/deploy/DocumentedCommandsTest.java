@@ -61,9 +61,18 @@ class DocumentedCommandsTest {
   }
 
   @Test
-  void shouldFitTheTutorialIntoAHundredColumns() throws IOException {
-    assertThat(MarkdownCode.in(SOURCES.resolve("docs/tutorials/two-areas.md")).stream().flatMap(block -> block.text().lines()))
+  void shouldFitTheOutputOfTheTutorialIntoAHundredColumns() throws IOException {
+    assertThat(MarkdownCode.in(SOURCES.resolve("docs/tutorials/two-areas.md")).stream().flatMap(block -> block.output().lines()))
         .isNotEmpty().allMatch(line -> line.length() <= 100);
+  }
+
+  /** cmd.exe knows neither single quotes nor comments, and each shell continues a line in another way. */
+  @Test
+  void shouldWriteCommandsThatAllShellsReadAlike() throws IOException {
+    for (Path document : documents()) {
+      assertThat(Files.readAllLines(document).stream().filter(line -> line.matches("(\\$ )?\\./entrain .*")))
+          .as("%s", document).noneMatch(line -> line.replaceAll("\"[^\"]*\"", "").matches(".*['#\\\\].*"));
+    }
   }
 
   private static List<Path> documents() throws IOException {
