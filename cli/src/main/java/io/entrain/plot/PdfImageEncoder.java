@@ -43,7 +43,8 @@ final class PdfImageEncoder implements IPdfBoxGraphics2DImageEncoder {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     int[] row = new int[image.getWidth()];
     byte[] bytes = new byte[CHANNELS * row.length];
-    try (Deflater deflater = new Deflater(LEVEL); DeflaterOutputStream out = new DeflaterOutputStream(compressed, deflater)) {
+    Deflater deflater = new Deflater(LEVEL);
+    try (DeflaterOutputStream out = new DeflaterOutputStream(compressed, deflater)) {
       for (int y = 0; y < image.getHeight(); y++) {
         image.getRaster().getDataElements(0, y, row.length, 1, row);
         for (int x = 0; x < row.length; x++) {
@@ -53,6 +54,8 @@ final class PdfImageEncoder implements IPdfBoxGraphics2DImageEncoder {
         }
         out.write(bytes);
       }
+    } finally {
+      deflater.end();
     }
     return compressed.toByteArray();
   }

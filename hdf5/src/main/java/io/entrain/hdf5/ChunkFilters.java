@@ -179,7 +179,8 @@ final class ChunkFilters {
   }
 
   private static byte[] inflate(byte[] data, int length) throws IOException {
-    try (Inflater inflater = new Inflater()) {
+    Inflater inflater = new Inflater();
+    try {
       inflater.setInput(data);
       byte[] result = new byte[length];
       int done = 0;
@@ -194,6 +195,8 @@ final class ChunkFilters {
       return result;
     } catch (DataFormatException e) {
       throw UnreadableException.damaged("a chunk cannot be decompressed");
+    } finally {
+      inflater.end();
     }
   }
 
