@@ -103,7 +103,8 @@ public final class AtomicFileSet implements AutoCloseable {
     } catch (NoSuchFileException | DirectoryNotEmptyException _) {
       // another process does the same at the same time
     } catch (IOException e) {
-      throw new DataFileException(complete, "contains new files that cannot be moved to " + directory, IoFailures.reason(e), e);
+      String reason = e instanceof FileInUseException ? String.valueOf(e.getMessage()) : IoFailures.reason(e);
+      throw new DataFileException(complete, "contains new files that cannot be moved to " + directory, reason, e);
     }
   }
 
@@ -118,8 +119,6 @@ public final class AtomicFileSet implements AutoCloseable {
       RetryingFiles.move(file, directory.resolve(target));
     } catch (NoSuchFileException _) {
       // another process has already moved it
-    } catch (FileInUseException e) {
-      throw IoFailures.writing(directory.resolve(target), e);
     }
   }
 
