@@ -5,7 +5,6 @@ Arguments are those of unittest, such as the name of a class.
 """
 
 import csv
-import json
 import random
 import shutil
 import socket
@@ -59,7 +58,7 @@ def node(system: System, name: str) -> Iterator[tuple[str, ...]]:
     """Runs a node on loopback, and gives the options of its clients."""
     (WORK / name).mkdir()
     port = free_port()
-    token = ("--token", "secrets/token")
+    token = ("--token", f"{name}-secrets/token")
     command = [*system.launcher, "node", "--root", name, "--port", 0, "--api-port", port, *token]
     with system.start(*command) as process, ThreadPoolExecutor() as reader:
         try:
@@ -103,8 +102,7 @@ class Windows(unittest.TestCase):
     def submit_and_fetch(self, server: System, name: str) -> None:
         with node(server, name) as cluster:
             self.system.entrain("fit", f"on-{name}", ".\\session.h5", *FIT, "--submit", "--wait", *cluster)
-            (run,) = json.loads(self.system.entrain("list", "--output", "json", *cluster))["runs"]
-            self.system.entrain("fetch", run["id"], *cluster)
+            self.system.entrain("fetch", f"on-{name}", *cluster)
         self.assertEqual(digest(f"on-{name}"), digest("linux"))
 
     def test_unit_tests_of_tokens_and_files(self) -> None:

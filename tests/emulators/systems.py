@@ -88,11 +88,10 @@ def windows(cache: Path, work: Path) -> System:
     providers.sort(key=lambda name: name != "SunMSCAPI")
     (drive / "providers").write_text("".join(f"security.provider.{place}={name}\n" for place, name in enumerate(providers, 1)))
     host.run("javac", "-d", cache, Path(__file__).with_name("NoTransmitFile.java"))
-    write_for_java_24(drive / "agent.jar", {
-        "META-INF/MANIFEST.MF": b"Premain-Class: NoTransmitFile\n", "NoTransmitFile.class": (cache / "NoTransmitFile.class").read_bytes()})
+    write_for_java_24(home / "lib/wine.jar", {"NoTransmitFile.class": (cache / "NoTransmitFile.class").read_bytes()})
     options = (
         "-XX:ActiveProcessorCount=2 -XX:-PrintWarnings -Djava.security.properties=C:/providers -Djava.net.preferIPv4Stack=true "
-        "-javaagent:C:/agent.jar --add-opens=java.base/sun.nio.ch=ALL-UNNAMED")
+        "-Djava.system.class.loader=NoTransmitFile -Xlog:cds=off --add-opens=java.base/sun.nio.ch=ALL-UNNAMED")
     variables = host.variables | {"ENTRAIN_JAVA_OPTS": options, "PYTHONPATH": "C:/R&D/entrain/python"}
     return System([WINE, "C:/conda/python.exe", "-c", "import entrain_command; entrain_command.main()"], variables, work)
 

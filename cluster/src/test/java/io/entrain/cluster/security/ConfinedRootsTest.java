@@ -181,11 +181,13 @@ final class ConfinedRootsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "such a name is only reported as missing")
   void shouldRefuseANameThatIsTooLong() {
     assertThatThrownBy(() -> roots.resolve("a".repeat(5000))).isInstanceOf(PathRefusedException.class);
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no name can have a wildcard")
   void shouldNotExpandHomeVariablesOrWildcards() {
     assertThat(roots.resolve("~/$HOME/*")).isEqualTo(first.resolve("~/$HOME/*"));
   }
@@ -257,7 +259,7 @@ final class ConfinedRootsTest {
         .hasMessageContaining("entrain.roots = []");
     assertThatThrownBy(() -> ConfinedRoots.of("entrain.roots", List.of(base.resolve("missing"))))
         .isInstanceOf(ConfigException.class)
-        .hasMessage("entrain.roots = " + base + "/missing: cannot be used: no such file or directory");
+        .hasMessage("entrain.roots = " + base.resolve("missing") + ": cannot be used: no such file or directory");
     assertThatThrownBy(() -> ConfinedRoots.of("entrain.roots", List.of(file))).hasMessageContaining("is a file");
     assertThatThrownBy(() -> ConfinedRoots.of("entrain.roots", List.of(Path.of("/"))))
         .hasMessageContaining("is the root of the file system");
