@@ -49,7 +49,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
             joinTables(sessions, parts.stream().map(part -> part.recordedHz).toList()));
   }
 
-  private static float[][][] joinTables(List<SessionPart> sessions, List<float[][][]> parts) {
+  static float[][][] joinTables(List<SessionPart> sessions, List<float[][][]> parts) {
     int neurons = sessions.stream().mapToInt(session -> session.neurons().length).sum();
     float[][][] all = new float[parts.getFirst().length][parts.getFirst()[0].length][neurons];
     for (int task = 0; task < all.length; task++) {
@@ -62,7 +62,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
     return all;
   }
 
-  private static float[][][] psths(SpikeTrains trains, int tasks, Bins bins) {
+  static float[][][] psths(SpikeTrains trains, int tasks, Bins bins) {
     return Parallel.map(tasks, task -> psth(trains.select(trial -> trial.task() == task), bins)).toArray(float[][][]::new);
   }
 
@@ -135,7 +135,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
     }
   }
 
-  private static float[][][] rates(Hdf5File file, String name) {
+  static float[][][] rates(Hdf5File file, String name) {
     return file.array(float[][][].class, name, file.shape(name));
   }
 

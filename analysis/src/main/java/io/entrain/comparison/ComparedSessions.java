@@ -69,4 +69,11 @@ public final class ComparedSessions {
         sessions.stream().map(SessionTrials::part).toList(),
         map((_, model, recorded) -> ComparedRates.of(model, recorded, heldOutFold, bins)));
   }
+
+  /** The unsmoothed PSTHs of all sessions. {@code heldOutFold}: from 1. */
+  public SplitPsths psths(int heldOutFold, ComparedRates.Bins bins) {
+    return SplitPsths.join(
+        sessions.stream().map(SessionTrials::part).toList(),
+        map((_, model, recorded) -> SplitPsths.of(model, recorded, heldOutFold, bins)));
+  }
 }

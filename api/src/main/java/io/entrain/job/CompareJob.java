@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.Baseline;
 import io.entrain.comparison.Baselines;
 import io.entrain.comparison.ComparedRates;
@@ -13,6 +14,7 @@ import io.entrain.comparison.MeanOfOtherTrials;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SplitPsths;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
@@ -184,15 +186,27 @@ public final class CompareJob {
         ? Optional.empty()
         : new SingleTrialCheck(directory, estimates, sessions, heldOutFold, inputs, results.score().isPoor()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
-    RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).filter(_ -> embedded.isEmpty()).ifPresent(trials -> {
-      ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
-      ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.smoothing());
-      files.add(compared.rates(heldOutFold, bins).write(folder, config.digest(), inputs.weights()));
-    });
+    files.addAll(writeRates(compared, heldOutFold, folder, inputs.weights()));
     files.add(inputs.writeForComparison(folder));
     return new Result(
         results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoising, Optional.empty(), folder,
         files, reporter.warnings());
+  }
+
+  /** Writes the PSTHs that figures and the report show. */
+  private List<Path> writeRates(ComparedSessions compared, int heldOutFold, Path folder, WeightsId weights) {
+    Optional<RecordedTrials> trials = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
+    if (trials.isEmpty() || embedded.isPresent()) {
+      return List.of();
+    }
+    ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
+    ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.get().smoothing());
+    Path smoothed = compared.rates(heldOutFold, bins).write(folder, config.digest(), weights);
+    if (heldOutFold == 0) {
+      Directories.remove(folder.resolve(SplitPsths.FILE));
+      return List.of(smoothed);
+    }
+    return List.of(smoothed, compared.psths(heldOutFold, bins).write(folder, config.digest(), weights));
   }
 
   /** Where the tables belong. Those in the directory of a fit are its score, which another recording must not replace. */
