@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 class TestResults:
     """The content of ``test.h5``. Arguments and axes called ``neuron`` take the number of a tested neuron in the network.
 
-    ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms after the end of the stimulus. ``currents`` (tasks,
+    ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms into the learned window. ``currents`` (tasks,
     trials, time, M) and ``targets`` (tasks, time, M): synaptic currents in units of the threshold. ``rates_hz`` (tasks, time, M): recorded
     rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (tasks, N): correlation
     of the current of every neuron of the network with its target, in single trials and for the mean over trials.
@@ -63,7 +63,7 @@ class TestResults:
         return int(found[0])
 
     def spikes(self, trial: int, neuron: int, task: int = 0) -> np.ndarray:
-        """Spike times of a neuron in a trial, in ms after the end of the stimulus. Those during the stimulus are negative."""
+        """Spike times of a neuron in a trial, in ms from the start of the learned window. Earlier ones are negative."""
         if not (0 <= trial < self.trials and 0 <= task < self.tasks):
             raise IndexError(f"trial {trial} of task {task}: there are {self.trials} trials of {self.tasks} tasks")
         row = (task * self.trials + trial) * len(self.neurons) + self.position(neuron)
@@ -229,9 +229,7 @@ def _period_s(verdicts: Path) -> Optional[Tuple[float, float]]:
 
 
 def _verdict_line(effect: Record) -> str:
-    supported = "consistent with the recording" if effect.reason == "directed_influence" else "confirmed by perturbation trials"
-    verdict = {"supported": supported, "doubted": "Do not rely"}.get(effect.verdict, "not checked")
-    return f"{effect.group}: {effect.change_hz:+.2f} Hz, {verdict} ({effect.explanation})"
+    return f"{effect.group}: {effect.change_hz:+.2f} Hz, {effect.get('verdict_text', effect.verdict)} ({effect.explanation})"
 
 
 def long_table(tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, **columns: np.ndarray) -> Any:

@@ -1,5 +1,6 @@
 package io.entrain.verdict;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
 
@@ -34,11 +35,9 @@ public record EffectVerdict(
     return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, doubt.verdict(), doubt, "weakened loops change its size");
   }
 
-  /** The verdict in words for people. No check of undisturbed trials can exclude shared input, so only an experiment confirms. */
+  /** The verdict in words for people. */
+  @JsonProperty(value = "verdict_text", access = JsonProperty.Access.READ_ONLY)
   public String verdictText() {
-    if (verdict != Verdict.SUPPORTED) {
-      return verdict.text();
-    }
-    return reason == Reason.DIRECTED_INFLUENCE ? "consistent with the recording" : "confirmed by perturbation trials";
+    return verdict.text(reason);
   }
 }

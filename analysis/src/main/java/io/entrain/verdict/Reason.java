@@ -9,7 +9,7 @@ public enum Reason {
   /** Recorded trials in which the same neurons were driven show this sign. The size of a current in an animal is not known. */
   SIGN_ONLY(Verdict.SUPPORTED, "the sign only, not the size"),
   /** The change is negligible, and single trials show no influence. Neurons that were not recorded may have one all the same. */
-  NO_INFLUENCE(Verdict.UNCHECKED, "none detected among the recorded neurons"),
+  NO_INFLUENCE(Verdict.UNCHECKED, "no influence was detected among the recorded neurons"),
   /** Recorded trials with the same perturbation show another effect. */
   CONTRADICTED(Verdict.DOUBTED, "recorded perturbation trials disagree"),
   /** The weights do not predict held-out single trials clearly better than chance, or this was not measured. */

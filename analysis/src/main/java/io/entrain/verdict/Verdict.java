@@ -15,8 +15,16 @@ public enum Verdict {
     this.text = text;
   }
 
-  /** Its name for people. {@link EffectVerdict#verdictText} also says what supports an effect. */
+  /** Its name for people. {@link #text(Reason)} also says what supports an effect. */
   public String text() {
     return text;
+  }
+
+  /** The words that all interfaces show. No check of undisturbed trials can exclude shared input, so only an experiment confirms. */
+  public String text(Reason reason) {
+    if (this == SUPPORTED) {
+      return text + (reason == Reason.DIRECTED_INFLUENCE ? ", consistent with the recording" : ", confirmed by perturbation trials");
+    }
+    return reason == Reason.NO_INFLUENCE ? "inconclusive" : text;
   }
 }

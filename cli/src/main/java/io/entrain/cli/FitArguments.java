@@ -30,8 +30,8 @@ final class FitArguments {
 
   @Option(
       names = "--no-couplings",
-      description = "Fit the PSTHs only, without estimating functional connectivity from single trials. The weights are then not "
-          + "identifiable, so the network cannot predict perturbations.")
+      description = "Fit the PSTHs only, without estimating functional connectivity from single trials. The recording then does "
+          + "not determine the weights, so the network cannot predict perturbations.")
   private boolean withoutCouplings;
 
   @Option(names = "--couplings", description = "The opposite of --no-couplings (default, unless the directory has recorded that option).")

@@ -12,6 +12,7 @@ import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.verdict.ConnectivityCheck;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -129,17 +130,15 @@ final class FitSummary {
   }
 
   private static void printConnectivity(Optional<SingleTrialScore> score, Optional<Warning> doubt, boolean failedFit, Screen screen) {
-    if (doubt.isPresent()) {
+    if (doubt.isPresent() || score.isPresent()) {
       screen.line("");
-      screen.line("Connectivity check: " + (score.isPresent() ? "failed" : "not possible"));
+      screen.line("Connectivity check: " + ConnectivityCheck.of(score.isPresent(), doubt.isPresent(), failedFit).text());
+    }
+    if (doubt.isPresent()) {
       screen.text("  " + Screen.withFlags(doubt.get().message()));
     } else if (score.isPresent() && failedFit) {
-      screen.line("");
-      screen.line("Connectivity check: not possible");
       screen.line("  The weights say nothing about a network that does not reproduce the responses.");
     } else if (score.isPresent()) {
-      screen.line("");
-      screen.line("Connectivity check: passed");
       screen.line(
           String.format(
               Locale.ROOT, "  The weights predict single-trial residuals: r = %.3f (shuffle control %.3f).", score.get().network(),

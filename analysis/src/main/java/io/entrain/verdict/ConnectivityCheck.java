@@ -1,0 +1,31 @@
+package io.entrain.verdict;
+
+/** Whether the weights of a fit predict held-out single trials better than the controls do. */
+public enum ConnectivityCheck {
+  PASSED("passed"), FAILED("failed"), NOT_POSSIBLE("not possible");
+
+  private final String text;
+
+  ConnectivityCheck(String text) {
+    this.text = text;
+  }
+
+  /**
+   * The result of the check.
+   *
+   * @param measured whether the weights were scored in single trials
+   * @param doubted whether the fit has warned that the recording does not determine them
+   * @param failedFit whether the network explains much less than its baseline
+   */
+  public static ConnectivityCheck of(boolean measured, boolean doubted, boolean failedFit) {
+    if (measured && doubted) {
+      return FAILED;
+    }
+    return measured && !failedFit ? PASSED : NOT_POSSIBLE;
+  }
+
+  /** Its name for people. */
+  public String text() {
+    return text;
+  }
+}
