@@ -50,7 +50,7 @@ public final class CouplingWeights {
       warnings.accept(
           String.format(
               Locale.ROOT,
-              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
+              "the couplings among %d of the %d neurons " + CouplingNotes.WEAKENED + " of %.2f to %.2f, so that the network is stable; "
                   + "effects of perturbations that these loops amplify will tend to be too small",
               loops.weakenedNeurons(), transfers.length, limited.estimatedGain, loops.value()));
     }

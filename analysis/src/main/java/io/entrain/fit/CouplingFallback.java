@@ -1,6 +1,7 @@
 package io.entrain.fit;
 
 import io.entrain.comparison.Outliers;
+import io.entrain.coupling.CouplingNotes;
 import io.entrain.files.SafeText;
 import io.entrain.network.SynapseTable;
 import java.util.ArrayList;
@@ -114,13 +115,14 @@ public record CouplingFallback(Consumer<String> warnings) {
     List<Integer> neurons = chosen.removal.neurons.stream().boxed().toList();
     boolean all = chosen.removal.extent == Extent.ALL;
     String which = all
-        ? "all couplings"
+        ? CouplingNotes.ALL
         : "the couplings %s %d of the %d neurons (%s)".formatted(
             chosen.removal.extent == Extent.AMONG ? "among" : "onto", neurons.size(), chosen.corrections.getFirst().missed().length,
             SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
     return String.format(
         Locale.ROOT,
-        "%s are given up, because a pilot run missed %.0f %% of the variance of the training responses with them, and %.0f %% without; %s",
+        "%s " + CouplingNotes.GIVEN_UP + ", because a pilot run missed %.0f %% of the variance of the training responses with them, "
+            + "and %.0f %% without; %s",
         which, 100 * unexplainedWithAll, 100 * Math.max(0, chosen.unexplained()),
         all ? "only mean responses are learned" : "effects of perturbations on these neurons will tend to be too small");
   }

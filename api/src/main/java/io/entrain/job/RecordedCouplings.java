@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
+import io.entrain.coupling.CouplingNotes;
 import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
 import io.entrain.coupling.WeakenedLoops;
@@ -188,7 +189,7 @@ final class RecordedCouplings {
       SessionPart part = sessions.get(i).part();
       parts.add(new SessionCouplings.Part(part, results.get(i).ifDetermined()));
       if (results.get(i) instanceof CouplingEstimate.NotDetermined(String why)) {
-        notes.add(part.name(), "the recording does not determine couplings between neurons: " + why + "; only mean responses are learned");
+        notes.add(part.name(), CouplingNotes.NOT_DETERMINED + ": " + why + "; only mean responses are learned");
       }
     }
     notes.lines().forEach(this::warn);
