@@ -4,6 +4,7 @@ import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
 import io.entrain.job.CrossValidationJob;
 import io.entrain.job.PerturbFoldsJob;
+import io.entrain.job.ReportJob;
 import io.entrain.job.Warning;
 import io.entrain.perturbation.Estimate;
 import io.entrain.verdict.FoldEffects;
@@ -79,5 +80,10 @@ public final class CrossValidation {
   public Effects perturb(Perturbation perturbation) {
     PerturbFoldsJob.Result perturbed = PerturbFoldsJob.run(perturbation.request(directory), new ProgressAdapter(progress).context(threads));
     return new Effects(perturbed.effects(), perturbed.warnings());
+  }
+
+  /** Writes the scores, checks and effects across folds to {@code report.html} in the directory, and returns this file. */
+  public Path report() {
+    return ReportJob.run(new ReportJob.Request(directory, null, null), new ProgressAdapter(progress).context(threads)).file();
   }
 }

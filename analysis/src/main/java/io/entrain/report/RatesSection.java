@@ -111,10 +111,11 @@ final class RatesSection {
     return IntStream.range(0, hz.length).mapToDouble(row -> hz[row][index]).toArray();
   }
 
-  private static String encode(double[] hz, int columns, double highest) {
+  static String encode(double[] hz, int columns, double highest) {
+    double[] means = Series.binned(hz, columns);
     byte[] bytes = new byte[columns];
     for (int column = 0; column < columns; column++) {
-      double mean = Arrays.stream(hz, column * hz.length / columns, (column + 1) * hz.length / columns).average().orElse(Double.NaN);
+      double mean = means[column];
       bytes[column] = (byte) (Double.isNaN(mean) ? UNKNOWN : highest > 0 ? Math.round(HIGHEST * Math.max(0, mean) / highest) : 0);
     }
     return Base64.getEncoder().encodeToString(bytes);

@@ -9,8 +9,8 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.SavedCheckpoint;
-import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.ComparedRates;
+import io.entrain.comparison.FoldScore;
 import io.entrain.config.Parameter;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
@@ -19,16 +19,15 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
-import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.parallel.Lazy;
-import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Recipe;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.table.FoldTables;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.ShardTimesFile;
@@ -38,7 +37,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
@@ -102,11 +100,31 @@ public final class ReportData {
     return json;
   }
 
+  /**
+   * What the page shows of a cross-validation, which may still be running. Its responses are those of the first complete fit.
+   *
+   * @param fits the names of the directories of all fits
+   * @param scores those of the complete fits
+   */
+  public ObjectNode study(Path directory, List<String> fits, List<FoldScore> scores) {
+    ObjectNode json = withoutNetwork(directory);
+    new StudySection(directory, scores).addTo(json, fits);
+    scores.stream().map(FoldScore::directory)
+        .filter(fit -> StoredResults.in(fit).test().filter(test -> test.state() == StoredResult.State.CURRENT).isPresent()).findFirst()
+        .ifPresent(fit -> {
+          ObjectNode shown = json.putObject("test").setAll(test(fit));
+          JsonNode endMs = shown.at("/traces/to_ms");
+          shown.retain("responses", "recorded", "tasks").put("fit", fit.getFileName().toString()).putObject("traces").set("to_ms", endMs);
+        });
+    return json;
+  }
+
   ObjectNode json(Path directory) {
     LoadedConfig loaded = ConfigLoader.inspect(directory);
     ObjectNode json = withoutNetwork(directory);
     PopulationConfig population = loaded.experiment().population();
     json.put("neurons", population.neurons());
+    json.put("in_study", Files.exists(directory.toAbsolutePath().normalize().resolveSibling(FoldTables.SCORES)));
     json.put("feed_forward", population.feedForward());
     json.put("digest", loaded.experiment().digest());
     json.set("parameters", parameters(loaded.parameters()));
@@ -142,46 +160,19 @@ public final class ReportData {
         json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
       }
     });
-    results.fit().filter(result -> admit(result, json)).ifPresent(result -> json.set("fit", fit(directory.resolve(result.file()))));
+    results.fit().filter(result -> admit(result, json)).ifPresent(_ -> json.set("fit", VerdictsSection.fit(directory)));
+    if (results.fit().filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
+      MethodsParagraph.of(List.of(directory), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
+    }
     Supplier<UnitNames> units = new Lazy<>(() -> UnitNames.in(directory));
     results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
         .forEach(
-            result -> json.withArrayProperty("perturbations").add(perturbation(directory.resolve(result.file()), units.get())));
-  }
-
-  /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
-  private static ObjectNode perturbation(Path verdicts, UnitNames units) {
-    AttributeTable rows = withoutOutdatedSupport(AttributeCsv.read(verdicts));
-    String[] names = new String[rows.rows()];
-    Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
-    ObjectNode json = table(rows.with("perturbation", names));
-    PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
-      ObjectNode course = json.putObject("course");
-      course.set("times_ms", Series.numbers(mean.timesMs()));
-      course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
-      course.set("mean_change_hz", Series.numbers(mean.changeHz()));
-    });
-    return json;
-  }
-
-  /** Tables without a digest are of release 0.4.0, which supported effects on less evidence than the same words stand for today. */
-  private static AttributeTable withoutOutdatedSupport(AttributeTable verdicts) {
-    if (verdicts.has(WeightsId.DIGEST)) {
-      return verdicts;
-    }
-    String[] kinds = new String[verdicts.rows()];
-    String[] explanations = new String[verdicts.rows()];
-    for (int row = 0; row < kinds.length; row++) {
-      boolean doubted = verdicts.textOr("verdict", row, "").equals("doubted");
-      kinds[row] = doubted ? "doubted" : "unchecked";
-      explanations[row] = (doubted ? verdicts.textOr("explanation", row, "") + "; " : "")
-          + "an earlier release judged this effect by other rules, so repeat the perturbation";
-    }
-    return verdicts.with("verdict", kinds).with("explanation", explanations);
+            result -> json.withArrayProperty("perturbations")
+                .add(VerdictsSection.perturbation(directory.resolve(result.file()), units.get())));
   }
 
   /** Returns whether the page may show a result. Unless the result is current, this adds its message to the page. */
-  private static boolean admit(StoredResult result, ObjectNode json) {
+  static boolean admit(StoredResult result, ObjectNode json) {
     if (result.state() != StoredResult.State.CURRENT) {
       json.withArrayProperty("not_current").add(Json.of(result));
     }
@@ -191,12 +182,12 @@ public final class ReportData {
   private synchronized ObjectNode test(Path directory) {
     Path file = directory.resolve(TestResultsFile.NAME);
     try {
-      Path rates = directory.resolve(ComparedRates.FILE);
-      List<FileTime> changed = List.of(Files.getLastModifiedTime(file), Files.getLastModifiedTime(Files.exists(rates) ? rates : file));
+      Path compared = directory.resolve(ResultInputs.COMPARISON_FILE);
+      List<FileTime> changed =
+          List.of(Files.getLastModifiedTime(file), Files.getLastModifiedTime(Files.exists(compared) ? compared : file));
       TestFile known = lastTest;
       if (known == null || !known.path.equals(file) || !known.changed.equals(changed)) {
-        TestResults results = TestResultsFile.read(file);
-        known = new TestFile(file, changed, new TestSection(results).json(ComparedRates.heldOut(directory, results)));
+        known = new TestFile(file, changed, new TestSection(TestResultsFile.read(file)).json(directory));
         lastTest = known;
       }
       return known.section;
@@ -205,9 +196,9 @@ public final class ReportData {
     }
   }
 
-  private static JsonNode fit(Path file) {
+  static ObjectNode read(Path file) {
     try {
-      return new ObjectMapper().readTree(file.toFile());
+      return new ObjectMapper().readValue(file.toFile(), ObjectNode.class);
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
@@ -274,7 +265,7 @@ public final class ReportData {
     return table.select(IntStream.range(0, count).map(i -> (int) ((long) i * table.rows() / count)).toArray());
   }
 
-  private static ObjectNode table(AttributeTable table) {
+  static ObjectNode table(AttributeTable table) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     for (String column : table.columns()) {
       ArrayNode cells = json.putArray(column);

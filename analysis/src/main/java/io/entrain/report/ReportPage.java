@@ -24,7 +24,8 @@ public final class ReportPage {
   /** In the order in which they run. */
   private static final List<String> SCRIPTS =
       List.of(
-          "htm-preact.umd.js", "uPlot.iife.min.js", "common.js", "charts.js", "score.js", "learning.js", "neurons.js", "activity.js",
+          "htm-preact.umd.js", "uPlot.iife.min.js", "common.js", "charts.js", "score.js", "responses.js",
+          "learning.js", "neurons.js", "activity.js",
           "perturbations.js", "stimulations.js", "trajectories.js", "population.js", "run.js", "parameters.js", "page.js", "study.js",
           "live.js", "cluster.js", "start.js");
 
@@ -45,6 +46,11 @@ public final class ReportPage {
       compared.retain("name", "parameters", "curve");
       data.set("other", compared);
     }
+    write(data, file);
+  }
+
+  /** Writes the page with data from {@link ReportData}. */
+  public static void write(ObjectNode data, Path file) {
     AtomicFile.writeText(file, html(data, false));
   }
 

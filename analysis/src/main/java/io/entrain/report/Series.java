@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,5 +73,14 @@ final class Series {
       array.add(number(value));
     }
     return array;
+  }
+
+  /** The means in so many consecutive parts, which are at most as many as the values. */
+  static double[] binned(double[] values, int parts) {
+    double[] means = new double[parts];
+    Arrays.setAll(
+        means,
+        part -> Arrays.stream(values, part * values.length / parts, (part + 1) * values.length / parts).average().orElse(Double.NaN));
+    return means;
   }
 }

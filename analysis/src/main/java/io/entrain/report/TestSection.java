@@ -3,11 +3,15 @@ package io.entrain.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.ComparedRates;
+import io.entrain.comparison.SplitPsths;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +42,9 @@ final class TestSection {
     this.results = results;
   }
 
-  ObjectNode json(Optional<ComparedRates> heldOut) {
+  /** {@code directory}: the data directory, whose comparison may belong to the test. */
+  ObjectNode json(Path directory) {
+    Optional<ComparedRates> heldOut = ComparedRates.heldOut(directory, results);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("loop", results.checkpointLoop());
     json.put("trials", results.trials());
@@ -57,12 +63,24 @@ final class TestSection {
       json.set("neurons", neurons());
     }
     results.overview().recorded().ifPresent(trials -> json.set("recorded", OverviewSection.recorded(trials)));
-    results.overview().rates().ifPresent(rates -> json.set("population", OverviewSection.population(results, rates, MOST_TASKS)));
     results.overview().weights().ifPresent(weights -> json.set("weights", OverviewSection.weights(weights)));
     heldOut.ifPresent(rates -> json.set("trajectories", TrajectoriesSection.of(rates, results.timing().learnEveryMs())));
     json.set("traces", traces());
-    json.set("rates", RatesSection.of(results, shownTasks().size(), heldOut));
+    addResponses(json, directory, heldOut);
     return json;
+  }
+
+  /** Without the PSTHs of a comparison, the page shows the rates that the test has stored. */
+  private void addResponses(ObjectNode json, Path directory, Optional<ComparedRates> heldOut) {
+    Path scores = directory.resolve("comparison.csv");
+    Optional<SplitPsths> psths = heldOut.filter(_ -> Files.exists(scores)).flatMap(_ -> SplitPsths.read(directory, results.weightsId()));
+    if (psths.isPresent()) {
+      json.set("responses", new ResponsesSection(psths.get(), results.timing().learnEveryMs()).json(AttributeCsv.read(scores)));
+      json.putObject("rates").put("held_out", true).putArray("neurons");
+    } else {
+      results.overview().rates().ifPresent(rates -> json.set("population", OverviewSection.population(results, rates, MOST_TASKS)));
+      json.set("rates", RatesSection.of(results, shownTasks().size(), heldOut));
+    }
   }
 
   /** Columns of the table of neurons. Measures are means over tasks. */

@@ -45,15 +45,15 @@ const Activity = ({ chosen, choose }) => {
   const marks = task => Object.values(events).map(times => times[task]);
   const explained = neuron => {
     const row = neurons?.neuron.indexOf(neuron) ?? -1;
-    return neurons?.explained[row] == null ? "" : `, ${percent(neurons.explained[row])} of its target explained`;
+    return neurons?.explained[row] == null ? "" : `, ${percent(neurons.explained[row])} of its training target explained`;
   };
   const name = neuron => traces.neurons.find(each => each.neuron === neuron)?.name ?? `neuron ${neuron}`;
   const all = [...new Set([...traces.neurons, ...rates.neurons].map(each => each.neuron))];
   return html`<section id="activity"><h2>Activity</h2>
     <div class="bar"><label>Neuron <select value=${current} onChange=${event => choose(Number(event.target.value))}>
       ${all.map(neuron => html`<option value=${neuron}>${name(neuron)}${explained(neuron)}</option>`)}</select></label></div>
-    <p class="soft">Mean firing rate of the network over ${trials} trials, beside the ${targets === "recorded" ? "PSTH of the " + source : "rate " + source}.
-      Both are smoothed in the same way. The target of the synaptic current is what the network was trained on.</p>
+    <p class="soft">${own && html`Mean firing rate of the network over ${trials} trials, beside the ${targets === "recorded" ? "PSTH of the " + source : "rate " + source}.
+      Both are smoothed in the same way. `}The target of the synaptic current is what the network was trained on.</p>
     <div class="charts">${curves.map((lines, task) => html`
       <${Chart} title=${withTask("Firing rate", task)} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, highest]}
         marks=${marks(task).map(time => time + startMs())} />`)}

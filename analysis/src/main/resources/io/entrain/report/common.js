@@ -51,6 +51,8 @@ const save = (name, columns) => {
   setTimeout(() => URL.revokeObjectURL(link.href), 10000);
 };
 
+const numberColumns = (...names) => names.map(name => ({ name, number: true }));
+
 /**
  * A table with a head. Each column has a name; `number` aligns it to the right, `wide` lets long texts break. `rows` are arrays of cells.
  * On a phone, each row is a paragraph with the names of its cells, except those of `plain` columns.

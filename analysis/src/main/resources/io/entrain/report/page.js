@@ -19,21 +19,26 @@ const Page = () => {
     data.curve && ["learning", "Learning", html`<${Learning} />`],
     test?.neurons && ["neurons", "Neurons", html`<${Neurons} chosen=${chosen} choose=${choose} />`],
   ];
+  const activity = test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`];
   const results = [
+    test?.responses && ["examples", "Examples", html`<${Examples} />`],
+    currentFit() && ["verdicts", "Checks", html`<${Verdicts} />`],
     data.perturbations && ["perturbations", "Perturbations", html`<${Perturbations} />`],
     data.stimulations && ["stimulations", "Stimulations", html`<${Stimulations} />`],
-    test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`],
+    !test?.responses && activity,
     test?.trajectories && ["trajectories", "Trajectories", html`<${Trajectories} />`],
     test?.weights && ["weights", "Weights", html`<${Weights} />`],
     data.variability && ["variability", "Variability", html`<${Variability} />`],
     data.sessions && ["sessions", "Sessions", html`<${GroupScores} id="sessions" kind="session" />`],
-    data.sessions && data.areas && ["areas", "Areas", html`<${GroupScores} id="areas" kind="area" />`],
+    data.areas?.name && ["areas", "Areas", html`<${GroupScores} id="areas" kind="area" />`],
+    data.methods && ["methods", "Methods", html`<${Methods} />`],
   ];
   const population = test?.population && ["population", "Population", html`<${Population} />`];
   // If there is a recording to compare with, the fit to the training targets is only a diagnostic.
   const sections = [
-    ...(comparison ? [...results, ["training", "Training targets", html`<${TrainingScore} />`], population, ...training]
-      : [...training, ...results, population]),
+    ...(comparison ? [...results, ["training", "Training targets", html`<${TrainingScore} />`], population, ...training,
+      test?.responses && activity]
+      : [...training, ...results, population, test?.responses && activity]),
     data.curve && ["time", "Time", html`<${Time} />`],
     data.checkpoints && ["checkpoints", "Checkpoints", html`<${Checkpoints} />`],
     ["parameters", "Parameters", html`<${Parameters} />`],
@@ -43,5 +48,7 @@ const Page = () => {
   return html`<h1>${data.name}</h1>
     <p class="soft">${data.neurons} neurons${data.feed_forward ? ` and ${data.feed_forward} feed-forward neurons` : ""}, ${data.program}</p>
     <nav aria-label="Sections">${sections.map(([id, title]) => html`<a href=${"#" + id} onClick=${event => go(event, id)}>${title}</a>`)}</nav>
-    <${NotCurrent} /><${comparison ? Score : TrainingScore} /><${Verdicts} />${sections.map(([, , section]) => section)}`;
+    ${data.in_study && html`<p class="problem">This is one fit of a cross-validation, and the others may disagree.
+      The report of the directory above shows all of them.</p>`}
+    <${NotCurrent} /><${comparison ? Score : TrainingScore} />${sections.map(([, , section]) => section)}`;
 };

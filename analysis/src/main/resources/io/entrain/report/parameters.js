@@ -19,6 +19,11 @@ const Parameters = () => {
         ...(others ? [shownValue(others.get(row.key))] : []), html`<span class="soft">${row.origin}</span>`])} /></section>`;
 };
 
+const Methods = () => html`<section id="methods"><h2>For your methods section</h2>
+  <p class="soft">This paragraph is generated from what was done. Add how you have selected and aligned the units and trials.
+    Apart from the neurons, the conversion of rates and the learning rule, these methods have not been peer reviewed.</p>
+  <blockquote><p>${data.methods}</p></blockquote></section>`;
+
 const Repeat = () => {
   const seed = data.parameters.find(parameter => parameter.key === "seed")?.value;
   const { program, recording, held_out_fold: fold, swept_from: parent, selection } = data.provenance ?? {};
@@ -28,7 +33,7 @@ const Repeat = () => {
         fold ? `, without fold ${fold}` : ""}.`}
       ${selection && ` The fit has selected the checkpoint of loop ${selection.loop}.`}</p>
     ${data.recipe?.length ? html`<p>With ${program ?? "the release that made this directory"}, these commands give the same weights, bit for
-      bit, on any machine. Run them in the data directory. If <code>entrain.conf</code> includes other files, copy those too.</p>
+      bit, on any machine. Run them in the data directory, in a shell such as bash. If <code>entrain.conf</code> includes other files, copy those too.</p>
       <pre>${data.recipe.join("\n")}</pre>`
     : parent ? html`<p>A sweep of <code>${parent}</code> made this network. The same sweep gives the same weights.</p>`
     : html`<p>This directory does not record all that is needed to repeat it: it was imported, or made by an earlier release.</p>`}

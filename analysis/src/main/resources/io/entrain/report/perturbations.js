@@ -1,15 +1,11 @@
 "use strict";
 /** The predicted effects of perturbations, each with its verdict. */
 const Perturbations = () => {
-  const verdicts = { supported: "confirmed by perturbation trials", doubted: "Do not rely", unchecked: "not checked" };
   const rows = data.perturbations.flatMap(table => table.group.map((group, row) => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
-    const kind = table.reason[row] === "no_influence" ? "unchecked" : table.verdict[row];
-    const verdict = kind === "supported" && table.reason[row] === "directed_influence" ? "consistent with the recording"
-      : verdicts[kind];
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`,
-      html`<b class=${"verdict " + kind}>${verdict}</b>: ${table.explanation[row]}`];
+      html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>: ${table.explanation[row]}`];
   }));
   const figures = useMemo(() => data.perturbations.filter(table => table.course && table.group.length).map(table => {
     const { times_ms: times, mean_rate_hz: rates, mean_change_hz: changes } = table.course;
@@ -18,14 +14,13 @@ const Perturbations = () => {
       { label: "without", x, y: rates, color: "target" },
       { label: "with the perturbation", x, y: rates.map((hz, bin) => hz == null ? null : hz + changes[bin]), color: "second" }] };
   }), [data.perturbations]);
-  const numbers = (...names) => names.map(name => ({ name, number: true }));
   return html`<section id="perturbations"><h2>Perturbations</h2>
     <p class="soft">Predicted change of the mean rate of each group of neurons while the perturbation lasts, on average over the tasks.
-      Times count from the event that recorded trials are aligned to. An effect that is consistent with the recording has passed
-      the checks that undisturbed trials allow; only perturbation trials can confirm it. The 95 % interval of sampling noise leaves out the
+      Times count from the event that recorded trials are aligned to. An effect remains a hypothesis until perturbation trials
+      have tested it. The 95 % interval of sampling noise leaves out the
       errors of the model.</p>
-    <${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numbers("time (ms)", "loop"), { name: "group" },
-      ...numbers("rate (Hz)", "change (Hz)", "sampling noise"), { name: "verdict", wide: true }]} />
+    <${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numberColumns("time (ms)", "loop"), { name: "group" },
+      ...numberColumns("rate (Hz)", "change (Hz)", "sampling noise"), { name: "verdict", wide: true }]} />
     <p class="soft">The figures show the mean rate of all neurons that are not perturbed. Dashed lines enclose the perturbation.</p>
     <div class="charts">${figures.map(figure => html`<${Chart} ...${figure}
       x=${data.test ? timeLabel() : "time (ms)"} y="rate (Hz)" />`)}</div>

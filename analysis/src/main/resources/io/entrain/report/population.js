@@ -2,8 +2,8 @@
 /* The whole network: responses of many neurons, and weights between groups of neurons. */
 
 /** A heat map, a row for each neuron. `bytes`: 0 to 254, 255 for what is not known; neuron by neuron. */
-const HeatMap = ({ title, bytes, columns, rows, from, to, marks }) => {
-  const paint = (pen, width, height) => {
+const HeatMap = ({ title, bytes, columns, rows, from, to, marks, height = 320 }) => {
+  const paint = (pen, plotWidth, plotHeight) => {
     const image = new ImageData(columns, rows);
     for (let cell = 0; cell < bytes.length; cell++) {
       const value = bytes.charCodeAt(cell);
@@ -14,11 +14,11 @@ const HeatMap = ({ title, bytes, columns, rows, from, to, marks }) => {
     cells.height = rows;
     cells.getContext("2d").putImageData(image, 0, 0);
     pen.imageSmoothingEnabled = false;
-    pen.drawImage(cells, 0, 0, width, height);
+    pen.drawImage(cells, 0, 0, plotWidth, plotHeight);
   };
   const between = ticks(1, rows, 3).filter(tick => tick > rows / 8 && tick < rows * .93);
   return html`<${TimeFigure} title=${title} label=${`${title}: rates of ${rows} neurons`} from=${from} to=${to} marks=${marks}
-    filled=${true} paint=${paint} drawn=${bytes} height=${320} y=${{ label: "neuron, by time of the highest rate", ticks: [1, ...between, rows] }} />`;
+    filled=${true} paint=${paint} drawn=${bytes} height=${height} y=${{ label: "neuron, by time of the highest rate", ticks: [1, ...between, rows] }} />`;
 };
 
 const Population = () => {

@@ -18,21 +18,18 @@ const NotCurrent = () => data.not_current && html`<section id="not-current">
   ${data.not_current.map(result => html`<p class="problem">${result.message}</p>`)}</section>`;
 
 /** What `fit` has concluded, unless the results are those of another checkpoint. */
+const currentFit = () => data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
+
 const Verdicts = () => {
-  const { fit, test } = data;
-  if (!fit || fit.checkpoint_loop !== test?.loop) {
-    return null;
-  }
+  const { fit } = data;
   const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
   const failure = fit.warnings.find(warning => warning.kind === "failed_fit");
   const others = fit.warnings.filter(warning => warning !== doubt && warning !== failure && warning.kind !== "run");
   const score = fit.single_trials;
-  return html`<section id="verdicts">
-    ${fit.verdict && html`<p>${withFlags(fit.verdict.text)}</p>`}
-    ${failure && html`<p class="problem">${failure.message}</p>`}
-    ${doubt ? html`<p class="problem"><strong>Connectivity check: ${score ? "failed" : "not possible"}.</strong>${" "}
+  return html`<section id="verdicts"><h2>Checks and notes</h2>
+    ${doubt ? html`<p class="problem"><strong>Connectivity check: ${fit.check}.</strong>${" "}
       ${withFlags(doubt.message)}</p>`
-    : score && !failure && html`<p><strong>Connectivity check: passed.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
+    : fit.passed && html`<p><strong>Connectivity check: ${fit.check}.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
       ${" "}(shuffle control ${fixed(score.chance, 3)}).
       ${score.factors == null ? " " : ` Shared factors without any connection reach r = ${fixed(score.factors, 3)}. `}
       Shared input from unrecorded neurons can also produce this result.</p>`}
@@ -42,6 +39,7 @@ const Verdicts = () => {
 /** The score in the recorded trials, which are the held-out ones if there are any, beside its baseline. */
 const Score = () => {
   const { comparison } = data;
+  const fit = currentFit();
   const groups = comparison.group;
   const known = groups.map((_, row) => row).filter(row => comparison.explained[row] !== "");
   const heldOut = known.find(row => groups[row].startsWith("held out"));
@@ -53,13 +51,15 @@ const Score = () => {
   return html`<section class="cards" id="score">
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
       <b>${other ? `Network of loop ${other.checkpoint_loop}, not the current one:` : "Network:"}</b>
-      ${" "}noise-corrected R² ± standard error (${groups[main]}). 100 % would mean equal firing rates at all
-      times.${heldOut == null && " The network may have been trained on these trials."}<//>`}
+      ${" "}noise-corrected R² ± s.e. (${groups[main]}).${heldOut == null && " The network may have been trained on these trials."}<//>`}
     ${denoised && html`<${Card} value=${share(denoised, comparison.denoised_explained_error[main])}>
-      <b>Denoised baseline:</b> the same for a denoised PSTH of the training trials, which needs no network. Judge the network by it.<//>`}
+      <b>Denoised baseline:</b> the denoised PSTH of the training trials. Judge by it.<//>`}
     ${baseline && html`<${Card} value=${share(baseline, comparison.psth_explained_error[main])}>
-      <b>PSTH baseline:</b> the same for the PSTH of the training trials, only smoothed over time.<//>`}
-  </section>`;
+      <b>PSTH baseline:</b> the training trials, only smoothed over time.<//>`}
+    ${fit && html`<${Card} value=${fit.check}><b>Connectivity check:</b> do the weights predict single trials?<//>`}
+  </section>
+  ${fit?.warnings.filter(warning => warning.kind === "failed_fit").map(warning => html`<p class="problem">${warning.message}</p>`)}
+  ${fit?.verdict && html`<p class="caption">${withFlags(fit.verdict.text)}</p>`}<${FitOverview} />`;
 };
 
 /** The scores of each area, or of each session. */
@@ -68,7 +68,8 @@ const GroupScores = ({ id, kind }) => {
   const share = (column, row) => !table[column]?.[row] || Number(table[column + "_error"][row]) >= MOST_ERROR ? "–"
     : withError(table[column][row], table[column + "_error"][row]);
   return html`<section id=${id}><h2>Scores by ${kind}</h2>
-    <p class="soft">Noise-corrected R² ± standard error, in the same trials as the score of the network. A dash means that it is not known,
+    <p class="soft">Noise-corrected R² ± standard error over ${data.fits ? "the folds in which it is known" : "neurons"}, in the same trials as
+      the main score. A dash means that it is not known,
       or too uncertain.</p>
     <${Table} columns=${[{ name: kind, wide: true }, ...["neurons", "network", "denoised baseline", "PSTH baseline"].map(name => ({ name, number: true }))]}
       rows=${table.name.map((name, row) =>

@@ -1,3 +1,3 @@
 "use strict";
 document.getElementById("page").replaceChildren();
-render(data.name != null ? html`<${Page} />` : data.cluster ? html`<${Cluster} />` : html`<${Directory} />`, document.getElementById("page"));
+render(data.name != null ? html`<${Results} />` : data.cluster ? html`<${Cluster} />` : html`<${Directory} />`, document.getElementById("page"));

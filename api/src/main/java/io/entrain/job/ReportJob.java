@@ -1,12 +1,14 @@
 package io.entrain.job;
 
+import io.entrain.config.ConfigException;
 import io.entrain.provenance.Release;
+import io.entrain.report.ReportData;
 import io.entrain.report.ReportPage;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes all results of a data directory as one HTML page. */
+/** Writes all results of a data directory, or of a cross-validation, as one HTML page. */
 public final class ReportJob {
   /**
    * What to report.
@@ -28,7 +30,14 @@ public final class ReportJob {
   private static Result run(Request request, Reporter reporter) {
     reporter.advanced("writing the report", 0, 1);
     Path file = Objects.requireNonNullElse(request.file(), request.directory().resolve(ReportPage.NAME));
-    ReportPage.write(request.directory(), request.compareWith(), file, Release.title());
+    if (!(DirectoryIdentity.of(request.directory()) instanceof DirectoryIdentity.Study)) {
+      ReportPage.write(request.directory(), request.compareWith(), file, Release.title());
+    } else if (request.compareWith() == null) {
+      ReportPage.write(FoldStatus.page(request.directory(), new ReportData(Release.title())), file);
+    } else {
+      throw new ConfigException(
+          request.directory() + ": is a cross-validation, and cannot be compared with a network; name one of its fits");
+    }
     return new Result(file);
   }
 }

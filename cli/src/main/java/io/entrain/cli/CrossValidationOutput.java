@@ -85,7 +85,7 @@ final class CrossValidationOutput extends JobConsole {
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));
-    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(result.fits().getFirst().directory()));
+    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(directory));
     if (result.fits().stream().allMatch(FoldScore::determined)) {
       screen.line("Next, silence some neurons; each effect is given for each fold:");
       screen.line("  " + Screen.program() + " perturb " + SafeText.shellWord(directory) + " --silence 10%");
@@ -115,7 +115,7 @@ final class CrossValidationOutput extends JobConsole {
     long supported = group.fits().stream().filter(fit -> fit.effect().verdict() == Verdict.SUPPORTED).count();
     table.add(
         "mean", "", "", String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", group.changeHz().mean(), group.changeHz().error()),
-        "consistent with the recording, or confirmed, in " + supported + " of " + group.fits().size() + " fits");
+        Verdict.SUPPORTED.text() + " in " + supported + " of " + group.fits().size() + " fits");
     table.lines().forEach(screen::line);
   }
 }

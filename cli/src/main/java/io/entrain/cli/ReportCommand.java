@@ -13,11 +13,12 @@ import picocli.CommandLine.Parameters;
     name = "report",
     description = {
       "Write the results to one HTML file.",
-      "It shows held-out scores, verdicts, perturbations, activity, the learning curve and parameters. Browsers open it offline."
+      "It shows held-out scores and responses, perturbations with their verdicts, parameters, and a paragraph for a methods section. "
+          + "Of a cross-validation, it shows where the folds disagree. Browsers open it offline."
     },
     footer = {"  entrain report my-data", "  entrain report new-data --compare-with old-data -o comparison.html"})
 final class ReportCommand extends BaseCommand {
-  @Parameters(paramLabel = "DIR", description = "Data directory.")
+  @Parameters(paramLabel = "DIR", description = "Data directory, or directory of a cross-validation.")
   private Path directory;
 
   @Option(names = "-o", paramLabel = "FILE", description = "File to write (default: report.html in DIR).")

@@ -57,6 +57,8 @@ class FitCommandIT {
     assertThat(directory.resolve("network/report.html")).isNotEmptyFile();
     assertThat(run.out()).contains(" --silence \"" + ExampleSession.DRIVING_UNITS + "\" --from tone+200ms --to tone+400ms");
     assertThat(directory.resolve("network/report.html")).content().contains("\"held_out\":true", "\"single_trials\":{");
+    assertThat(directory.resolve("network/report.html")).content()
+        .contains("single trials by lasso regression", "after 20 simulated trials", "Trial-to-trial variability", "The check passed");
     assertFindsThatAreaADrivesAreaB(directory.resolve("network"));
     assertRefusesAnotherRecording(directory.resolve("network"));
     assertPerturbsOnTheClockOfTheRecording(directory.resolve("network"));

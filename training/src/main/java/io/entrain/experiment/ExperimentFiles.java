@@ -46,13 +46,13 @@ public final class ExperimentFiles {
   static final String STATIC_WEIGHTS = "w0Weights.h5";
   static final String PLASTIC_INDEX = "wpIndexIn.h5";
   static final String PLASTIC_WEIGHTS = "wpWeightIn.h5";
-  static final String CHANGE_PENALTY = "wpPenalty.h5";
+  public static final String CHANGE_PENALTY = "wpPenalty.h5";
   public static final String STIMULUS = "X_stim.h5";
   public static final String TARGETS = "utarg.h5";
   public static final String RATES = "rates.h5";
   static final String FEED_FORWARD_RATES = "rateX.h5";
   static final String STIMULATIONS = "stimulation.h5";
-  static final String TRIAL_CURRENTS = "X_trial.h5";
+  public static final String TRIAL_CURRENTS = "X_trial.h5";
   public static final String RECORDED_VARIABILITY = "recorded-variability.h5";
   static final String INITIAL = "init.h5";
   static final String PARAMETERS = ParameterSnapshot.FILE_NAME;

@@ -8,13 +8,12 @@ import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.files.Json;
+import io.entrain.job.DirectoryIdentity;
 import io.entrain.job.FoldStatus;
 import io.entrain.report.ReportData;
 import io.entrain.report.ReportPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,8 +66,8 @@ final class ResultsPage {
   /** A cross-validation shows its folds. A job that has not created its network yet shows only its events. */
   private String results(RunView run) {
     Path directory = roots.resolve(run.directory());
-    List<FoldStatus> fits = FoldStatus.in(directory);
-    boolean hasNetwork = fits.isEmpty() && (run.settings().job() == null || Files.exists(directory.resolve(ConfigLoader.FILE_NAME)));
-    return hasNetwork ? data.text(directory) : data.withoutNetwork(directory).setAll(Json.of(Map.of("fits", fits))).toString();
+    boolean hasNetwork = !(DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study)
+        && (run.settings().job() == null || Files.exists(directory.resolve(ConfigLoader.FILE_NAME)));
+    return hasNetwork ? data.text(directory) : FoldStatus.page(directory, data).toString();
   }
 }

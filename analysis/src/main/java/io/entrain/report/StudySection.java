@@ -1,0 +1,152 @@
+package io.entrain.report;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.attributes.AttributeCsv;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.FoldScore;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.experiment.UnitNames;
+import io.entrain.files.Directories;
+import io.entrain.files.Json;
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredResults;
+import io.entrain.table.FoldTables;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The scores, checks and effects of a cross-validation, in each complete fit and across folds. */
+record StudySection(Path directory, List<FoldScore> scores) {
+  /** Effects in single fits. Further perturbations are only counted. */
+  private static final int MAX_EFFECTS = 10_000;
+  private static final List<String> SHARES = List.of("explained", "denoised_explained", "psth_explained");
+
+  /** A row of a table, and the fold that it belongs to. */
+  private record Row(int fold, AttributeTable table, int index) {
+    String text(String column) {
+      return table.textOr(column, index, "");
+    }
+
+    double number(String column) {
+      return text(column).isEmpty() ? Double.NaN : Double.parseDouble(text(column));
+    }
+
+    /** A score in per cent; NaN if it is too uncertain to say anything. */
+    double share(String column) {
+      return new VarianceShare.Share(number(column) / 100, number(column + "_error") / 100).isKnown() ? number(column) : Double.NaN;
+    }
+  }
+
+  /** {@code names}: the directories of all fits, also of incomplete ones. */
+  void addTo(ObjectNode json, List<String> names) {
+    Map<String, FoldScore> byName =
+        scores.stream().collect(Collectors.toMap(each -> each.directory().getFileName().toString(), each -> each));
+    ArrayNode fits = json.putArray("fits");
+    for (String name : names) {
+      ObjectNode fit = fits.addObject().put("name", name).putNull("score");
+      Optional.ofNullable(byName.get(name)).ifPresent(score -> describe(score, fit));
+    }
+    json.putObject("means").<ObjectNode>set("explained", mean(FoldScore::explained)).<ObjectNode>set("baseline", mean(FoldScore::baseline))
+        .<ObjectNode>set("denoised_baseline", mean(FoldScore::denoisedBaseline))
+        .set("difference", mean(score -> score.explained() - score.denoisedBaseline()));
+    addGroups(json, "areas");
+    addGroups(json, "sessions");
+    addEffects(json);
+    Path summary = directory.resolve("cross-validation.json");
+    if (scores.size() == names.size() && Files.exists(summary)) {
+      json.set("warnings", ReportData.read(summary).path("warnings"));
+      MethodsParagraph.of(scores.stream().map(FoldScore::directory).toList(), json.has("effects"))
+          .ifPresent(text -> json.put("methods", text));
+    }
+  }
+
+  private static void describe(FoldScore score, ObjectNode fit) {
+    fit.set("score", Json.of(score).set("directory", fit.get("name")));
+    if (Files.exists(score.directory().resolve(ProvenanceFile.FIT_SUMMARY))) {
+      fit.setAll(VerdictsSection.fit(score.directory()).retain("check", "passed", "single_trials"));
+    }
+    fit.put("couplings", FitMethods.keepsCouplings(score.directory()));
+  }
+
+  private ObjectNode mean(ToDoubleFunction<FoldScore> value) {
+    return Json.of(FoldScore.overFolds(scores, FoldScore::fold, value));
+  }
+
+  /** The means over folds for each area or session, with the columns of the table of one fit. */
+  private void addGroups(ObjectNode json, String kind) {
+    Stream<Row> rows = scores.stream().filter(StudySection::hasOwnComparison).flatMap(score -> {
+      Path file = score.directory().resolve("comparison-" + kind + ".csv");
+      AttributeTable table = Files.exists(file) ? AttributeCsv.read(file) : AttributeTable.ofRows(0);
+      return IntStream.range(0, table.has("name") ? table.rows() : 0).mapToObj(index -> new Row(score.fold(), table, index));
+    });
+    for (List<Row> group : grouped(rows, "name")) {
+      ObjectNode table = json.withObjectProperty(kind);
+      Stream.of("name", "neurons").forEach(column -> table.withArrayProperty(column).add(group.getFirst().text(column)));
+      List<Row> known = group.stream().filter(row -> !Double.isNaN(row.share(SHARES.getFirst()))).toList();
+      for (String column : SHARES) {
+        Estimate share = FoldScore.overFolds(known, Row::fold, row -> row.number(column));
+        table.withArrayProperty(column).add(Objects.toString(Series.number(share.mean()), ""));
+        table.withArrayProperty(column + "_error").add(Objects.toString(Series.number(share.error()), ""));
+      }
+    }
+  }
+
+  /** A later comparison may have replaced the tables with those of other weights or trials. */
+  private static boolean hasOwnComparison(FoldScore score) {
+    return ResultInputs.ofComparison(score.directory())
+        .filter(inputs -> inputs.fold() == score.fold() && inputs.weightsDigest().equals(score.weightsDigest())).isPresent();
+  }
+
+  private void addEffects(ObjectNode json) {
+    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
+    int effects = 0;
+    for (String name : Directories.names(folder).stream().filter(each -> each.endsWith(FoldTables.EFFECTS_SUFFIX)).toList()) {
+      if (effects >= MAX_EFFECTS) {
+        json.put("omitted_effects", json.path("omitted_effects").asInt() + 1);
+      } else if (ReportData.admit(StoredResults.ofFits(directory, folder.resolve(name), "'entrain perturb DIR' again"), json)) {
+        AttributeTable table = VerdictsSection.withWords(AttributeCsv.read(folder.resolve(name)));
+        double[] folds = table.numbers("fold");
+        String title = title(table, name);
+        for (List<Row> group : grouped(IntStream.range(0, folds.length).mapToObj(row -> new Row((int) folds[row], table, row)), "group")) {
+          ObjectNode effect =
+              json.withArrayProperty("effects").addObject().put("title", title).put("group", group.getFirst().text("group"));
+          effect.set("change_hz", Json.of(FoldScore.overFolds(group, Row::fold, row -> row.number("change_hz"))));
+          effect.set(
+              "fits", ReportData.table(table.select(group.stream().mapToInt(Row::index).toArray()))
+                  .retain("directory", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "verdict_text", "explanation"));
+        }
+        effects += table.rows();
+      }
+    }
+  }
+
+  /** The perturbation with the ids of its units, and with its period, which only the tables of the single fits have. */
+  private String title(AttributeTable effects, String fileName) {
+    if (effects.rows() == 0 || scores.isEmpty()) {
+      return fileName;
+    }
+    Path fit = scores.getFirst().directory();
+    String title = UnitNames.in(fit).perturbation(effects.textOr("perturbation", 0, ""));
+    Path single = fit.resolve(PerturbationResultsFile.FOLDER)
+        .resolve(fileName.replace(FoldTables.EFFECTS_SUFFIX, PerturbationResultsFile.VERDICTS_SUFFIX));
+    return Optional.of(single).filter(Files::exists).map(AttributeCsv::read).filter(table -> table.rows() > 0)
+        .map(table -> "%s, %s to %s ms".formatted(title, table.text("from_ms", 0), table.text("to_ms", 0))).orElse(title);
+  }
+
+  private static Collection<List<Row>> grouped(Stream<Row> rows, String column) {
+    return rows.collect(Collectors.groupingBy(row -> row.text(column), LinkedHashMap::new, Collectors.toList())).values();
+  }
+}

@@ -1,0 +1,78 @@
+package io.entrain.report;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.attributes.AttributeCsv;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.WeightsId;
+import io.entrain.experiment.UnitNames;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.verdict.ConnectivityCheck;
+import io.entrain.verdict.Reason;
+import io.entrain.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Verdicts on effects and on the connectivity, in the words that the commands print. */
+final class VerdictsSection {
+  private VerdictsSection() {}
+
+  /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
+  static ObjectNode perturbation(Path verdicts, UnitNames units) {
+    AttributeTable rows = withoutOutdatedSupport(AttributeCsv.read(verdicts));
+    String[] names = new String[rows.rows()];
+    Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
+    ObjectNode json = ReportData.table(withWords(rows).with("perturbation", names));
+    PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
+      ObjectNode course = json.putObject("course");
+      course.set("times_ms", Series.numbers(mean.timesMs()));
+      course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
+      course.set("mean_change_hz", Series.numbers(mean.changeHz()));
+    });
+    return json;
+  }
+
+  /** Tables without a digest are of release 0.4.0, which supported effects on less evidence than the same words stand for today. */
+  private static AttributeTable withoutOutdatedSupport(AttributeTable verdicts) {
+    if (verdicts.has(WeightsId.DIGEST)) {
+      return verdicts;
+    }
+    String[] kinds = new String[verdicts.rows()];
+    String[] explanations = new String[verdicts.rows()];
+    for (int row = 0; row < kinds.length; row++) {
+      boolean doubted = verdicts.textOr("verdict", row, "").equals("doubted");
+      kinds[row] = doubted ? "doubted" : "unchecked";
+      explanations[row] = (doubted ? verdicts.textOr("explanation", row, "") + "; " : "")
+          + "an earlier release judged this effect by other rules, so repeat the perturbation";
+    }
+    return verdicts.with("verdict", kinds).with("explanation", explanations);
+  }
+
+  /** Adds the column {@code verdict_text}, and {@code explanation} if it is missing. Values of later releases stay as they are. */
+  static AttributeTable withWords(AttributeTable rows) {
+    String[] verdicts = new String[rows.rows()];
+    String[] explanations = new String[rows.rows()];
+    for (int row = 0; row < rows.rows(); row++) {
+      Optional<Reason> reason = named(Reason.values(), rows.textOr("reason", row, ""));
+      String stored = rows.textOr("verdict", row, "");
+      verdicts[row] = named(Verdict.values(), stored).map(verdict -> reason.map(verdict::text).orElse(verdict.text())).orElse(stored);
+      explanations[row] = rows.textOr("explanation", row, reason.map(Reason::text).orElse(""));
+    }
+    return rows.with("verdict_text", verdicts).with("explanation", explanations);
+  }
+
+  private static <E extends Enum<E>> Optional<E> named(E[] constants, String name) {
+    return Arrays.stream(constants).filter(constant -> constant.name().equalsIgnoreCase(name)).findFirst();
+  }
+
+  /** The summary of the fit in a directory, with the result of its connectivity check. */
+  static ObjectNode fit(Path directory) {
+    ObjectNode json = ReportData.read(directory.resolve(ProvenanceFile.FIT_SUMMARY));
+    List<String> kinds = json.path("warnings").findValuesAsText("kind");
+    ConnectivityCheck check =
+        ConnectivityCheck.of(json.hasNonNull("single_trials"), kinds.contains("undetermined_weights"), kinds.contains("failed_fit"));
+    return json.put("check", check.text()).put("passed", check == ConnectivityCheck.PASSED);
+  }
+}

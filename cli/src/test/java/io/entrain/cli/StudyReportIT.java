@@ -1,0 +1,110 @@
+package io.entrain.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.files.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Opens the reports of a cross-validation and of one of its fits in a browser. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class StudyReportIT {
+  private static final String HOSTILE = "</script><img src=x onerror=alert(1)>";
+
+  private Path folder;
+  private Path study;
+
+  @BeforeAll
+  void crossValidate(@TempDir Path temporary) throws IOException {
+    folder = temporary;
+    study = folder.resolve("my <b>study");
+    Random random = new Random(1);
+    String rows = IntStream.range(0, 4000).mapToObj(
+        spike -> "<i>%d,%s,%d,%s%n"
+            .formatted(spike % 16, 0.3 * Math.sqrt(random.nextDouble()), spike / 100, spike % 2 == 0 ? "A" : HOSTILE))
+        .collect(Collectors.joining("", "unit,time,trial,area\n", ""));
+    Path spikes = Files.writeString(folder.resolve("spikes.csv"), rows);
+    CommandRun.succeed("convert", spikes, folder.resolve("session.h5"), "--window", "0s:0.3s", "--folds", 2);
+    CommandRun.succeed("cross-validate", study, folder.resolve("session.h5"), "-n", 2, "--no-couplings", "--no-variability");
+    CommandRun.succeed("perturb", study, "--silence", "area == 'A'", "-n", 2);
+  }
+
+  private Browser report(Path directory) throws IOException, InterruptedException {
+    CommandRun.succeed("report", directory);
+    return new Browser(Files.createTempDirectory(folder, "browser")).open(directory.resolve("report.html").toUri(), "Held-out trials");
+  }
+
+  private static String text(Browser page, String id) {
+    return page.evaluate("document.getElementById('" + id + "').innerText");
+  }
+
+  private Path copyOfStudy(String name) throws IOException {
+    Path copy = folder.resolve(name);
+    try (Stream<Path> files = Files.walk(study)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(study.relativize(file)));
+      }
+    }
+    return copy;
+  }
+
+  @Test
+  void shouldShowScoresEffectsAndMethodsWithNamesAsText() throws IOException, InterruptedException {
+    try (Browser page = report(study)) {
+      page.await("document.querySelectorAll('#overview canvas').length === 2");
+      assertThat(page.evaluate("document.querySelector('h1').innerText")).isEqualTo("my <b>study");
+      assertThat(Double.parseDouble(page.evaluate("data.means.explained.mean")))
+          .isEqualTo(new ObjectMapper().readTree(study.resolve("cross-validation.json").toFile()).at("/explained/mean").asDouble());
+      assertThat(text(page, "score")).contains("0 of 2");
+      assertThat(text(page, "areas")).contains(HOSTILE);
+      assertThat(text(page, "effects")).contains(HOSTILE, "Do not rely", "(2 of 2)");
+      assertThat(text(page, "methods")).contains("16 leaky", "mean responses only", "2-fold").doesNotContain("lasso", "variability");
+      assertThat(page.count("img")).isZero();
+      assertThat(page.document()).doesNotContain(folder.toString());
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldLeadWithTheDisagreementOfFolds() throws IOException, InterruptedException {
+    Path copy = copyOfStudy("disputed");
+    Path effects = copy.resolve("perturbations").resolve(Directories.names(copy.resolve("perturbations")).getFirst());
+    Files.writeString(effects, Files.readString(effects).replaceFirst("doubted,\\w+", "supported,directed_influence"));
+    try (Browser page = report(copy)) {
+      assertThat(text(page, "disagreement")).contains("differ in 1 of 1 effect");
+      assertThat(text(page, "effects")).contains("disagree on the verdict", "consistent with the recording", "(1 of 2)");
+    }
+  }
+
+  @Test
+  void shouldWithdrawTheResultsOfAFitThatWasTrainedAnew() throws IOException, InterruptedException {
+    Path copy = copyOfStudy("retrained");
+    CommandRun.succeed("train", copy.resolve("fold1-seed1"), "-n", 1);
+    try (Browser page = report(copy)) {
+      assertThat(text(page, "page")).contains("1 of 2 fits are complete", "Held-out trials, fold2-seed1", "not the current one");
+      assertThat(page.count("#effects, #methods")).isZero();
+    }
+  }
+
+  @Test
+  void shouldShowExampleUnitsOfOneFitAndSayThatThereAreOthers() throws IOException, InterruptedException {
+    try (Browser page = report(study.resolve("fold2-seed1"))) {
+      assertThat(text(page, "page")).contains("one fit of a cross-validation");
+      assertThat(text(page, "examples")).contains("Good: unit <i>", "Median: unit <i>", "Poor: unit <i>");
+      assertThat(page.count("img")).isZero();
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+}
