@@ -16,11 +16,12 @@ from .units import Neurons
 
 
 class CrossValidation:
-    """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`open`.
+    """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`CrossValidation.open`.
 
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
     ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the PSTH ``baseline`` and the
-    ``denoised_baseline`` have, and whether the weights are ``determined``. The attributes ``explained``, ``baseline``, ``difference``,
+    ``denoised_baseline`` have, and whether it has passed the connectivity check (``determined``).
+    The attributes ``explained``, ``baseline``, ``difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
     Each of the ``warnings`` has a ``kind`` and a ``message``.
     """
@@ -55,6 +56,21 @@ class CrossValidation:
     def to_pandas(self) -> Any:
         """The ``scores`` as a DataFrame. Needs pandas."""
         return self.scores.to_pandas()
+
+    def report(self, **options: object) -> Path:
+        """Writes the scores, checks and effects across folds to one HTML page, with a methods paragraph, and returns its path."""
+        (written,) = command.run("report", self.directory, *command.options(options))
+        return Path(written.file)
+
+    def plot(self, effects: Optional[Tables] = None, ax: Any = None) -> Any:
+        """Draws the score of each fit beside its baseline, and whether it has passed the connectivity check.
+
+        ``effects``: a result of :meth:`perturb`, for a second panel with the effect and the verdict in each fit. ``ax``: axes to draw on,
+        one for each panel. Needs Matplotlib; returns its figure.
+        """
+        from . import figures
+
+        return figures.folds(self.scores, None if effects is None else effects["folds"], ax)
 
     @property
     def networks(self) -> List[FittedNetwork]:

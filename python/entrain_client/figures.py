@@ -4,6 +4,8 @@ from typing import Any, Collection, Optional, Sequence, Tuple
 
 import numpy as np
 
+from .record import Record
+
 try:
     import matplotlib.pyplot as plt
     from matplotlib.figure import Figure
@@ -110,6 +112,43 @@ def trajectories(
         axis.set(xlabel=_time_label(event), ylabel=component)
     courses[-1].legend(fontsize="small")
     return figure
+
+
+def folds(scores: Record, effects: Optional[Record], ax: Any) -> Figure:
+    """The scores of a cross-validation, and perhaps the effects of a perturbation. Both tables have a row for each fit."""
+    panels = 1 if effects is None else 2
+    height = 4 if effects is None else max(4, 0.5 * len(set(effects.group)))
+    given = plt.subplots(1, panels, figsize=(5.5 * panels, height), layout="constrained")[1] if ax is None else ax
+    figure, ((axis, *others),) = _axes(given, 1, panels, (0, 0))
+    seeds = np.unique(scores.seed, return_inverse=True)[1]
+    x = scores.fold + 0.5 * (seeds - seeds.mean()) / (seeds.max() + 1)
+    denoised = np.isfinite(scores.get("denoised_baseline", np.nan)).any()
+    baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.baseline, "PSTH baseline")
+    axis.plot(x, 100 * baseline, "_", color="black", markersize=16, label=name)
+    for chosen, face, result in ((scores.determined, "C0", "passed"), (~scores.determined, "white", "not passed")):
+        if chosen.any():
+            axis.errorbar(
+                x[chosen], 100 * scores.explained[chosen], 100 * scores.error[chosen], fmt="o", color="C0", markerfacecolor=face,
+                label=f"network ± s.e., connectivity check {result} ({chosen.sum()} of {len(x)})")
+    axis.set(xlabel="held-out fold", ylabel="noise-corrected R² (%)", xticks=np.unique(scores.fold))
+    if effects is not None:
+        _effects_of_folds(others[0], effects)
+    for each in (axis, *others):
+        each.legend(fontsize="small", loc="upper center", bbox_to_anchor=(0.5, -0.18), frameon=False)
+    return figure
+
+
+def _effects_of_folds(axis: Any, effects: Record) -> None:
+    names, group = np.unique(effects.group, return_inverse=True)
+    y = group + 0.6 * (effects.fold - effects.fold.mean()) / effects.fold.max()
+    for text, verdict in dict(zip(effects.verdict_text, effects.verdict)).items():
+        rows = effects.verdict_text == text
+        style = {"supported": "C2o", "doubted": "C3X"}.get(verdict, "C7s")
+        axis.errorbar(effects.change_hz[rows], y[rows], xerr=(effects.high_hz - effects.change_hz)[rows], fmt=style, label=text)
+    axis.axvline(0, color="black", linewidth=0.8)
+    axis.set_yticks(range(len(names)), [_literal(str(name)) for name in names])
+    axis.set(xlabel="change in each fit (Hz), with its 95 % interval of sampling noise", ylim=(len(names) - 0.5, -0.5))
+    axis.set_title(_literal("; ".join(dict.fromkeys(effects.perturbation))), fontsize="medium")
 
 
 def _time_label(event: str) -> str:

@@ -50,6 +50,10 @@ class StoredResultsTest(unittest.TestCase):
         self.assertEqual(list(effects.folds.fold), [1, 2])
         np.testing.assert_equal(study.perturb(2, silence=[0, 1], during=(100, "0.3s")).folds.change_hz, effects.folds.change_hz)
         self.assertAlmostEqual(effects.mean.change_hz[0], effects.folds.change_hz.mean())
+        self.assertIn("2-fold cross-validation", study.report().read_text(encoding="utf-8"))
+        scores, changes = study.plot(effects).axes
+        np.testing.assert_allclose(scores.containers[0][0].get_ydata().astype(float), 100 * study.scores.explained)
+        self.assertEqual(changes.get_legend_handles_labels()[1], ["Do not rely"])
         with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
             list(study.networks[1].train(1, threads=1))
         with self.assertRaisesRegex(entrain.EntrainError, "fold2-seed1, which is not the current one"):
