@@ -27,7 +27,7 @@ final class ErrorReport {
 
   static int usage(ParameterException e) {
     PrintWriter err = e.getCommandLine().getErr();
-    err.println("entrain: " + (e.getCause() instanceof InvalidPathException name ? FileNames.refusal(name) : e.getMessage()));
+    err.println("entrain: " + e.getMessage());
     UnmatchedArgumentException.printSuggestions(e, err);
     err.println("Try '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
     return ExitCode.BAD_INPUT;

@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * Detects file names that the JVM cannot represent. It converts names with the character set of the locale and replaces all other
@@ -25,6 +26,15 @@ final class FileNames {
     return Stream.concat(Stream.of(args).filter(FileNames::isDamaged), unreadableWorkingDirectory().stream())
         .findFirst()
         .map(FileNames::notInCharacterSet);
+  }
+
+  /** Converts an argument, with an explanation in place of the name of an exception. */
+  static Path parse(String argument) {
+    try {
+      return Path.of(argument);
+    } catch (InvalidPathException e) {
+      throw new TypeConversionException(refusal(e));
+    }
   }
 
   /** Explains why a string is not a valid file name. */

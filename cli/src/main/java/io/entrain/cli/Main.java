@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,7 @@ public final class Main {
     line.setOut(new VisibleWriter(out, out.charset()));
     line.setErr(new VisibleWriter(err, err.charset()));
     line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.registerConverter(Path.class, FileNames::parse);
     line.setUsageHelpLongOptionsMaxWidth(OPTION_WIDTH);
     line.setUsageHelpWidth(HELP_WIDTH);
     line.setParameterExceptionHandler((e, _) -> ErrorReport.usage(e));
