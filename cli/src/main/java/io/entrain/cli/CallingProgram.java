@@ -1,8 +1,8 @@
 package io.entrain.cli;
 
-import io.entrain.files.IoFailures;
 import io.entrain.files.RetryingFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class CallingProgram {
     } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
-      throw IoFailures.reading(file, e);
+      throw new UncheckedIOException(e);
     }
   }
 
