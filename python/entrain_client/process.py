@@ -2,10 +2,11 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import IO, Iterator, List, Sequence, Union
 
@@ -23,7 +24,10 @@ def started(
     """Starts a command. Its process is killed if it still runs at the end of the block, and stops by itself if Python is killed."""
     if any("\0" in word for word in words):
         raise ValueError("embedded null byte")
-    with tempfile.TemporaryDirectory(prefix="entrain-caller-") as name:
+    with ExitStack() as cleanup:
+        # A TemporaryDirectory would vanish at the exit of Python, before an unfinished training is stopped.
+        name = tempfile.mkdtemp(prefix="entrain-caller-")
+        cleanup.callback(shutil.rmtree, name, ignore_errors=True)
         folder = Path(name)
         (folder / "pid").write_text(str(os.getpid()))
         command: Union[str, List[str]] = [launcher, *words]

@@ -49,6 +49,11 @@ class ProcessTest(unittest.TestCase):
             next(loops)
         self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
 
+    def test_saves_a_checkpoint_if_python_ends_first(self) -> None:
+        script = "import sys; from entrain_client import command; loops = command.lines(*sys.argv[1:]); next(loops)"
+        subprocess.run([sys.executable, "-c", script, "train", str(self.network), "--until", str(ENDLESS)], check=True)
+        self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+
     def test_stops_if_python_is_killed(self) -> None:
         words = [sys.executable, "-c", CALLER, "train", str(self.network), "--until", str(ENDLESS)]
         with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, encoding="utf-8") as caller:
