@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,10 @@ public record FileTree(List<Entry> files, List<String> skipped) {
 
   /** The files that tell one network from another. Training changes none of them. */
   static final List<String> NETWORK = List.of("entrain.conf", "init-set.conf", "seed.conf", "param.json", "experiment.id");
+
+  /** Windows drops a final dot, has short names such as {@code UPLOAD~1} also for hidden files, and has devices in each folder. */
+  private static final Pattern WINDOWS_ALIAS =
+      Pattern.compile("(?i)\\.(/|$)|(^|/)([^/.]{1,6}~\\d+|con|prn|aux|nul|com\\d|lpt\\d)([./]|$)");
 
   private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_PATH_LENGTH = 1000;
@@ -131,6 +136,9 @@ public record FileTree(List<Entry> files, List<String> skipped) {
    */
   public static Path resolve(Path directory, String name) {
     try {
+      if (directory.getFileSystem().getSeparator().equals("\\") && WINDOWS_ALIAS.matcher(name).find()) {
+        throw new ConfigException("name = " + SafeText.quoted(name) + ": could mean another file or a device on Windows; rename it");
+      }
       if (isName(name) && directory.resolve(name).startsWith(directory)) { // on Windows, C:x is elsewhere
         return directory.resolve(name);
       }
