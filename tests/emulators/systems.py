@@ -39,7 +39,7 @@ class System:
         return self.run(*self.launcher, *words)
 
 
-def install(folder: Path, jdk: Path | None = None) -> Path:
+def install(folder: Path, jdk: "Path | None" = None) -> Path:
     """Copies the program into a folder, in the layout of an archive."""
     shutil.rmtree(folder, ignore_errors=True)
     shutil.copytree(BUILT / "lib", folder / "lib")
@@ -84,13 +84,15 @@ def windows(cache: Path, work: Path) -> System:
     shutil.copytree(ROOT / "python", home / "python", ignore=shutil.ignore_patterns("build", "__pycache__", "__init__.py"))
     (home / "python/numpy.py").write_text("class ndarray: pass\n")
     # The default SecureRandom lists the network interfaces, which crashes Wine 8.
-    providers = re.findall(r"(?m)^security\.provider\.\d+=(\w+)", (jdk / "conf/security/java.security").read_text())
-    providers.sort(key=lambda name: name != "SunMSCAPI")
-    (drive / "providers").write_text("".join(f"security.provider.{place}={name}\n" for place, name in enumerate(providers, 1)))
+    security = jdk / "conf/security/java.security"
+    settings, provider = security.read_text(), re.compile(r"(?m)^(security\.provider\.\d+=)(\w+)")
+    names = iter(sorted((name for _, name in provider.findall(settings)), key=lambda name: name != "SunMSCAPI"))
+    security.unlink()  # it is a hard link into the cache of micromamba
+    security.write_text(provider.sub(lambda line: line[1] + next(names), settings))
     host.run("javac", "-d", cache, Path(__file__).with_name("NoTransmitFile.java"))
     write_for_java_24(home / "lib/wine.jar", {"NoTransmitFile.class": (cache / "NoTransmitFile.class").read_bytes()})
     options = (
-        "-XX:ActiveProcessorCount=2 -XX:-PrintWarnings -Djava.security.properties=C:/providers -Djava.net.preferIPv4Stack=true "
+        "-XX:ActiveProcessorCount=2 -XX:-PrintWarnings -Djava.net.preferIPv4Stack=true "
         "-Djava.system.class.loader=NoTransmitFile -Xlog:cds=off --add-opens=java.base/sun.nio.ch=ALL-UNNAMED")
     variables = host.variables | {"ENTRAIN_JAVA_OPTS": options, "PYTHONPATH": "C:/R&D/entrain/python"}
     return System([WINE, "C:/conda/python.exe", "-c", "import entrain_command; entrain_command.main()"], variables, work)
@@ -106,7 +108,9 @@ def arm(cache: Path, work: Path) -> System:
         shutil.copy(home / "release", top / "jdk")
         java.write_text(f'#!/bin/sh\nexec qemu-aarch64 -cpu neoverse-n1 -L "{top}/root" "{home}/bin/java" "$@"\n')
         java.chmod(0o755)
-    return System([str(install(top / "entrain", top / "jdk") / "entrain")], {"ENTRAIN_JAVA_OPTS": "-XX:AOTMode=off"}, work)
+    # In QEMU, the launcher sees the processor of the host, and sets options for it.
+    variables = {"ENTRAIN_JAVA_OPTS": "-XX:AOTMode=off -XX:+IgnoreUnrecognizedVMOptions"}
+    return System([str(install(top / "entrain", top / "jdk") / "entrain")], variables, work)
 
 
 def unpack_arm_java(top: Path) -> Path:
