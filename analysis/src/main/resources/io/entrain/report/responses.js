@@ -10,7 +10,7 @@ const ScoreBars = ({ kind, rows, all = rows.length, baseline = "denoised baselin
   const end = Math.min(150, Math.max(100, ...worst.flatMap(row => [row.network, row.baseline])));
   const at = value => 100 * Math.min(1, Math.max(0, value / end)) + "%";
   return rows.length > 0 && html`<figure class="bars"><figcaption>R² by ${kind}, largest loss first</figcaption>
-    <div>${worst.map(row => html`<span class="name" title=${row.name}>${row.name}</span>
+    <div>${worst.map(row => html`<span class="name">${row.name}</span>
       <span class="track" role="img" aria-label=${`${baseline} ${fixed(row.baseline, 0)} %`}>
         <i class="model" style=${{ width: at(row.network) }}></i><b style=${{ left: at(row.baseline) }}></b></span>
       <span>${fixed(row.network, 0)}${row.error ? ` ± ${fixed(row.error, 0)}` : ""}</span><span class="soft">(${fixed(row.baseline, 0)})</span>`)}</div>
@@ -60,7 +60,7 @@ const MapLegend = ({ task, choose }) => {
     <p class="soft caption">${reliable} of the ${all} units respond reliably (split-half correlation of at least ${least}); the maps show ${which}.
       The training trials alone give this choice, the order, the preferred conditions and the smoothing
       (${width ? `a Gaussian with a standard deviation of ${width} ms` : "none"}). The network is averaged over more trials, so it looks less noisy.
-      ${Object.keys(events).length > 0 && ` Vertical lines: ${dashed(events)}.`}</p>`;
+      ${Object.keys(events).length > 0 && ` Events: ${dashed(events)}.`}</p>`;
 };
 
 /** The first figures of a fit or a study. `children` are further panels. */
