@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = ("study", "recordings", "perturbations", "analysis", "export", "sweeps", "connectomes")
+PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes")
 
 
 def code(page: str) -> str:

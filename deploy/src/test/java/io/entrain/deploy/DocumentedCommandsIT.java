@@ -201,9 +201,6 @@ class DocumentedCommandsIT {
   @Tag("slow")
   void shouldRunTheCommandsOfTheReadmeAndForTheInstallation() throws IOException, InterruptedException {
     record();
-    Path downloads = Files.createDirectories(folder.resolve("repository/releases/latest/download"));
-    String system = new String(new ProcessBuilder("uname", "-sm").start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    Files.copy(Archives.WITH_JAVA, downloads.resolve("entrain-" + system.strip().replace(' ', '-') + ".tar.gz"));
     shareJvm = false;
     check(QUICK_START, "README.md", "docs/tutorials/install.md");
   }
@@ -268,7 +265,7 @@ class DocumentedCommandsIT {
         Files.createSymbolicLink(folder.resolve(file), Path.of(ALM, file).toAbsolutePath());
       }
     }
-    check("", "docs/how-to/recordings.md", "docs/how-to/perturbations.md");
+    check("", "docs/how-to/recordings.md", "docs/how-to/fitting.md", "docs/how-to/cross-validation.md", "docs/how-to/perturbations.md");
   }
 
   @Test
@@ -346,11 +343,11 @@ class DocumentedCommandsIT {
   }
 
   /**
-   * Replaces names of runs and operations by the latest in the output, as the document tells the reader, the ports, and the address of the
-   * repository. The run that curl submits must not end before the last request for it, although its network is small.
+   * Replaces names of runs and operations by the latest in the output, as the document tells the reader, and the ports.
+   * The run that curl submits must not end before the last request for it, although its network is small.
    */
   private String ownNames(String commands, CharSequence output) {
-    String result = PORT.matcher(commands).replaceAll(ports).replace(" URL/", " " + folder.resolve("repository").toUri());
+    String result = PORT.matcher(commands).replaceAll(ports);
     result = FULL_SIZE ? result : result.replace("\"loops\": 60", "\"loops\": 100000");
     for (Pattern name : List.of(RUN_ID, OPERATION_ID)) {
       List<String> latest = name.matcher(output).results().map(MatchResult::group).toList();
