@@ -38,10 +38,12 @@ class Training(Generator[Record, None, None]):
             self.wait()
 
     def send(self, value: None) -> Record:
+        """Returns the next loop, as ``next`` does. A training is a generator."""
         self._begun = True
         return self._trained.popleft() if self._trained else self._loops.send(value)
 
     def throw(self, *arguments: Any) -> Record:
+        """Stops the training with a checkpoint, and raises the given exception, as in any generator."""
         self._begun = True
         self._trained.clear()
         return self._loops.throw(*arguments)
