@@ -73,7 +73,7 @@ class InterruptedTrainingIT {
     try (ChildJvm fit = new ChildJvm(List.of(), "quickstart", directory, "--recording", "-n", LOOPS)) {
       fit.awaitLine(TABLE_ROW);
       fit.send("TERM");
-      assertThat(fit.rest().getLast()).endsWith("to continue: entrain quickstart '" + directory + "' --recording -n " + LOOPS);
+      assertThat(fit.rest().getLast()).endsWith("to continue: entrain quickstart \"" + directory + "\" --recording -n " + LOOPS);
       assertThat(fit.exitCode()).isEqualTo(ExitCode.INTERRUPTED);
     }
   }
