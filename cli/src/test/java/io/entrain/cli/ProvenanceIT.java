@@ -192,7 +192,7 @@ class ProvenanceIT {
     String page = Files.readString(Entrain.open(network).report());
     Path copy = Files.createDirectory(network.resolve("my-copy"));
     for (JsonNode line : new ObjectMapper().readTree(page.substring(page.indexOf("id=\"data\">") + 10)).path("recipe")) {
-      List<String> words = Pattern.compile("'([^']*)'|(\\S+)").matcher(line.asText()).results()
+      List<String> words = Pattern.compile("\"([^\"]*)\"|(\\S+)").matcher(line.asText()).results()
           .map(word -> Objects.requireNonNullElse(word.group(1), word.group(2))).toList();
       if (words.getFirst().equals("cp")) {
         for (String name : words.subList(2, words.size() - 1)) {
