@@ -47,10 +47,9 @@ final class OverviewSection {
     int columns = map.length == 0 ? 0 : Math.min(MOST_COLUMNS, map[0].length);
     byte[] bytes = new byte[map.length * columns];
     for (int row = 0; row < map.length; row++) {
+      double[] means = Series.binned(map[row], columns);
       for (int column = 0; column < columns; column++) {
-        int from = column * map[row].length / columns;
-        int to = (column + 1) * map[row].length / columns;
-        double mean = Arrays.stream(map[row], from, to).average().orElse(Double.NaN);
+        double mean = means[column];
         bytes[row * columns + column] = (byte) (Double.isNaN(mean) ? UNKNOWN : Math.round(Math.clamp(mean, 0, 1) * HIGHEST));
       }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.comparison.ComparedRates;
+import io.entrain.comparison.SplitPsths;
 import io.entrain.metrics.PeristimulusHistogram;
 import io.entrain.metrics.PopulationRates;
 import io.entrain.metrics.SmoothingKernel;
@@ -88,8 +89,9 @@ final class RatesSection {
   private Responses ofSample(PopulationRates rates, int index) {
     double binSeconds = results.timing().learnEveryMs() / MS_PER_SECOND;
     return new Responses(
-        IntStream.range(0, tasks).mapToObj(task -> untilEnd(task, column(rates.targetHz()[task], index))).toArray(double[][]::new),
-        IntStream.range(0, tasks).mapToObj(task -> kernel.smoothWithin(column(rates.modelHz()[task], index), binSeconds))
+        IntStream.range(0, tasks).mapToObj(task -> untilEnd(task, SplitPsths.course(rates.targetHz()[task], index)))
+            .toArray(double[][]::new),
+        IntStream.range(0, tasks).mapToObj(task -> kernel.smoothWithin(SplitPsths.course(rates.modelHz()[task], index), binSeconds))
             .toArray(double[][]::new));
   }
 
@@ -105,10 +107,6 @@ final class RatesSection {
 
   private double[] untilEnd(int task, double[] hz) {
     return results.overview().recorded().map(trials -> trials.untilEnd(task, hz, results.timing().learnEveryMs())).orElse(hz);
-  }
-
-  private static double[] column(float[][] hz, int index) {
-    return IntStream.range(0, hz.length).mapToDouble(row -> hz[row][index]).toArray();
   }
 
   static String encode(double[] hz, int columns, double highest) {

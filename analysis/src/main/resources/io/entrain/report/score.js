@@ -71,7 +71,7 @@ const GroupScores = ({ id, kind }) => {
     <p class="soft">Noise-corrected R² ± standard error over ${data.fits ? "the folds in which it is known" : "neurons"}, in the same trials as
       the main score. A dash means that it is not known,
       or too uncertain.</p>
-    <${Table} columns=${[{ name: kind, wide: true }, ...["neurons", "network", "denoised baseline", "PSTH baseline"].map(name => ({ name, number: true }))]}
+    <${Table} columns=${[{ name: kind, wide: true }, ...numberColumns("neurons", "network", "denoised baseline", "PSTH baseline")]}
       rows=${table.name.map((name, row) =>
         [name, table.neurons[row], ...["explained", "denoised_explained", "psth_explained"].map(column => share(column, row))])} />
   </section>`;
@@ -85,7 +85,7 @@ const Variability = () => {
   return html`<section id="variability"><h2>Variability of single trials</h2>
     <p class="soft">Spike counts of the ${table.neurons[0]} neurons above 1 Hz, in windows of up to 400 ms. The noise correlations of the
       training trials show what can be reached. A network can have the right mean responses and still miss these measures.</p>
-    <${Table} columns=${[{ name: "trials", wide: true }, ...measures.map(name => ({ name, number: true }))]}
+    <${Table} columns=${[{ name: "trials", wide: true }, ...numberColumns(...measures)]}
       rows=${table.trials.map((name, row) =>
         [name, cell("fano_factor", row, 1, 2), cell("noise_correlation_match", row, 1, 2), cell("shared_variance", row, 100, 1)])} />
   </section>`;
