@@ -39,6 +39,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -160,8 +161,9 @@ public final class ReportData {
         json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
       }
     });
-    results.fit().filter(result -> admit(result, json)).ifPresent(_ -> json.set("fit", VerdictsSection.fit(directory)));
-    if (results.fit().filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
+    Optional<StoredResult> fit = results.fit();
+    fit.filter(result -> admit(result, json)).ifPresent(_ -> json.set("fit", VerdictsSection.fit(directory)));
+    if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
       MethodsParagraph.of(List.of(directory), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
     }
     Supplier<UnitNames> units = new Lazy<>(() -> UnitNames.in(directory));

@@ -44,9 +44,9 @@ record StudySection(Path directory, List<FoldScore> scores) {
       return text(column).isEmpty() ? Double.NaN : Double.parseDouble(text(column));
     }
 
-    /** A score in per cent; NaN if it is too uncertain to say anything. */
-    double share(String column) {
-      return new VarianceShare.Share(number(column) / 100, number(column + "_error") / 100).isKnown() ? number(column) : Double.NaN;
+    /** Whether the score of the network, which is in per cent, is certain enough to say anything. */
+    boolean hasScore() {
+      return new VarianceShare.Share(number("explained") / 100, number("explained_error") / 100).isKnown();
     }
   }
 
@@ -95,7 +95,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
     for (List<Row> group : grouped(rows, "name")) {
       ObjectNode table = json.withObjectProperty(kind);
       Stream.of("name", "neurons").forEach(column -> table.withArrayProperty(column).add(group.getFirst().text(column)));
-      List<Row> known = group.stream().filter(row -> !Double.isNaN(row.share(SHARES.getFirst()))).toList();
+      List<Row> known = group.stream().filter(Row::hasScore).toList();
       for (String column : SHARES) {
         Estimate share = FoldScore.overFolds(known, Row::fold, row -> row.number(column));
         table.withArrayProperty(column).add(Objects.toString(Series.number(share.mean()), ""));
