@@ -6,7 +6,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import IO, Iterator, List, Sequence, Union
 
@@ -59,10 +59,19 @@ class EngineProcess:
         """Asks the command to end, and waits until it has. This does not count as a second Ctrl-C, which would end it at once."""
         if self.process.poll() is None:
             print("entrain: stopping after this loop, with a checkpoint; interrupt again to stop at once", file=sys.stderr)
-            (self._folder / "stop").touch()
+            self._request_stop()
             for _ in self.process.stdout or ():  # the command could not end if nobody read its output
                 pass
             self.process.wait()
+
+    def _request_stop(self) -> None:
+        """Creates the file that the engine watches, or else sends SIGTERM, which ends it at once on Windows."""
+        watching = not (self._folder / "pid").exists()  # engines before 0.6.0 do not take this file
+        if watching:
+            with suppress(OSError):
+                (self._folder / "stop").touch()
+                return
+        self.process.terminate()
 
 
 def _java_command(launcher: str, subcommand: List[str]) -> str:

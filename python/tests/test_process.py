@@ -1,6 +1,8 @@
 """Tests of how the engine is started and stopped. They use neither NumPy nor h5py, so that they also run in Wine."""
 
+import errno
 import os
+import signal
 import subprocess
 import sys
 import tempfile
@@ -8,8 +10,9 @@ import unittest
 import warnings
 from contextlib import ExitStack, closing
 from pathlib import Path
+from unittest import mock
 
-from entrain_client import command
+from entrain_client import command, process
 
 PARAMETERS = "seed = 3, Ncells = 64, K = 8, L = 4, train_duration = 100 ms, stim_on = 30, stim_off = 40, u0_skip_time = 50"
 ENDLESS = 10_000_000
@@ -48,6 +51,19 @@ class ProcessTest(unittest.TestCase):
         with closing(command.lines("train", self.network, "--until", ENDLESS)) as loops:
             next(loops)
         self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+
+    @unittest.skipIf(os.name == "nt", "Windows has no signals")
+    def test_stops_with_a_checkpoint_if_the_temporary_folder_is_full(self) -> None:
+        full = mock.patch.object(Path, "touch", side_effect=OSError(errno.ENOSPC, "No space left on device"))
+        with full, closing(command.lines("train", self.network, "--until", ENDLESS)) as loops:
+            next(loops)
+        self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+
+    @unittest.skipIf(os.name == "nt", "Windows has no signals")
+    def test_signals_an_engine_that_does_not_watch_the_folder(self) -> None:
+        with process.started(sys.executable, ["-c", "import signal; signal.alarm(60); signal.pause()"]) as engine:
+            engine.stop()
+        self.assertEqual(engine.process.returncode, -signal.SIGTERM)
 
     def test_saves_a_checkpoint_if_python_ends_first(self) -> None:
         script = "import sys; from entrain_client import command; loops = command.lines(*sys.argv[1:]); next(loops)"
