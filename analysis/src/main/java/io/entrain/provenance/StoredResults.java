@@ -80,12 +80,13 @@ public final class StoredResults {
     double[] loops = table.numbers(WeightsId.LOOP);
     Path name = study.relativize(file);
     for (int row = 0; row < table.rows(); row++) {
-      Path fit = study.resolve(table.textOr("directory", row, ""));
+      String fitName = table.textOr("directory", row, "");
+      Path fit = study.resolve(fitName);
       WeightsId weights = new WeightsId((int) loops[row], table.textOr(WeightsId.DIGEST, row, ""));
       State state = Files.isDirectory(fit) ? in(fit).stateOf(weights) : State.STALE;
       if (state != State.CURRENT) {
         String message = "%s describes %s in %s, which is not the current one there. To renew it, run %s."
-            .formatted(SafeText.printable(name.toString()), network(weights), SafeText.printable(fit.toString()), command);
+            .formatted(SafeText.printable(name.toString()), network(weights), SafeText.printable(fitName), command);
         return new StoredResult(name, weights.loop(), state, message);
       }
     }
