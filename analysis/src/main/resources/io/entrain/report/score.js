@@ -20,6 +20,14 @@ const NotCurrent = () => data.not_current && html`<section id="not-current">
 /** What `fit` has concluded, unless the results are those of another checkpoint. */
 const currentFit = () => data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
 
+/** Whether the fit has failed, and how it compares with its baseline. */
+const Conclusion = () => {
+  const fit = currentFit();
+  return fit && html`
+    ${fit.warnings.filter(warning => warning.kind === "failed_fit").map(warning => html`<p class="problem">${warning.message}</p>`)}
+    ${fit.verdict && html`<p class="caption">${withFlags(fit.verdict.text)}</p>`}`;
+};
+
 const Verdicts = () => {
   const { fit } = data;
   const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
@@ -58,8 +66,7 @@ const Score = () => {
       <b>PSTH baseline:</b> the training trials, only smoothed over time.<//>`}
     ${fit && html`<${Card} value=${fit.check}><b>Connectivity check:</b> do the weights predict single trials?<//>`}
   </section>
-  ${fit?.warnings.filter(warning => warning.kind === "failed_fit").map(warning => html`<p class="problem">${warning.message}</p>`)}
-  ${fit?.verdict && html`<p class="caption">${withFlags(fit.verdict.text)}</p>`}<${FitOverview} />`;
+  <${Conclusion} /><${FitOverview} />`;
 };
 
 /** The scores of each area, or of each session. */

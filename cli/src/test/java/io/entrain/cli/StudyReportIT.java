@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.files.Directories;
 import java.io.IOException;
@@ -95,6 +96,7 @@ class StudyReportIT {
     try (Browser page = report(copy)) {
       assertThat(text(page, "page")).contains("1 of 2 fits are complete", "Held-out trials, fold2-seed1", "not the current one");
       assertThat(page.count("#effects, #methods")).isZero();
+      assertThat(page.document()).doesNotContain(folder.toString());
     }
   }
 
@@ -104,6 +106,21 @@ class StudyReportIT {
       assertThat(text(page, "page")).contains("one fit of a cross-validation");
       assertThat(text(page, "examples")).contains("Good: unit <i>", "Median: unit <i>", "Poor: unit <i>");
       assertThat(page.count("img")).isZero();
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldShowTheFailureOfAFitWhoseComparisonWasDeleted() throws IOException, InterruptedException {
+    Path fit = copyOfStudy("failed").resolve("fold1-seed1");
+    Files.delete(fit.resolve("comparison-variance.csv"));
+    JsonNode summary = new ObjectMapper().readTree(fit.resolve("fit.json").toFile());
+    summary.withArrayProperty("warnings").addObject().put("kind", "failed_fit").put("message", "The network is silent.");
+    Files.writeString(fit.resolve("fit.json"), summary.toString());
+    CommandRun.succeed("report", fit);
+    try (Browser page = new Browser(Files.createTempDirectory(folder, "browser")).open(fit.resolve("report.html").toUri(), "Checks")) {
+      assertThat(page.count("#score")).isZero();
+      assertThat(text(page, "page")).containsOnlyOnce("The network is silent.");
       assertThat(page.problems()).isEmpty();
     }
   }
