@@ -18,7 +18,8 @@ public final class PortablePaths {
     return text.contains("\\") && !Files.exists(stored) ? stored.getFileSystem().getPath(text.replace('\\', '/')) : stored;
   }
 
-  static boolean isWindows(Path path) {
+  /** Whether the path belongs to a file system with the rules of Windows. */
+  public static boolean isWindows(Path path) {
     return path.getFileSystem().getSeparator().equals("\\");
   }
 }

@@ -136,7 +136,7 @@ public record FileTree(List<Entry> files, List<String> skipped) {
    */
   public static Path resolve(Path directory, String name) {
     try {
-      if (directory.getFileSystem().getSeparator().equals("\\") && WINDOWS_ALIAS.matcher(name).find()) {
+      if (PortablePaths.isWindows(directory) && WINDOWS_ALIAS.matcher(name).find()) {
         throw new ConfigException("name = " + SafeText.quoted(name) + ": could mean another file or a device on Windows; rename it");
       }
       if (isName(name) && directory.resolve(name).startsWith(directory)) { // on Windows, C:x is elsewhere
