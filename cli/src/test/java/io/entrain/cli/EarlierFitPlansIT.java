@@ -76,4 +76,12 @@ class EarlierFitPlansIT {
     CommandRun.succeed("cross-validate", stored.resolve("study"), stored.resolve("session.h5"), "-n", 38, "-t", 1);
     assertThat(columns("study/cross-validation.csv", 10)).isEqualTo(columns("study.expected", 10));
   }
+
+  /** The paragraph would describe the methods of today, which that release did not use. */
+  @Test
+  void shouldReportACrossValidationWithoutAMethodsParagraph() throws IOException {
+    CommandRun.succeed("report", stored.resolve("study"));
+    assertThat(stored.resolve("study/report.html")).content().contains("\"directory\":\"fold1-seed5\"", "\"directory\":\"fold2-seed5\"")
+        .doesNotContain("\"score\":null", "\"methods\":");
+  }
 }
