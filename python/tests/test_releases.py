@@ -70,6 +70,17 @@ class ReleasesTest(unittest.TestCase):
         self.assertEqual(network.simulate(2, seed=1).counts(0.1).shape[::2], (4, 20))
         self.assertEqual(network.results().trials, 2)
 
+    def test_98a61585(self) -> None:
+        folder = self.stored("jobs/98a61585.zip")
+        network = entrain.open(folder / "fitted")
+        self.assertEqual(set(network.recording.neurons.to_pandas().session), {"day1", "day2"})
+        self.assertTrue(np.isfinite([network.comparison.explained, network.comparison.denoised_baseline]).all())
+        self.assertGreater(network.connectivity_check.correlation, network.connectivity_check.shuffle_control)
+        prediction = network.predict()
+        self.assertEqual(prediction.model_hz.shape, (2, len(prediction.times_s), 24))
+        self.assertEqual(set(prediction.trajectories(2).component), {1, 2})
+        self.assertEqual(network.perturb(2, silence=prediction.unit_ids[[4, 17]]).neurons.tolist(), [4, 17])
+
 
 if __name__ == "__main__":
     unittest.main()

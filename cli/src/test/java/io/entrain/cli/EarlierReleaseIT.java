@@ -44,7 +44,7 @@ class EarlierReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534", "8520b745"})
+  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534", "8520b745", "98a61585"})
   void shouldLearnAConvertedRecordingAndCompareWithIt(String release) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-recorded.zip"), directory);
     Path recording = directory.resolve("recording.h5");
@@ -57,7 +57,7 @@ class EarlierReleaseIT {
   /** The same network gives the same numbers under the same names. If a wrong result is corrected, change it in the file. */
   @ParameterizedTest
   @CsvSource({"9c1aea20, train", "9c1aea20, test", "3b7f51d1, train", "3b7f51d1, test", "b5276534, train", "b5276534, test",
-    "8520b745, train", "8520b745, test"})
+    "8520b745, train", "8520b745, test", "98a61585, train", "98a61585, test"})
   void shouldPrintTheSameResults(String release, String command) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-validated.zip"), directory);
     CommandRun run =
@@ -161,6 +161,28 @@ class EarlierReleaseIT {
     assertThat(root.resolve("half/events.jsonl")).content(StandardCharsets.UTF_8).contains("network of loop 100");
     assertThat(fetched.resolve("test.h5")).hasSameBinaryContentAs(root.resolve("tested/test.h5"));
     succeed("report", fetched);
+  }
+
+  /** The node was killed when fold 1 was complete, fold 2 was at loop 6 of 40, and fold 3 had not begun. */
+  @Test
+  void shouldCompleteTheCrossValidationOfAKilledCluster() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/98a61585.zip"), directory);
+    Path token = directory.resolve("token");
+    Path fetched = directory.resolve("fetched");
+    byte[] firstCurve = Files.readAllBytes(directory.resolve("runs/study/fold1-seed5/learning-curve.csv"));
+    EntrainNode node = startNode(directory.resolve("runs"), token);
+    try {
+      String address = node.started().get(MINUTES, TimeUnit.MINUTES).membership().api();
+      succeed("watch", "study", "--address", address, "--token", token);
+      succeed("fetch", "study", "--to", fetched, "--address", address, "--token", token);
+    } finally {
+      node.leave();
+      node.awaitEnd();
+    }
+    assertThat(fetched.resolve("fold1-seed5/learning-curve.csv")).as("its times change if it trains again").hasBinaryContent(firstCurve);
+    assertThat(StoredRelease.lastLoops(fetched.resolve("fold2-seed5"), 3))
+        .isEqualTo(Files.readAllLines(directory.resolve("fold2.expected")));
+    assertThat(fetched.resolve("cross-validation.csv")).content().contains("\n1,5,", "\n2,5,", "\n3,5,");
   }
 
   private static EntrainNode startNode(Path root, Path token) {
