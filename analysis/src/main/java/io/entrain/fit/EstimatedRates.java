@@ -8,6 +8,7 @@ import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Json;
 import io.entrain.metrics.SmoothingKernel;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -238,23 +238,12 @@ public final class EstimatedRates implements RatesToLearn {
    * @param recording a file that {@code entrain convert} wrote
    * @param heldOutFold fold whose trials are left out, from 1; 0: none
    */
-  public static EstimatedRates of(Path recording, int heldOutFold) {
-    return ofFolds(recording).apply(heldOutFold);
-  }
-
-  /** As {@link #of}, for any fold. The file is read once, and only when it is needed. Thread-safe. */
-  public static IntFunction<EstimatedRates> ofFolds(Path recording) {
-    Map<Path, IntFunction<EstimatedRates>> read = new ConcurrentHashMap<>();
-    return fold -> read.computeIfAbsent(recording, EstimatedRates::read).apply(fold);
-  }
-
-  private static IntFunction<EstimatedRates> read(Path recording) {
-    Session session = ConvertedRecording.session(recording).orElseThrow();
-    if (!ConvertedRecording.hasTrials(recording)) {
-      return _ -> new EstimatedRates(recording, session, SessionEvents.withoutTrials(recording, session), List.of(), List.of());
-    }
-    List<SessionTrials> sessions = SessionTrials.of(recording, session);
-    return fold -> survey(recording, session, sessions, fold);
+  public static EstimatedRates of(RecordingFile recording, int heldOutFold) {
+    Path file = recording.path();
+    Session session = recording.session();
+    return recording.hasTrials()
+        ? survey(file, session, recording.trials(), heldOutFold)
+        : new EstimatedRates(file, session, SessionEvents.withoutTrials(file, session), List.of(), List.of());
   }
 
   /** Looks at the trials of each session, for their events and for whether they suffice. */

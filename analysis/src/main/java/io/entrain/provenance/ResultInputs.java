@@ -1,6 +1,7 @@
 package io.entrain.provenance;
 
 import io.entrain.checkpoint.WeightsId;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.Json;
@@ -24,11 +25,11 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
   /** Name of the file with the inputs of the tables of a comparison, which are beside it. */
   public static final String COMPARISON_FILE = "comparison.json";
 
-  /** The inputs of a score of the trials in a file of a test or of spikes. Reads the recording to compute its checksum. */
-  public static ResultInputs of(Hdf5File simulated, Path recording, int fold) {
+  /** The inputs of a score of the trials in a file of a test or of spikes. */
+  public static ResultInputs of(Hdf5File simulated, RecordingFile recording, int fold) {
     WeightsId weights = WeightsId.read(simulated);
     int trials = Math.toIntExact(simulated.integer("/", "trials"));
-    return new ResultInputs(weights.loop(), weights.digest(), Provenance.Recording.of(recording).sha256(), fold, trials);
+    return new ResultInputs(weights.loop(), weights.digest(), recording.sha256(), fold, trials);
   }
 
   /** Reads the inputs of the comparison in a folder; empty if there is none, or if an earlier release has written it. */

@@ -5,7 +5,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.WeightsId;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
@@ -44,12 +43,12 @@ public final class StoredResults {
   private final String directoryWord;
   private final String recordingWord;
 
-  private StoredResults(Path directory, String parametersDigest, String directoryWord, String recordingWord) {
+  private StoredResults(Path directory, String parametersDigest, Optional<Provenance> stored, String directoryWord, String recordingWord) {
     this.directory = directory;
     this.parametersDigest = parametersDigest;
     this.directoryWord = directoryWord;
     this.recordingWord = recordingWord;
-    selection = ProvenanceFile.stored(directory).map(Provenance::selection);
+    selection = stored.map(Provenance::selection);
     List<Checkpoint> checkpoints = checkpoints(directory, parametersDigest);
     existing = checkpoints.stream().map(WeightsId::of).toList();
     Optional<Integer> selected = selection.filter(fit -> fit.appliesTo(checkpoints)).map(Provenance.Selection::loop);
@@ -59,15 +58,20 @@ public final class StoredResults {
 
   /** The results in a directory. Messages have commands that can be run as they are. */
   public static StoredResults in(Path directory) {
-    String recording = ProvenanceFile.stored(directory).map(Provenance::recording)
+    return StoredNetwork.in(directory).results();
+  }
+
+  static StoredResults in(Path directory, String parametersDigest) {
+    Optional<Provenance> stored = ProvenanceFile.stored(directory);
+    String recording = stored.map(Provenance::recording)
         .map(learned -> SafeText.shellWord(PortablePaths.locate(directory.resolve(learned.file())).normalize())).orElse("RECORDING");
     String path = directory.toString().isEmpty() ? "." : SafeText.shellWord(directory);
-    return new StoredResults(directory, ConfigLoader.inspect(directory).experiment().digest(), path, recording);
+    return new StoredResults(directory, parametersDigest, stored, path, recording);
   }
 
   /** The results in a directory, for a page that is read elsewhere. Commands have placeholders instead of paths. */
   public static StoredResults withoutPaths(Path directory, String parametersDigest) {
-    return new StoredResults(directory, parametersDigest, "DIR", "RECORDING");
+    return new StoredResults(directory, parametersDigest, ProvenanceFile.stored(directory), "DIR", "RECORDING");
   }
 
   /**

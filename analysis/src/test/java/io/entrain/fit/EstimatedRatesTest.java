@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
@@ -48,7 +49,7 @@ class EstimatedRatesTest {
         AttributeTable.ofRows(NEURONS), AttributeTable.ofRows(TRIALS), List.of(""), new Timing(0, 0.02, 50),
         List.of(new float[50 * NEURONS]),
         List.of(), Optional.of(spikes), List.of(), "{\"settings\": {\"align\": \"start_time\", \"smooth\": \"gauss:50ms\"}}").write(file);
-    return EstimatedRates.of(file, 0);
+    return EstimatedRates.of(new RecordingFile(file), 0);
   }
 
   private long[] trial(double widthMs) {
@@ -73,7 +74,7 @@ class EstimatedRatesTest {
     new ConvertedRecording(
         AttributeTable.ofRows(2), AttributeTable.ofRows(TRIALS), List.of(""), new Timing(0, 0.02, 10), List.of(new float[20]), List.of(),
         Optional.of(activity), List.of(), "{\"settings\": {\"align\": \"start_time\"}}").write(file);
-    assertThat(EstimatedRates.of(file, 0).resolved().rowMs()).isEqualTo(rowMs);
+    assertThat(EstimatedRates.of(new RecordingFile(file), 0).resolved().rowMs()).isEqualTo(rowMs);
   }
 
   /** Two neurons in ten rows, each with this number of bins. Both fire mainly in one bin. */

@@ -12,6 +12,7 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimator;
@@ -103,7 +104,7 @@ class PartlyObservedTest {
 
   @Test
   void shouldLearnTheRatesOfTheObservedTrials() {
-    float[] ratesHz = EstimatedRates.of(pooled, 1).tablesHz().getFirst();
+    float[] ratesHz = EstimatedRates.of(new RecordingFile(pooled), 1).tablesHz().getFirst();
 
     for (int neuron = 0; neuron < NEURONS; neuron++) {
       int own = neuron;

@@ -7,6 +7,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.Couplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.input.EventResponses;
@@ -55,7 +56,7 @@ class RecordedNetworkTest {
     new ConvertedRecording(
         AttributeTable.ofRows(neurons), trials, List.of("side=left", "side=right"), new Timing(-0.5, 0.02, 100), List.of(rates, rates),
         List.of(), spikes, List.of(), "{\"settings\": {\"align\": \"cue\"" + settings + "}}").write(file);
-    return "seed = 1\n" + RecordedNetwork.parameters(EstimatedRates.of(file, 0), inputs);
+    return "seed = 1\n" + RecordedNetwork.parameters(EstimatedRates.of(new RecordingFile(file), 0), inputs);
   }
 
   private static ExperimentConfig config(String parameters) {

@@ -8,6 +8,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public final class AnalyseJob {
       NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
           Checkpoints.chosenOrLatest(directory, request.checkpoint()), request.trials(), request.groups(),
           reporter.context().threadsFor(directory.loaded().experiment()));
-      networks.add(new Network(path, analysis, Identifiability.warning(path, analysis.loop())));
+      networks.add(new Network(path, analysis, Identifiability.warning(StoredNetwork.in(directory), analysis.loop())));
       networks.getLast().doubt().ifPresent(reporter::warn);
       reporter.report(networks.getLast());
     }

@@ -4,7 +4,6 @@ import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.BaseParameters;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentCopy;
@@ -18,8 +17,10 @@ import io.entrain.fit.FitSpec;
 import io.entrain.fit.PilotErrors;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.parallel.Lazy;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
 import io.entrain.simulation.Backend;
@@ -41,14 +42,26 @@ import org.jspecify.annotations.Nullable;
  * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run is
  * the ordinary training of a data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of
  * one run at most. That folder also has the draft, from which these directories and the result are copied. The caller must hold the
- * lock of the data directory.
- *
- * @param settings parameters besides those in {@code entrain.conf}
+ * lock of the data directory. An object reads the parameters once, so other parameters need a new one.
  */
-record CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
+final class CalibrationStage {
   static final String FOLDER = ".calibration";
   private static final String ERRORS = "pilot-errors.h5";
   private static final String HEADER = "# The parameters of a pilot run.\n";
+
+  private final Path directory;
+  private final GivenSettings settings;
+  private final Reporter reporter;
+  private final Lazy<ExperimentDirectory> target = new Lazy<>(this::openTarget);
+  private final StoredNetwork storedDraft;
+
+  /** {@code settings}: parameters besides those in {@code entrain.conf}. */
+  CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
+    this.directory = directory;
+    this.settings = settings;
+    this.reporter = reporter;
+    storedDraft = StoredNetwork.in(draft());
+  }
 
   /** Release 0.5.0 has given the draft this name. Its pilot runs have other names than the present ones, and are not used. */
   private Path draft() {
@@ -59,20 +72,25 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     return directory.resolve(FOLDER).resolve("round-" + round);
   }
 
-  private ExperimentDirectory target() {
+  private ExperimentDirectory openTarget() {
     return ExperimentDirectory.openForInitialisation(directory, settings);
+  }
+
+  /** The parameters of the network. */
+  ExperimentConfig config() {
+    return target.get().loaded().experiment();
   }
 
   /** Whether a draft with the present parameters is stored. */
   boolean hasDraft() {
-    return ExperimentDirectory.isInitialised(draft())
-        && ConfigLoader.inspect(draft()).experiment().digest().equals(target().loaded().experiment().digest());
+    return ExperimentDirectory.ifInitialised(draft()).filter(stored -> stored.loaded().experiment().digest().equals(config().digest()))
+        .isPresent();
   }
 
   /** Whether the draft is that of a fit with variability, and can be calibrated. */
   boolean needsVariability() {
-    FitSpec fit = ProvenanceFile.read(draft()).fit();
-    return fit != null && fit.hasVariability() && Calibration.isPossible(target().loaded().experiment());
+    FitSpec fit = storedDraft.provenance().fit();
+    return fit != null && fit.hasVariability() && Calibration.isPossible(config());
   }
 
   /** Deletes the draft and the pilot runs. */
@@ -93,7 +111,7 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
 
   /** Returns the settings that belong to the copy. */
   private GivenSettings copyParameters(Path copy) {
-    GivenSettings seed = new GivenSettings(settings.source(), List.of("seed = " + target().loaded().experiment().seed()));
+    GivenSettings seed = new GivenSettings(settings.source(), List.of("seed = " + config().seed()));
     BaseParameters base = BaseParameters.forInitialisation(directory, settings);
     base.copyTo(copy, seed, HEADER, NeuronAttributes.FILE);
     return base.inCopy(seed);
@@ -107,12 +125,12 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
    * @param decisions receives what each pilot run has tried and found
    */
   void run(@Nullable CouplingFallback fallback, Optional<RecordedVariability> variability, Consumer<Map<String, Object>> decisions) {
-    Provenance provenance = ProvenanceFile.read(draft());
+    Provenance provenance = storedDraft.provenance();
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
-    Experiment draft = Experiment.read(ExperimentDirectory.open(draft()));
+    Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
     if (Calibration.isPossible(draft.config()) || Objects.requireNonNull(provenance.sources()).embed()) {
-      double[] sigmas = TargetPlan.measuredSigmas(draft.config(), ExperimentDirectory.open(draft()).files().readInitial());
+      double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
       Calibration calibration = new Calibration(draft, planned.afterMs(), sigmas, variability);
       result = calibration.run(round -> {
         PilotErrors errors = errors(round, calibration, plannedLoops(planned, draft), draft.config());
@@ -124,7 +142,8 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
     SharedInitialisation.requireNoCheckpoints(directory, draft.config());
     Provenance.Refinement done =
         new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), Calibration.repeatsWholeTraining(draft), result.rounds());
-    ExperimentCopy.write(draft(), result.network(), target(), files -> {
+    // The parameters are read again, so that an edit during the pilot runs is noticed.
+    ExperimentCopy.write(draft(), result.network(), openTarget(), files -> {
       ProvenanceFile.writer(provenance.calibrated(done), directory).accept(files);
       variability.ifPresent(recorded -> recorded.write(files));
     });
@@ -133,8 +152,8 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
 
   /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
   double unexplained() {
-    Provenance.Refinement planned = Objects.requireNonNull(ProvenanceFile.read(draft()).pilotRun());
-    Experiment draft = Experiment.read(ExperimentDirectory.open(draft()));
+    Provenance.Refinement planned = Objects.requireNonNull(storedDraft.provenance().pilotRun());
+    Experiment draft = Experiment.read(storedDraft.directory());
     Calibration calibration = new Calibration(draft, planned.afterMs());
     return errors(calibration.firstRound(), calibration, plannedLoops(planned, draft), draft.config()).unexplained();
   }
@@ -160,20 +179,21 @@ record CalibrationStage(Path directory, GivenSettings settings, Reporter reporte
       ExperimentCopy
           .write(draft(), round.network().get(), ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
     }
+    ExperimentDirectory opened = ExperimentDirectory.open(pilot);
     JobContext context = reporter.context();
     int lastLoop = calibration.lastLoop(plannedLoops);
     TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     JobContext quiet = context.with(new PilotListener(reporter));
-    if (!TrainJob.run(new TrainJob.Request(pilot, options, true), quiet).complete()) {
+    if (!TrainJob.run(new TrainJob.Request(pilot, options, true), opened, quiet).complete()) {
       throw new CancellationException("cancelled during this step: " + Reporter.PILOT_RUN);
     }
     int sessions = ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(all -> SessionPart.of(all).size())
         .orElse(1);
     return calibration.errors(
         HardwareChoice.run(
-            HardwareChoice.backend(quiet, pilot, calibration.trials(sessions)),
+            HardwareChoice.backend(quiet, opened, calibration.trials(sessions)),
             backend -> PilotRun.simulate(
-                context.experiment(ExperimentDirectory.open(pilot), backend), round.stream(), calibration.trials(sessions),
+                context.experiment(opened, backend), round.stream(), calibration.trials(sessions),
                 context.parallelism(), reporter),
             context));
   }

@@ -20,9 +20,8 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.expression.ValueText;
-import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
-import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
@@ -40,10 +39,9 @@ import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
-import io.entrain.provenance.StoredResults;
 import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.Stimulation;
 import io.entrain.table.ComparisonTables;
@@ -115,47 +113,51 @@ public final class CompareJob {
 
   private final Request request;
   private final Path directory;
-  private final Path recording;
+  private final StoredNetwork network;
+  private final RecordingFile recording;
   private final int binMs;
   private final Optional<int[]> embedded;
   private final Reporter reporter;
 
-  private CompareJob(Request request, Reporter reporter) {
+  private CompareJob(Request request, StoredNetwork network, RecordingFile recording, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
     directory = request.directory();
-    recording = request.recording();
+    this.network = network;
+    this.recording = recording;
     binMs = request.binMs();
     embedded = NeuronAttributes.embedded(directory);
   }
 
   public static Result run(Request request, JobContext context) {
-    return run(request, context, fold -> new Estimates(request.recording(), fold));
+    RecordingFile recording = new RecordingFile(request.recording());
+    return run(request, StoredNetwork.in(request.directory()), recording, fold -> new Estimates(recording, fold), context);
   }
 
-  /** {@code estimates}: those for a held-out fold, which may be computed already. */
-  static Result run(Request request, JobContext context, IntFunction<Estimates> estimates) {
+  /** Runs as a step of a job that has opened the files of the request. {@code estimates}: those for a held-out fold. */
+  static Result run(
+      Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
     return context.run(reporter -> {
-      CompareJob job = new CompareJob(request, reporter);
+      CompareJob job = new CompareJob(request, network, recording, reporter);
       reporter.advanced("comparing with the recording", 0, 1);
       return request.perturbation() == null ? job.compareTest(estimates) : job.comparePerturbation(request.perturbation());
     });
   }
 
   private Result compareTest(IntFunction<Estimates> ofFold) {
-    Path spikes = spikesOfTest(directory, reporter);
+    Path spikes = spikesOfTest(network, reporter);
     SpikeTrains allModel = read(spikes);
     List<SessionTrials> sessions = RecordingValidator.read(recording);
     SpikeTrains first = sessions.getFirst().read();
-    RecordingValidator.requireCompatible(directory, recording, allModel, first, Objects.requireNonNullElse(request.fold(), 0))
+    RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold(), 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
-    if (PartlyObserved.lacksTimes(recording)) {
+    if (PartlyObserved.lacksTimes(recording.path())) {
       reporter.warn(
           Warning.Kind.RECORDING,
           recording + ": an earlier release did not store when its units were observed, so they count as silent in the other trials, and "
               + "their rates are too low. Convert it again, and fit in a new directory.");
     }
-    Provenance provenance = ProvenanceFile.read(directory);
+    Provenance provenance = network.provenance();
     int fold = request.fold() == null ? defaultFold(provenance, first) : request.fold();
     boolean heldOut = fold > 0 && isHeldOut(provenance, fold);
     int heldOutFold = heldOut ? fold : 0;
@@ -163,7 +165,7 @@ public final class CompareJob {
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     int controlTasks = allModel.tasks() - stimulations.size();
     Estimates estimates = ofFold.apply(fold);
-    Optional<EstimatedRates> denoised = RecordingValidator.session(recording)
+    Optional<EstimatedRates> denoised = recording.sessionIfConverted()
         .filter(session -> fold > 0 && session.undisturbedTasks() >= Math.min(controlTasks, session.tasks().size()))
         .map(_ -> estimates.rates().resolved());
     Optional<String> denoising = denoised.flatMap(rates -> rates.denoise(reporter));
@@ -184,7 +186,7 @@ public final class CompareJob {
     Path folder = folder(provenance, inputs);
     Optional<SingleTrialScore> singleTrials = embedded.isPresent() || !folder.equals(directory)
         ? Optional.empty()
-        : new SingleTrialCheck(directory, estimates, sessions, heldOutFold, inputs, results.score().isPoor()).run(reporter);
+        : new SingleTrialCheck(network, estimates, sessions, heldOutFold, inputs, results.score().isPoor()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.addAll(writeRates(compared, heldOutFold, folder, inputs.weights()));
     files.add(inputs.writeForComparison(folder));
@@ -199,7 +201,7 @@ public final class CompareJob {
     if (trials.isEmpty() || embedded.isPresent()) {
       return List.of();
     }
-    ExperimentConfig config = ConfigLoader.inspect(directory).experiment();
+    ExperimentConfig config = network.config();
     ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.get().smoothing());
     Path smoothed = compared.rates(heldOutFold, bins).write(folder, config.digest(), weights);
     if (heldOutFold == 0) {
@@ -211,8 +213,7 @@ public final class CompareJob {
 
   /** Where the tables belong. Those in the directory of a fit are its score, which another recording must not replace. */
   private Path folder(Provenance provenance, ResultInputs inputs) {
-    if (provenance.selection() == null || RecordingValidator.session(recording)
-        .filter(session -> LearnedRecording.isSame(directory, provenance, recording, session)).isPresent()) {
+    if (provenance.selection() == null || (recording.sessionIfConverted().isPresent() && LearnedRecording.isSame(network, recording))) {
       return directory;
     }
     Path folder = directory.resolve(OTHER_RECORDINGS).resolve(inputs.recordingSha256());
@@ -225,9 +226,9 @@ public final class CompareJob {
   }
 
   /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
-  static Path spikesOfTest(Path directory, Reporter reporter) {
-    Path spikes = spikesIn(directory, "a test with `spikes` all creates it");
-    StoredResults.in(directory).spikes().ifPresent(stored -> stored.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message)));
+  static Path spikesOfTest(StoredNetwork network, Reporter reporter) {
+    Path spikes = spikesIn(network.path(), "a test with `spikes` all creates it");
+    network.results().spikes().ifPresent(stored -> stored.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message)));
     return spikes;
   }
 
@@ -246,7 +247,7 @@ public final class CompareJob {
 
   /** Refuses a fold that the network is known to have learned, and warns if this cannot be known. */
   private boolean isHeldOut(Provenance provenance, int fold) {
-    OptionalInt known = LearnedRecording.heldOutFold(directory, provenance, recording, reporter);
+    OptionalInt known = LearnedRecording.heldOutFold(network, recording, reporter);
     LearnedRecording.requireFold(directory, known, fold);
     boolean heldOut = known.isPresent() && LearnedRecording.hasSameFolds(provenance, recording);
     if (!heldOut) {
@@ -262,13 +263,13 @@ public final class CompareJob {
     PerturbationChoice choice = PerturbationResultsFile.choice(directory, name);
     Path folder = PerturbationResultsFile.folder(directory, choice);
     Path spikes = spikesIn(folder, "test the perturbation again with `spikes` all");
-    check(StoredResults.in(directory).perturbation(spikes));
-    ExpectedRates expected = ExpectedRates.of(ExperimentDirectory.open(directory), choice);
+    check(network.results().perturbation(spikes));
+    ExpectedRates expected = ExpectedRates.of(network.directory(), choice);
     double fromMs = expected.fromMs();
     boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
     SpikeTrains allModel = read(spikes);
     List<SessionTrials> sessions = RecordingValidator.read(recording);
-    IntUnaryOperator taskOf = RecordingValidator.ofPerturbation(directory, recording, allModel, sessions.getFirst().read(), mixed);
+    IntUnaryOperator taskOf = RecordingValidator.ofPerturbation(network, recording, allModel, sessions.getFirst().read(), mixed);
     ComparedSessions compared = new ComparedSessions((mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs), sessions, reporter);
     List<ComparedResponses> responses = compared.map((part, model, trials) -> {
       SpikeTrains recorded = trials.withTasks(taskOf).from(fromMs);

@@ -7,6 +7,7 @@ import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Json;
@@ -14,8 +15,7 @@ import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ProvenanceFile;
-import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.provenance.StoredNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
  * change. Resolved values are compared, so it does not matter how an option is written, or whether a default is named. This class writes
  * nothing; its caller holds the lock of the directory.
  *
- * @param recording the file that the request names, with its {@code session}
+ * @param recording the file that the request names
  * @param given the options of the request
  */
-record Continuation(DirectoryIdentity work, Path recording, Session session, FitSpec given, Reporter reporter) {
+record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec given, Reporter reporter) {
   /** The options as texts by name, with their defaults. Seed and settings are left out, because they are compared as parameters. */
   static Map<String, String> fixedOptions(FitSpec spec) {
     FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS)));
@@ -56,11 +56,12 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
   /** Checks the request for a single network. Returns its options as far as they are known; the fold may be null. */
   FitSpec requireSameFit() {
     Path directory = work.directory();
-    Provenance provenance = ProvenanceFile.read(directory);
     LoadedConfig loaded = ConfigLoader.inspect(directory, given.over(FitSpec.DEFAULT).settings());
+    StoredNetwork network = StoredNetwork.in(ExperimentDirectory.local(directory, loaded));
+    Provenance provenance = network.provenance();
     Inputs inputs = requireInputs(loaded.experiment());
-    LearnedRecording.requireSame(directory, provenance, recording, session);
-    OptionalInt fold = LearnedRecording.heldOutFold(directory, provenance, recording, reporter);
+    LearnedRecording.requireSame(network, recording);
+    OptionalInt fold = LearnedRecording.heldOutFold(network, recording, reporter);
     LearnedRecording.requireFold(directory, fold, given.fold());
     FitSpec recorded = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT.withVariability(false)).withInputs(inputs);
     if (provenance.fit() != null) {
@@ -71,19 +72,16 @@ record Continuation(DirectoryIdentity work, Path recording, Session session, Fit
           "`events`, `predict`, `excitatory` and `no_couplings` have no effect on " + subject()
               + ", which is trained already; it does not record whether it was made with the same ones");
     }
-    Experiment.requireInitialised(ExperimentDirectory.local(directory, loaded));
+    Experiment.requireInitialised(network.directory());
     return recorded.withLoops(null).withFold(fold.isPresent() ? fold.getAsInt() : null).withSeed(loaded.experiment().seed());
   }
 
   /** Checks the request for a cross-validation. {@code requested}: the plan that it would have. */
   void requireSameStudy(CrossValidationPlan stored, CrossValidationPlan requested) {
     List<CrossValidationPlan.Fit> trained = stored.trainedFits(work.directory());
-    Path first = trained.getFirst().directory();
-    Provenance provenance = ProvenanceFile.read(first);
-    LearnedRecording.requireSame(first, provenance, recording, session);
-    requireOptions(
-        Objects.requireNonNullElse(provenance.fit(), stored.spec()).withInputs(
-            RecordedNetwork.inputs(ConfigLoader.inspect(first).experiment())));
+    StoredNetwork first = StoredNetwork.in(trained.getFirst().directory());
+    LearnedRecording.requireSame(first, recording);
+    requireOptions(Objects.requireNonNullElse(first.provenance().fit(), stored.spec()).withInputs(RecordedNetwork.inputs(first.config())));
     if (!Objects.equals(stored.spec().seed(), requested.spec().seed())) {
       throw refusal("seed = " + requested.spec().seed(), "was begun with the seed " + stored.spec().seed());
     }

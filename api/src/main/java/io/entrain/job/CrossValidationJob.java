@@ -7,18 +7,15 @@ import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.ParameterSnapshot;
-import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
-import io.entrain.fit.EstimatedRates;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;
 import io.entrain.perturbation.Estimate;
-import io.entrain.provenance.Provenance;
-import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.table.FoldTables;
@@ -33,7 +30,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,14 +98,14 @@ public final class CrossValidationJob {
   private final Reporter reporter;
   private final AtomicInteger steps = new AtomicInteger();
   private final Map<Fit, FoldOutcome> outcomes = new ConcurrentHashMap<>();
-  private final IntFunction<EstimatedRates> rates;
+  private final RecordingFile recording;
   private @Nullable Task lastTask;
 
   private CrossValidationJob(Request request, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
     directory = request.directory();
-    rates = EstimatedRates.ofFolds(request.recording());
+    recording = new RecordingFile(request.recording());
   }
 
   public static Result run(Request request, JobContext context) {
@@ -122,8 +118,8 @@ public final class CrossValidationJob {
       VisibilityTimeout.SHARED.waitUntil(() -> DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study);
       return complete(CrossValidationPlan.read(directory).orElseThrow());
     }
-    Session session = ConversionAdvice.session(request.recording());
-    if (LearnedRecording.folds(session) < 2 || !ConvertedRecording.hasTrials(request.recording())) {
+    Session session = recording.session();
+    if (LearnedRecording.folds(session) < 2 || !recording.hasTrials()) {
       throw new ConfigException(request.recording() + ": has no trials in folds; convert it with `folds` 5");
     }
     request.spec().settings().requireKnownKeys(directory);
@@ -176,13 +172,12 @@ public final class CrossValidationJob {
     if ((long) folds * seeds > MAX_FITS) {
       throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
     }
-    CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, Provenance.Recording.of(request.recording()).sha256());
+    CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, recording.sha256());
     CrossValidationPlan stored = earlier.orElse(plan);
     if (stored.trainedFits(directory).isEmpty()) {
       return plan;
     }
-    new Continuation(new DirectoryIdentity.Study(directory), request.recording(), session, request.spec(), reporter)
-        .requireSameStudy(stored, plan);
+    new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), reporter).requireSameStudy(stored, plan);
     // A setting that changes nothing in the trained fits may still matter for the others.
     List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set() : spec.set();
     return new CrossValidationPlan(stored.spec().withLoops(spec.loops()).withSettings(settings), folds, seeds, stored.recording());
@@ -218,7 +213,7 @@ public final class CrossValidationJob {
   /** Consecutive fits of a fold share its estimates. Those of earlier folds are released when their fits end. */
   private synchronized Task task(Fit fit) {
     Estimates estimates =
-        lastTask != null && lastTask.fit.fold() == fit.fold() ? lastTask.estimates : new Estimates(request.recording(), fit.fold(), rates);
+        lastTask != null && lastTask.fit.fold() == fit.fold() ? lastTask.estimates : new Estimates(recording, fit.fold());
     lastTask = new Task(fit, estimates);
     return lastTask;
   }
@@ -255,7 +250,8 @@ public final class CrossValidationJob {
       }
       spec = spec.withSettings(base.inCopy(given).lines());
     }
-    FitJob.Result result = FitJob.run(new FitJob.Request(fit.directory(), request.recording(), spec), context, _ -> task.estimates);
+    FitJob.Result result =
+        FitJob.run(new FitJob.Request(fit.directory(), request.recording(), spec), recording, _ -> task.estimates, context);
     if (result.evaluation().isPresent()) {
       FoldOutcome outcome = FoldOutcome.store(fit, result);
       outcomes.put(fit, outcome);

@@ -1,10 +1,8 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SessionTrials;
-import io.entrain.config.ExperimentConfig;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.WeakenedLoops;
-import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.SafeText;
 import io.entrain.fit.CouplingStart;
 import io.entrain.fit.FitSpec;
@@ -13,15 +11,13 @@ import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ProvenanceFile;
-import io.entrain.recording.ConvertedRecording;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
 import io.entrain.verdict.EffectChecks;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,38 +30,35 @@ final class EffectReview {
   private static final double DEFAULT_TAU_MS = 40;
   private static final int MAX_NAMED = 15;
 
-  private final Path directory;
-  private final ExperimentConfig config;
+  private final StoredNetwork network;
   private final AttributeTable neurons;
   private final Reporter reporter;
-  private final Optional<Path> recording;
-  private final String recordingSha256;
+  private final Optional<RecordingFile> recording;
   private @Nullable EffectChecks checks;
 
   /** {@code given}: the recording, if it is not where the directory has recorded it. */
-  EffectReview(Path directory, ExperimentConfig config, AttributeTable neurons, @Nullable Path given, Reporter reporter) {
-    this.directory = directory;
-    this.config = config;
+  EffectReview(StoredNetwork network, AttributeTable neurons, @Nullable RecordingFile given, Reporter reporter) {
+    this.network = network;
     this.neurons = neurons;
     this.reporter = reporter;
-    recording = Identifiability.learnedRecording(directory) || given != null ? LearnedRecording.find(directory, given) : Optional.empty();
-    recordingSha256 = recording.map(file -> Provenance.Recording.of(file).sha256()).orElse("");
+    recording =
+        Identifiability.learnedRecording(network.path()) || given != null ? LearnedRecording.find(network, given) : Optional.empty();
   }
 
   /** The checksum of the recording that effects are checked against; empty if there is none. */
   String recordingSha256() {
-    return recordingSha256;
+    return recording.map(RecordingFile::sha256).orElse("");
   }
 
   List<EffectVerdict> verdicts(PerturbationResults results) {
     int loop = results.checkpointLoop();
-    if (loop == 0 || !Identifiability.learnedRecording(directory)) {
+    if (loop == 0 || !Identifiability.learnedRecording(network.path())) {
       return EffectChecks.forAll(results, Reason.NO_RECORDING);
     }
-    Identifiability known = Identifiability.read(directory);
-    Optional<Reason> doubt = Identifiability.warning(directory, loop).map(_ -> Reason.UNDETERMINED_WEIGHTS)
+    Identifiability known = Identifiability.read(network);
+    Optional<Reason> doubt = Identifiability.warning(network, loop).map(_ -> Reason.UNDETERMINED_WEIGHTS)
         .or(() -> known.isPoorFit(loop) ? Optional.of(Reason.POOR_FIT) : Optional.empty());
-    Optional<Session> session = recording.flatMap(ConvertedRecording::session);
+    Optional<Session> session = recording.map(RecordingFile::session);
     // Without a score of single trials, the recording may lack what the checks need: several trials, and spike times.
     boolean checkable = !known.scores().isEmpty() && session.filter(found -> found.neurons().rows() == neurons.rows()).isPresent();
     Optional<Reason> forAll = EffectChecks.uncheckable(results)
@@ -84,21 +77,21 @@ final class EffectReview {
     if (checks == null) {
       List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "")).toList();
       checks = new EffectChecks(
-          SessionTrials.of(recording.orElseThrow(), session).getFirst().read(), session.stimulations(),
-          CouplingStart.tauMs(config, neurons.rows()).orElse(DEFAULT_TAU_MS), areas, new Lazy<>(this::weakenedLoops));
+          recording.orElseThrow().trials().getFirst().read(), session.stimulations(),
+          CouplingStart.tauMs(network.config(), neurons.rows()).orElse(DEFAULT_TAU_MS), areas, new Lazy<>(this::weakenedLoops));
     }
     return checks;
   }
 
   /** Estimates the couplings again as the network's were, because it has stored only the weakened ones. */
   private Optional<WeakenedLoops> weakenedLoops() {
-    if (!ExperimentDirectory.open(directory).files().hasCouplings()) {
+    if (!network.directory().files().hasCouplings()) {
       return Optional.empty();
     }
-    Provenance provenance = ProvenanceFile.read(directory);
+    Provenance provenance = network.provenance();
     FitSpec spec = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT);
     Estimates estimates = new Estimates(recording.orElseThrow(), Objects.requireNonNullElse(provenance.heldOutFold(), 0));
-    return new RecordedCouplings(estimates, true, spec.excitatory(), spec.predict(), reporter).weakenedLoops(config);
+    return new RecordedCouplings(estimates, true, spec.excitatory(), spec.predict(), reporter).weakenedLoops(network.config());
   }
 
   /** Names the doubted effects, and says what would settle them; empty if there are none. */
@@ -107,7 +100,7 @@ final class EffectReview {
     if (doubted.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Warning> undetermined = Identifiability.warning(directory, results.checkpointLoop());
+    Optional<Warning> undetermined = Identifiability.warning(network, results.checkpointLoop());
     if (undetermined.isPresent()) {
       return undetermined;
     }

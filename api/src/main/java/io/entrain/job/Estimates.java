@@ -2,50 +2,40 @@ package io.entrain.job;
 
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.parallel.Lazy;
-import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.Stimulation;
 import io.entrain.variability.RecordedVariability;
 import java.nio.IntBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntFunction;
 
 /**
  * Estimates from the trials of a converted recording outside of one fold. They do not depend on the seed, so each is computed once for all
  * networks and stages that ask for it. Thread-safe.
  */
 final class Estimates {
-  private final Path recording;
+  private final RecordingFile recording;
   private final int heldOutFold;
   private final Lazy<EstimatedRates> rates;
   private final Lazy<Optional<RecordedVariability>> variability = new Lazy<>(this::measureVariability);
   private final Map<List<Object>, Lazy<CouplingEstimate>> couplings = new ConcurrentHashMap<>();
 
-  /**
-   * @param heldOutFold from 1; 0: none
-   * @param ofFolds see {@link EstimatedRates#ofFolds}
-   */
-  Estimates(Path recording, int heldOutFold, IntFunction<EstimatedRates> ofFolds) {
+  /** {@code heldOutFold}: from 1; 0: none. */
+  Estimates(RecordingFile recording, int heldOutFold) {
     this.recording = recording;
     this.heldOutFold = heldOutFold;
-    rates = new Lazy<>(() -> ofFolds.apply(heldOutFold));
+    rates = new Lazy<>(() -> EstimatedRates.of(recording, heldOutFold));
   }
 
-  Estimates(Path recording, int heldOutFold) {
-    this(recording, heldOutFold, EstimatedRates.ofFolds(recording));
-  }
-
-  Path recording() {
+  RecordingFile recording() {
     return recording;
   }
 
@@ -55,8 +45,8 @@ final class Estimates {
   }
 
   private Optional<RecordedVariability> measureVariability() {
-    int undisturbed = ConversionAdvice.session(recording).undisturbedTasks();
-    return ConvertedRecording.hasTrials(recording)
+    int undisturbed = recording.session().undisturbedTasks();
+    return recording.hasTrials()
         ? RecordedVariability.of(rates().sessions(), trial -> trial.fold() != heldOutFold - 1 && trial.task() < undisturbed)
         : Optional.empty();
   }

@@ -58,13 +58,13 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     }
     Draft draft = writeDraft(rates, couplings, loopsPerTask, reporter);
     Map<String, Object> decisions = Map.of(
-        PARAMETERS, config().digest(), "couplings", draft.coupled, "denoising", denoising, "events",
+        PARAMETERS, draft.parametersDigest, "couplings", draft.coupled, "denoising", denoising, "events",
         rates.events().stream().map(TrialEvents.Event::column).toList());
     plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
     reporter.report(draft.result);
   }
 
-  private record Draft(InitJob.Result result, boolean coupled) {}
+  private record Draft(InitJob.Result result, String parametersDigest, boolean coupled) {}
 
   /** Stores the network of the present parameter file. {@code loopsPerTask}: null for the default. */
   private Draft writeDraft(EstimatedRates rates, RecordedCouplings couplings, @Nullable Integer loopsPerTask, Reporter listener) {
@@ -74,7 +74,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
     InitSources sources = rates.write(estimated)
         ? InitSources.ofRates(estimated, null, spec.excitatory())
-        : InitSources.ofRates(estimates.recording(), fold == 0 ? null : fold, spec.excitatory());
+        : InitSources.ofRates(estimates.recording().path(), fold == 0 ? null : fold, spec.excitatory());
     int ifCoupled = Objects.requireNonNullElse(loopsPerTask, TrainingSchedule.defaultLoopsPerTask(config, false));
     InitOptions options =
         couplings.addTo(SourceResolver.resolve(sources).with(listener.context().threadsFor(config)), config, ifCoupled, listener);
@@ -82,9 +82,9 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     int planned =
         Objects.requireNonNullElse(loopsPerTask, TrainingSchedule.defaultLoopsPerTask(config, !coupled && couplings.hasStimulations()));
     Provenance provenance = new Provenance(
-        null, null, sources, new Provenance.Recording(estimates.recording(), plan.recording()), fold, spec,
+        null, null, sources, new Provenance.Recording(estimates.recording().path(), plan.recording()), fold, spec,
         new Provenance.Refinement(rates.afterMs(), planned, false, 0), null, null);
-    return new Draft(new CalibrationStage(directory, spec.settings(), listener).writeDraft(options, provenance), coupled);
+    return new Draft(new CalibrationStage(directory, spec.settings(), listener).writeDraft(options, provenance), config.digest(), coupled);
   }
 
   private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings, @Nullable Integer loopsPerTask) {

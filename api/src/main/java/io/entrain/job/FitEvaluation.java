@@ -3,7 +3,7 @@ package io.entrain.job;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.WeightsId;
-import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.AtomicFile;
@@ -17,6 +17,7 @@ import io.entrain.metrics.TestResultsFile;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialEvents;
 import io.entrain.training.TestOptions;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
 record FitEvaluation(
-    ExperimentDirectory directory, Path recording, IntFunction<Estimates> estimates, RecordedTrials trials, Reporter reporter) {
+    ExperimentDirectory directory, RecordingFile recording, IntFunction<Estimates> estimates, RecordedTrials trials, Reporter reporter) {
   /** The files of the simulated trials, and the decision that has their checksums. A later test may replace them. */
   private static final List<String> TRIAL_FILES = List.of(TestResultsFile.NAME, SpikeFormat.SONATA.fileName());
 
@@ -66,8 +67,8 @@ record FitEvaluation(
       return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
     }
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    int simulated = ScoringTrials.of(ConversionAdvice.session(recording), prepared.scoredFold(), provenance);
-    return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), reporter.context());
+    int simulated = ScoringTrials.of(recording.session(), prepared.scoredFold(), provenance);
+    return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
   }
 
   /** A fit that was not compared has only its test. */
@@ -83,7 +84,8 @@ record FitEvaluation(
     Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
     TestJob.Result test = test(prepared, provenance);
     reporter.report(test);
-    Optional<CompareJob.Result> comparison = compare(prepared.scoredFold());
+    StoredNetwork network = StoredNetwork.in(directory);
+    Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold());
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
@@ -93,7 +95,7 @@ record FitEvaluation(
             RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
-    boolean determined = Identifiability.read(directory.path()).isDetermined(loop);
+    boolean determined = Identifiability.read(network).isDetermined(loop);
     return new FitJob.Evaluation(loop, comparison, verdict, trials, determined, alignment.isPresent(), files);
   }
 
@@ -109,17 +111,15 @@ record FitEvaluation(
     return provenance;
   }
 
-  private Optional<CompareJob.Result> compare(int fold) {
-    if (!ConvertedRecording.hasTrials(recording)) {
+  private Optional<CompareJob.Result> compare(StoredNetwork network, int fold) {
+    if (!recording.hasTrials()) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
           "The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
       return Optional.empty();
     }
-    CompareJob.Result comparison =
-        CompareJob.run(
-            new CompareJob.Request(directory.path(), recording, CompareJob.DEFAULT_BIN_MS, fold, null), reporter.context(),
-            estimates);
+    CompareJob.Request request = new CompareJob.Request(directory.path(), recording.path(), CompareJob.DEFAULT_BIN_MS, fold, null);
+    CompareJob.Result comparison = CompareJob.run(request, network, recording, estimates, reporter.context());
     reporter.report(comparison);
     if (comparison.results().score().isPoor()) {
       reporter.warn(

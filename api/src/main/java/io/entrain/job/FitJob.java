@@ -1,7 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.RunLock;
 import io.entrain.fit.FitSpec;
@@ -74,25 +74,28 @@ public final class FitJob {
 
   private final Request request;
   private final Reporter reporter;
+  private final RecordingFile recording;
   private final Session session;
   private final RecordedTrials trials;
 
-  private FitJob(Request request, Reporter reporter) {
+  private FitJob(Request request, RecordingFile recording, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
-    session = ConversionAdvice.session(request.recording());
+    this.recording = recording;
+    session = recording.session();
     trials = TrialEvents.describe(request.recording(), session);
   }
 
   public static Result run(Request request, JobContext context) {
     Map<Integer, Estimates> estimates = new HashMap<>();
-    return run(request, context, fold -> estimates.computeIfAbsent(fold, _ -> new Estimates(request.recording(), fold)));
+    RecordingFile recording = new RecordingFile(request.recording());
+    return run(request, recording, fold -> estimates.computeIfAbsent(fold, _ -> new Estimates(recording, fold)), context);
   }
 
-  /** {@code estimates}: those for a held-out fold, which other fits may share. */
-  static Result run(Request request, JobContext context, IntFunction<Estimates> estimates) {
+  /** {@code estimates}: those for a held-out fold. Other fits may share them, and the recording. */
+  static Result run(Request request, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
     requireOrder(request.directory(), request.recording());
-    return context.run(reporter -> new FitJob(request, reporter).run(estimates));
+    return context.run(reporter -> new FitJob(request, recording, reporter).run(estimates));
   }
 
   static void requireOrder(Path directory, Path recording) {
@@ -104,7 +107,7 @@ public final class FitJob {
 
   private Result run(IntFunction<Estimates> estimates) {
     reporter.report(new Started(session, trials));
-    FitPreparation.Prepared prepared = new FitPreparation(request, session, estimates, reporter).prepare();
+    FitPreparation.Prepared prepared = new FitPreparation(request, recording, estimates, reporter).prepare();
     FitPlan plan = prepared.plan();
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
     boolean trainedBefore = plan.isComplete(FitPlan.Stage.TRAINING);
@@ -123,7 +126,7 @@ public final class FitJob {
       }
       reporter.report(training);
       Optional<Evaluation> evaluation = training.complete()
-          ? Optional.of(new FitEvaluation(directory, request.recording(), estimates, trials, reporter).run(prepared))
+          ? Optional.of(new FitEvaluation(directory, recording.reopenIfModified(), estimates, trials, reporter).run(prepared))
           : Optional.empty();
       return new Result(evaluation, reporter.warnings());
     }
@@ -136,7 +139,7 @@ public final class FitJob {
         .options(plan.spec().loops(), provenance.needsLastLoop());
     TrainJob.Request training = new TrainJob.Request(directory.path(), options, true);
     if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
-      return TrainJob.run(training, reporter.context());
+      return TrainJob.run(training, directory, reporter.context());
     }
     reporter.report(new TrainJob.Started(training));
     return new TrainJob.Result(List.of(), true, Backend.processors(), List.of());

@@ -3,14 +3,14 @@ package io.entrain.job;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.files.Directories;
 import io.entrain.fit.CouplingFallback;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitPlan.Stage;
-import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
-import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.variability.RecordedVariability;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import java.util.function.IntFunction;
  *
  * @param estimates those for a held-out fold
  */
-record FitPreparation(FitJob.Request request, Session session, IntFunction<Estimates> estimates, Reporter reporter) {
+record FitPreparation(FitJob.Request request, RecordingFile recording, IntFunction<Estimates> estimates, Reporter reporter) {
   /**
    * What later stages need.
    *
@@ -39,7 +39,7 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
 
   Prepared prepare() {
     Path directory = request.directory();
-    int folds = LearnedRecording.folds(session);
+    int folds = LearnedRecording.folds(recording.session());
     int fold = Objects.requireNonNullElse(request.spec().fold(), 0);
     if (fold > folds) {
       throw new ConfigException(
@@ -54,7 +54,7 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
       if (work instanceof DirectoryIdentity.Study) {
         throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
       }
-      Continuation continuation = new Continuation(work, request.recording(), session, request.spec(), reporter);
+      Continuation continuation = new Continuation(work, recording, request.spec(), reporter);
       return work.isTrained() ? resume(continuation.requireSameFit()) : initialise(continuation);
     });
   }
@@ -64,7 +64,7 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     Path directory = request.directory();
     FitPlan plan = FitPlan.read(directory)
         .filter(stored -> stored.isComplete(Stage.CALIBRATION) && ProvenanceFile.read(directory).fit() != null)
-        .orElseGet(() -> FitPlan.adopt(directory, known, Provenance.Recording.of(request.recording()).sha256()));
+        .orElseGet(() -> FitPlan.adopt(directory, known, recording.sha256()));
     // The limit of loops holds until the fit is complete. After that, a fit without a limit trains on.
     Integer loops = request.spec().loops();
     if (!plan.hasResultFor(loops)) {
@@ -86,16 +86,17 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     Path directory = request.directory();
     Optional<FitPlan> stored = FitPlan.read(directory);
     // A recording that was converted again is known by the checksum that it had first.
-    String recording = stored.filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, session))
-        .map(FitPlan::recording).orElseGet(() -> Provenance.Recording.of(request.recording()).sha256());
+    String checksum = stored
+        .filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, recording.session()))
+        .map(FitPlan::recording).orElseGet(recording::sha256);
     boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
-    FitSpec given = request.spec().over(earlierSpec(stored, recording));
+    FitSpec given = request.spec().over(earlierSpec(stored, checksum));
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
     int fold = Objects.requireNonNullElse(given.fold(), defaultFold());
     FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
-    Optional<FitPlan> continued = stored.filter(plan -> plan.recording().equals(recording) && plan.spec().equals(spec) && isUsable(plan));
+    Optional<FitPlan> continued = stored.filter(plan -> plan.recording().equals(checksum) && plan.spec().equals(spec) && isUsable(plan));
     continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
     Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold))
         .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, fold, ownParameters)));
@@ -109,32 +110,30 @@ record FitPreparation(FitJob.Request request, Session session, IntFunction<Estim
     if (ownParameters) {
       Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
     }
-    FitPlan plan = FitPlan.begin(directory, spec, Provenance.Recording.of(request.recording()).sha256());
+    FitPlan plan = FitPlan.begin(directory, spec, recording.sha256());
     return reporter.context().run(stage -> {
-      new EstimationStage(directory, plan, estimates.apply(fold), stage).run(session.undisturbedTasks());
+      new EstimationStage(directory, plan, estimates.apply(fold), stage).run(recording.session().undisturbedTasks());
       return new Prepared(plan, OptionalInt.of(fold), fold);
     });
   }
 
   /** The options of an interrupted fit to the same recording. Earlier releases have recorded them in the provenance only. */
-  private FitSpec earlierSpec(Optional<FitPlan> stored, String recording) {
+  private FitSpec earlierSpec(Optional<FitPlan> stored, String checksum) {
     if (stored.isPresent()) {
-      if (stored.get().recording().equals(recording)) {
+      if (stored.get().recording().equals(checksum)) {
         return stored.get().spec();
       }
       reporter.warn(request.directory() + ": its fit was begun with another recording; it begins anew, without the earlier options");
       return FitSpec.DEFAULT;
     }
-    Provenance provenance = ProvenanceFile.read(request.directory());
-    FitSpec fit = provenance.fit();
-    return fit != null && LearnedRecording.isSame(request.directory(), provenance, request.recording(), session)
-        ? fit.withFold(provenance.heldOutFold())
-        : FitSpec.DEFAULT;
+    StoredNetwork network = StoredNetwork.in(request.directory());
+    FitSpec fit = network.provenance().fit();
+    return fit != null && LearnedRecording.isSame(network, recording) ? fit.withFold(network.provenance().heldOutFold()) : FitSpec.DEFAULT;
   }
 
   /** The fold that is held out unless another one is asked for. */
   private int defaultFold() {
-    return Math.min(1, LearnedRecording.folds(session));
+    return Math.min(1, LearnedRecording.folds(recording.session()));
   }
 
   /** Whether the stored stages still apply: the user may have edited the parameters, or initialised the directory again. */

@@ -1,11 +1,11 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkSize;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ record HardwareChoice(int gpus, String obstacle) {
    * @param trials number of trials of each task; 0 for training, which needs more memory
    * @throws ConfigException if a number of GPUs was given that cannot be used
    */
-  static Backend backend(JobContext context, Path directory, int trials) {
+  static Backend backend(JobContext context, ExperimentDirectory directory, int trials) {
     Integer gpus = context.gpus();
     if (gpus == null) {
       return Backend.selected();
@@ -31,7 +31,7 @@ record HardwareChoice(int gpus, String obstacle) {
     Optional<Backend> offered =
         Optional.ofNullable(context.devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
     // Perturbations leave out the tasks with stimulations, so a number of GPUs is refused for trials only when such a task is to run.
-    boolean holds = (trials == 0 || gpus == 0) && !ExperimentFiles.stimulations(directory).isEmpty();
+    boolean holds = (trials == 0 || gpus == 0) && !ExperimentFiles.stimulations(directory.path()).isEmpty();
     HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> Workload.of(directory, trials, context), holds, gpus))
         .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
     if (choice.gpus() > 0) {

@@ -11,6 +11,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
 import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import java.nio.file.Files;
@@ -71,10 +72,11 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
   }
 
   /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */
-  static Identifiability read(Path directory) {
+  static Identifiability read(StoredNetwork network) {
+    Path directory = network.path();
     try {
       return ChecksummedJson.read(directory.resolve(FILE)).filter(json -> json.text("experiment").equals(identity(directory)))
-          .map(json -> new Identifiability(validScores(json, StoredResults.in(directory)), json.text("reason")))
+          .map(json -> new Identifiability(validScores(json, network.results()), json.text("reason")))
           .orElse(new Identifiability(List.of(), ""));
     } catch (DataFileException e) {
       return new Identifiability(List.of(), e.getMessage());
@@ -105,10 +107,10 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
    *
    * @param loop checkpoint that is used; 0: the untrained network
    */
-  static Optional<Warning> warning(Path directory, int loop) {
-    return loop == 0 || !learnedRecording(directory)
+  static Optional<Warning> warning(StoredNetwork network, int loop) {
+    return loop == 0 || !learnedRecording(network.path())
         ? Optional.empty()
-        : read(directory).warning(loop).map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, text));
+        : read(network).warning(loop).map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, text));
   }
 
   /** Whether a network has learned recorded rates. */

@@ -8,6 +8,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.RunLock;
@@ -21,7 +22,6 @@ import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
-import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TargetSource;
 import io.entrain.training.LocalExperiment;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ public final class InitJob {
   private final Request request;
   private final Reporter reporter;
   private final InitOptions options;
-  private final Optional<Path> recording;
+  private final Optional<RecordingFile> recording;
   private final Optional<TargetSource> rates;
   private final Optional<Estimates> estimates;
   private final Optional<RecordedCouplings> couplings;
@@ -79,7 +79,7 @@ public final class InitJob {
     this.reporter = reporter;
     InitSources sources = request.sources();
     options = SourceResolver.resolve(sources);
-    recording = sources.targetFiles().stream().findFirst().filter(file -> ConvertedRecording.session(file).isPresent());
+    recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
     estimates = recording.filter(_ -> !sources.embed()).map(file -> new Estimates(file, sources.heldOutFold().orElse(0)));
     boolean wholeRecording =
@@ -125,8 +125,8 @@ public final class InitJob {
       reporter.report(new SettingsKept(directory.resolve(GivenSettings.FILE_NAME), kept));
     }
     InitOptions complete = couplings.map(recorded -> recorded.addTo(options, loaded.experiment(), PLANNED_LOOPS, reporter)).orElse(options);
-    Provenance provenance =
-        Provenance.of(request.sources(), recording.map(Provenance.Recording::of).orElse(null), LearnedRecording.foldOf(request.sources()));
+    Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
+    Provenance provenance = Provenance.of(request.sources(), learned, LearnedRecording.foldOf(request.sources()));
     InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
     return request.sources().embed()
         ? calibrate(chosen, provenance, loaded.experiment())

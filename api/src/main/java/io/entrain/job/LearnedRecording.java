@@ -4,14 +4,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
-import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.EstimatedRates;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
@@ -42,23 +42,24 @@ final class LearnedRecording {
     List<Path> files = targetFiles(provenance).stream().filter(Files::exists).toList();
     boolean changed =
         provenance.recording() != null && estimatedRates(provenance).isEmpty() && !files.isEmpty()
-            && !isIdentical(provenance, files.getFirst());
-    return changed ? List.of() : files.stream().flatMap(file -> RecordingValidator.session(file).stream()).toList();
+            && !isIdentical(provenance, new RecordingFile(files.getFirst()));
+    return changed ? List.of() : files.stream().flatMap(file -> ConvertedRecording.session(file).stream()).toList();
   }
 
-  private static boolean isIdentical(Provenance provenance, Path file) {
-    return provenance.recording() != null && provenance.recording().sha256().equals(Provenance.Recording.of(file).sha256());
+  private static boolean isIdentical(Provenance provenance, RecordingFile file) {
+    return provenance.recording() != null && provenance.recording().sha256().equals(file.sha256());
   }
 
   /** Whether a network has learned this recording, perhaps converted again. If the provenance names none, any recorded rates count. */
-  static boolean isSame(Path directory, Provenance provenance, Path recording, Session session) {
+  static boolean isSame(StoredNetwork network, RecordingFile recording) {
+    Provenance provenance = network.provenance();
     if (isIdentical(provenance, recording)) {
       return true;
     }
     if (provenance.recording() == null && estimatedRates(provenance).isEmpty()) {
-      return Files.exists(directory.resolve(ExperimentFiles.RATES));
+      return Files.exists(network.path().resolve(ExperimentFiles.RATES));
     }
-    return sessions(provenance).stream().anyMatch(learned -> haveSameOrigin(learned.provenance(), session.provenance()));
+    return sessions(provenance).stream().anyMatch(learned -> haveSameOrigin(learned.provenance(), recording.session().provenance()));
   }
 
   /** Whether the rates that a fit has estimated are those of this recording. The fit need not be initialised yet. */
@@ -72,13 +73,13 @@ final class LearnedRecording {
    *
    * @throws ConfigException if the network has learned something else, or the recording converted from other files or with other settings
    */
-  static void requireSame(Path directory, Provenance provenance, Path recording, Session session) {
-    if (!isSame(directory, provenance, recording, session)) {
-      Provenance.Recording learned = provenance.recording();
+  static void requireSame(StoredNetwork network, RecordingFile recording) {
+    if (!isSame(network, recording)) {
+      Path directory = network.path();
+      Provenance.Recording learned = network.provenance().recording();
       String checksums = learned == null
           ? ""
-          : ": its checksum is %s, and that of %s was %s"
-              .formatted(Provenance.Recording.of(recording).sha256(), learned.file(), learned.sha256());
+          : ": its checksum is %s, and that of %s was %s".formatted(recording.sha256(), learned.file(), learned.sha256());
       throw new ConfigException(
           "%s: is not the recording that the network in %s has learned%s; use a new directory".formatted(recording, directory, checksums));
     }
@@ -90,22 +91,24 @@ final class LearnedRecording {
    * @param given where it is now; null: where the provenance says
    * @throws ConfigException if the given file is another recording
    */
-  static Optional<Path> find(Path directory, @Nullable Path given) {
-    Provenance provenance = ProvenanceFile.read(directory);
+  static Optional<RecordingFile> find(StoredNetwork network, @Nullable RecordingFile given) {
     if (given != null) {
-      requireSame(directory, provenance, given, ConversionAdvice.session(given));
+      var _ = given.session(); // refuses a file that is not converted
+      requireSame(network, given);
       return Optional.of(given);
     }
-    return Optional.ofNullable(provenance.recording()).map(Provenance.Recording::file).filter(Files::isRegularFile)
-        .filter(file -> RecordingValidator.session(file).filter(session -> isSame(directory, provenance, file, session)).isPresent());
+    return Optional.ofNullable(network.provenance().recording()).map(learned -> new RecordingFile(learned.file()))
+        .filter(file -> file.sessionIfConverted().isPresent() && isSame(network, file));
   }
 
   /** Whether a recording is known to have the trials that a network has learned, in the same folds. */
-  static boolean hasSameFolds(Provenance provenance, Path recording) {
+  static boolean hasSameFolds(Provenance provenance, RecordingFile recording) {
+    if (isIdentical(provenance, recording)) {
+      return true;
+    }
     List<Session> learned = sessions(provenance);
-    return isIdentical(provenance, recording) || !learned.isEmpty()
-        && RecordingValidator.session(recording).filter(session -> RecordingValidator.otherSession(learned, session, 1).isEmpty())
-            .isPresent();
+    return !learned.isEmpty()
+        && recording.sessionIfConverted().filter(session -> RecordingValidator.otherSession(learned, session, 1).isEmpty()).isPresent();
   }
 
   /** Number of folds of a recording; 0 if it is not divided. */
@@ -131,7 +134,7 @@ final class LearnedRecording {
   static @Nullable Integer foldOf(InitSources sources) {
     OptionalInt fold = sources.heldOutFold();
     boolean converted = sources.targetFiles().stream().limit(1)
-        .anyMatch(file -> RecordingValidator.session(file).isPresent() && (fold.orElse(0) > 0 || ConvertedRecording.hasTrials(file)));
+        .anyMatch(file -> ConvertedRecording.session(file).isPresent() && (fold.orElse(0) > 0 || ConvertedRecording.hasTrials(file)));
     return converted && fold.isPresent() ? fold.getAsInt() : null;
   }
 
@@ -139,17 +142,18 @@ final class LearnedRecording {
    * The fold that a network has not learned, from 1; 0: none; empty if it cannot be known. Earlier releases did not record the fold of a
    * fit. It is known all the same if the rates that were estimated without it can be computed again, bit for bit.
    */
-  static OptionalInt heldOutFold(Path directory, Provenance provenance, Path recording, Reporter reporter) {
+  static OptionalInt heldOutFold(StoredNetwork network, RecordingFile recording, Reporter reporter) {
+    Provenance provenance = network.provenance();
     Optional<Path> estimated = estimatedRates(provenance);
     Integer recorded = provenance.heldOutFold();
     if (recorded == null && provenance.program() == null && provenance.sources() != null) {
       recorded = foldOf(provenance.sources());
     }
-    Optional<Session> session = RecordingValidator.session(recording);
+    Optional<Session> session = recording.sessionIfConverted();
     if (recorded != null || estimated.isEmpty() || session.isEmpty()) {
       return recorded == null ? OptionalInt.empty() : OptionalInt.of(recorded);
     }
-    double binMs = ConfigLoader.inspect(directory).experiment().time().learnEveryMs();
+    double binMs = network.config().time().learnEveryMs();
     return reporter.during(
         "finding the held-out fold",
         () -> IntStream.concat(IntStream.rangeClosed(1, folds(session.get())), IntStream.of(0))

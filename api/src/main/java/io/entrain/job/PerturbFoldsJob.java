@@ -3,9 +3,11 @@ package io.entrain.job;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.UnitNames;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.table.FoldTables;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
@@ -13,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
 public final class PerturbFoldsJob {
@@ -39,8 +40,9 @@ public final class PerturbFoldsJob {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
     }
     // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
-    Path recording = Optional.ofNullable(request.recording())
-        .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(fit.directory(), null).stream()).findFirst()).orElse(null);
+    RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
+        .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
+        .orElse(null);
     List<PerturbJob.Result> results = new ArrayList<>();
     for (Fit fit : fits) {
       JobListener progress = new JobListener() {
@@ -49,7 +51,7 @@ public final class PerturbFoldsJob {
           reporter.advanced("perturbing the fits", results.size(), fits.size());
         }
       };
-      results.add(PerturbJob.run(in(fit.directory(), request, recording), reporter.context().with(progress)));
+      results.add(PerturbJob.run(in(fit.directory(), request), recording, reporter.context().with(progress)));
     }
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
     List<FoldEffects> effects = new ArrayList<>();
@@ -76,9 +78,9 @@ public final class PerturbFoldsJob {
     return FitPlan.read(fit.directory()).filter(plan -> plan.isComplete(FitPlan.Stage.EVALUATION)).isPresent();
   }
 
-  private static PerturbJob.Request in(Path directory, PerturbJob.Request request, @Nullable Path recording) {
+  private static PerturbJob.Request in(Path directory, PerturbJob.Request request) {
     return new PerturbJob.Request(
         directory, request.change(), request.from(), request.to(), request.origin(), request.file(), request.trials(), request.controls(),
-        request.checkpoint(), request.spikes(), recording);
+        request.checkpoint(), request.spikes(), request.recording());
   }
 }

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
@@ -19,6 +20,7 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.TimeOrigin;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.simulation.Backend;
 import io.entrain.table.VerdictTable;
 import io.entrain.verdict.EffectVerdict;
@@ -84,14 +86,19 @@ public final class PerturbJob {
   private PerturbJob() {}
 
   public static Result run(Request request, JobContext context) {
-    return context.run(reporter -> run(request, reporter));
+    return run(request, request.recording() == null ? null : new RecordingFile(request.recording()), context);
   }
 
-  private static Result run(Request request, Reporter reporter) {
+  /** Runs as a step of a job that has opened the recording, which takes the place of that of the request. */
+  static Result run(Request request, @Nullable RecordingFile recording, JobContext context) {
+    return context.run(reporter -> run(request, recording, reporter));
+  }
+
+  private static Result run(Request request, @Nullable RecordingFile recording, Reporter reporter) {
     Path path = request.directory();
     ExperimentDirectory directory = ExperimentDirectory.open(path);
     ExperimentConfig config = directory.loaded().experiment();
-    Backend backend = HardwareChoice.backend(reporter.context(), path, request.trials());
+    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials());
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     List<PerturbationChoice> choices = choices(request, recorded);
     SpikeFormat spikes = request.spikes();
@@ -100,7 +107,7 @@ public final class PerturbJob {
         reporter.context().parallelism(),
         spikes);
     AttributeTable neurons = NeuronAttributes.read(path, config.population().neurons());
-    EffectReview review = new EffectReview(path, config, neurons, request.recording(), reporter);
+    EffectReview review = new EffectReview(StoredNetwork.in(directory), neurons, recording, reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();
       PerturbationRunner.run(reporter.context().experiment(directory, hardware), choices, options, reporter, results -> {

@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.ConversionAdvice;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingNotes;
 import io.entrain.coupling.CouplingWeights;
@@ -70,7 +69,7 @@ final class RecordedCouplings {
     this.estimated = estimated;
     this.excitatory = excitatory;
     this.reporter = reporter;
-    ConvertedRecording.Session session = ConvertedRecording.session(estimates.recording()).orElseThrow();
+    ConvertedRecording.Session session = estimates.recording().session();
     stimulations = session.stimulations().stream().filter(each -> !predicted.contains(each.name())).toList();
     this.predicted =
         session.stimulations().stream().filter(each -> predicted.contains(each.name())).map(Stimulation::task).collect(Collectors.toSet());
@@ -151,7 +150,7 @@ final class RecordedCouplings {
 
   /** What the limit on the loop gain does in a network of a single session; empty if the recording determines no couplings. */
   Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config) {
-    SessionTrials session = SessionTrials.of(estimates.recording(), ConversionAdvice.session(estimates.recording())).getFirst();
+    SessionTrials session = estimates.recording().trials().getFirst();
     return estimate(session, CouplingStart.tauMs(config, simultaneous)).ifDetermined()
         .map(found -> CouplingWeights.weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config))));
   }
@@ -171,7 +170,7 @@ final class RecordedCouplings {
 
   /** Without a time constant, each session finds its best one, and the median of these holds for all. */
   private void estimate(OptionalDouble tauMs) {
-    if (!estimated || !ConvertedRecording.hasTrials(estimates.recording())) {
+    if (!estimated || !estimates.recording().hasTrials()) {
       return;
     }
     List<SessionTrials> sessions = estimates.rates().sessions();

@@ -9,15 +9,15 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.DataFileException;
-import io.entrain.files.IoFailures;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
@@ -79,10 +79,14 @@ final class RecordingValidator {
    *
    * @throws ConfigException if the file has another form; the message says which is needed
    */
-  static List<SessionTrials> read(Path recording) {
+  static List<SessionTrials> read(RecordingFile file) {
+    Path recording = file.path();
     try {
-      return session(recording).map(known -> SessionTrials.of(recording, known)).filter(all -> !all.getFirst().part().group().isEmpty())
-          .orElseGet(() -> List.of(SessionTrials.of(SpikeTrains.read(recording))));
+      if (file.sessionIfConverted().isEmpty()) {
+        return List.of(SessionTrials.of(SpikeTrains.read(recording)));
+      }
+      SessionTrials first = file.trials().getFirst();
+      return first.part().group().isEmpty() ? List.of(SessionTrials.of(first.read())) : file.trials();
     } catch (DataFileException e) {
       if (Files.isReadable(recording) && !isComparable(recording)) {
         throw new ConfigException(
@@ -113,8 +117,9 @@ final class RecordingValidator {
    * @return a note if an event comes at another time than in the trials that the network has learned, so that it cannot explain them
    * @throws ConfigException if it is not what the network has learned
    */
-  static Optional<String> requireCompatible(Path directory, Path recording, SpikeTrains network, SpikeTrains recorded, int fold) {
-    return requireCompatible(directory, recording, network, recorded, fold, true).otherTimes();
+  static Optional<String> requireCompatible(
+      StoredNetwork stored, RecordingFile recording, SpikeTrains network, SpikeTrains recorded, int fold) {
+    return requireCompatible(stored, recording, network, recorded, fold, true).otherTimes();
   }
 
   /**
@@ -123,8 +128,9 @@ final class RecordingValidator {
    * @param between whether they are between the tasks; they then belong to the first one
    * @throws ConfigException if the neurons, the times or the tasks are others
    */
-  static IntUnaryOperator ofPerturbation(Path directory, Path recording, SpikeTrains network, SpikeTrains recorded, boolean between) {
-    TrialDescriptions trials = requireCompatible(directory, recording, network, recorded, 0, false);
+  static IntUnaryOperator ofPerturbation(
+      StoredNetwork stored, RecordingFile recording, SpikeTrains network, SpikeTrains recorded, boolean between) {
+    TrialDescriptions trials = requireCompatible(stored, recording, network, recorded, 0, false);
     if (between) {
       return _ -> 0;
     }
@@ -138,7 +144,7 @@ final class RecordingValidator {
       if (same < 0) {
         throw new ConfigException(
             "%s: has trials with \"%s\", and the network in %s has learned %s; convert with the same `by`".formatted(
-                recording, compared.get(task), directory, String.join(", ", learned)));
+                recording, compared.get(task), stored.path(), String.join(", ", learned)));
       }
       return same;
     };
@@ -170,13 +176,14 @@ final class RecordingValidator {
   }
 
   private static TrialDescriptions requireCompatible(
-      Path directory, Path recording, SpikeTrains network, SpikeTrains recorded, int fold, boolean sameTasks) {
-    Optional<Session> session = session(recording);
-    Provenance provenance = ProvenanceFile.read(directory);
+      StoredNetwork stored, RecordingFile recording, SpikeTrains network, SpikeTrains recorded, int fold, boolean sameTasks) {
+    Path directory = stored.path();
+    Optional<Session> session = recording.sessionIfConverted();
+    Provenance provenance = stored.provenance();
     InitSources sources = Objects.requireNonNullElse(provenance.sources(), InitSources.GENERATED);
     boolean someRows = sources.rows() != null;
     Optional<RecordedTrials> trials = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    Optional<RecordedTrials> compared = session.map(known -> TrialEvents.describe(recording, known));
+    Optional<RecordedTrials> compared = session.map(known -> TrialEvents.describe(recording.path(), known));
     Content ofNetwork =
         new Content(
             network.neurons(), ids(NeuronAttributes.ofRecorded(directory, network.neurons())), network.tasks(),
@@ -317,14 +324,5 @@ final class RecordingValidator {
       return Set.of(); // written by another program
     }
     return digests;
-  }
-
-  /** What a converted recording says of itself; empty for other files and for those that are gone. */
-  static Optional<Session> session(Path file) {
-    try {
-      return Files.exists(file) && Hdf5File.isHdf5(file) ? ConvertedRecording.session(file) : Optional.empty();
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
   }
 }

@@ -15,10 +15,9 @@ import io.entrain.files.DataFileException;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.network.SynapseTable;
 import io.entrain.provenance.ResultInputs;
-import io.entrain.recording.ConvertedRecording;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
  * @param poorFit as in {@link CheckpointScore}, with which it is kept
  */
 record SingleTrialCheck(
-    Path directory, Estimates estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs, boolean poorFit) {
+    StoredNetwork stored, Estimates estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs, boolean poorFit) {
   /** Of a larger study, so many sessions at equal distances are checked. */
   private static final int MAX_SESSIONS = 20;
 
@@ -48,14 +47,14 @@ record SingleTrialCheck(
    */
   Optional<SingleTrialScore> run(Reporter reporter) {
     int loop = inputs.checkpointLoop();
-    Identifiability before = Identifiability.read(directory);
+    Identifiability before = Identifiability.read(stored);
     boolean scoredBefore = heldOutFold == 0 && !before.scores().isEmpty();
-    if (loop == 0 || scoredBefore || !Identifiability.learnedRecording(directory)) {
+    if (loop == 0 || scoredBefore || !Identifiability.learnedRecording(stored.path())) {
       return Optional.empty();
     }
     Identifiability after = reporter.during("estimating couplings from single trials", () -> addScore(before));
-    after.write(directory);
-    Identifiability.warning(directory, loop).ifPresent(reporter::warn);
+    after.write(stored.path());
+    Identifiability.warning(stored, loop).ifPresent(reporter::warn);
     return after.scoreOf(loop);
   }
 
@@ -68,7 +67,7 @@ record SingleTrialCheck(
               : "no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
     Set<Integer> stimulated =
-        ConvertedRecording.stimulations(estimates.recording()).stream().map(Stimulation::task).collect(Collectors.toSet());
+        estimates.recording().session().stimulations().stream().map(Stimulation::task).collect(Collectors.toSet());
     int count = Math.min(sessions.size(), MAX_SESSIONS);
     List<SessionTrials> sample = IntStream.range(0, count).mapToObj(i -> sessions.get(i * sessions.size() / count)).toList();
     List<String> reasons = SessionPart.map(sample, session -> couplings(session, stimulated)).stream()
@@ -84,7 +83,7 @@ record SingleTrialCheck(
 
   private Identifiability addScore(Identifiability known, List<SessionTrials> sample, Set<Integer> stimulated) {
     try {
-      ExperimentDirectory opened = ExperimentDirectory.open(directory);
+      ExperimentDirectory opened = stored.directory();
       Experiment experiment = Experiment.read(opened);
       LearnedReader.Restored network =
           new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop()));

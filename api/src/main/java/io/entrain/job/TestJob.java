@@ -42,12 +42,16 @@ public final class TestJob {
   private TestJob() {}
 
   public static Result run(Request request, JobContext context) {
-    return context.run(reporter -> run(request, reporter));
+    return run(request, ExperimentDirectory.open(request.directory()), context);
   }
 
-  private static Result run(Request request, Reporter reporter) {
-    ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
-    Backend backend = HardwareChoice.backend(reporter.context(), directory.path(), request.trials());
+  /** Runs as a step of a job that has opened the directory of the request. */
+  static Result run(Request request, ExperimentDirectory directory, JobContext context) {
+    return context.run(reporter -> run(request, directory, reporter));
+  }
+
+  private static Result run(Request request, ExperimentDirectory directory, Reporter reporter) {
+    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials());
     RestorePoint checkpoint = Checkpoints.chosen(directory, request.checkpoint()).orElse(null);
     TestOptions.SpikeOutput spikes = request.spikes();
     TestOptions options =

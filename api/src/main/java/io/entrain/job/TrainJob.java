@@ -41,12 +41,17 @@ public final class TrainJob implements TrainingListener {
   }
 
   public static Result run(Request request, JobContext context) {
-    return context.run(reporter -> new TrainJob(request, reporter).run(context));
+    return run(request, ExperimentDirectory.open(request.directory()), context);
   }
 
-  private Result run(JobContext context) {
-    ExperimentConfig config = ExperimentDirectory.open(request.directory()).loaded().experiment();
-    Backend backend = HardwareChoice.backend(reporter.context(), request.directory(), 0);
+  /** Runs as a step of a job that has opened the directory of the request. */
+  static Result run(Request request, ExperimentDirectory directory, JobContext context) {
+    return context.run(reporter -> new TrainJob(request, reporter).run(directory, context));
+  }
+
+  private Result run(ExperimentDirectory directory, JobContext context) {
+    ExperimentConfig config = directory.loaded().experiment();
+    Backend backend = HardwareChoice.backend(reporter.context(), directory, 0);
     reporter.report(new Started(request));
     reporter.advanced(Reporter.TRAINING, 0, request.options().loops());
     List<LoopSummary> loops = context.trainer().train(request, backend, context.threadsFor(config), this);

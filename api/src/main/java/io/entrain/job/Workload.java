@@ -8,7 +8,6 @@ import io.entrain.simulation.NetworkSize;
 import io.entrain.training.DataSizes;
 import io.entrain.training.SpeedEstimate;
 import io.entrain.training.TrainingForecast;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -25,9 +24,9 @@ record Workload(NetworkSize network, int threads, int networks, long heapBytes) 
   private static final String OVERRIDE = " To use a GPU anyway, set `gpu`=1, or gpus-required on a node.";
 
   /** The workload of a data directory. {@code trials}: their number for each task; 0 for training. */
-  static Workload of(Path directory, int trials, JobContext context) {
-    ExperimentFiles files = ExperimentDirectory.open(directory).files();
-    NetworkSize size = files.storedSize().orElseGet(() -> new TrainingForecast(directory, 1).network());
+  static Workload of(ExperimentDirectory directory, int trials, JobContext context) {
+    ExperimentFiles files = directory.files();
+    NetworkSize size = files.storedSize().orElseGet(() -> new TrainingForecast(directory.path(), 1).network());
     long maxThreads = trials == 0 ? Integer.MAX_VALUE : (long) trials * files.tasks();
     int threads = (int) Math.max(1, Math.min(context.parallelism() / context.jobs(), maxThreads));
     return new Workload(trials == 0 ? size : size.withoutLearning(), threads, context.jobs(), Runtime.getRuntime().maxMemory());

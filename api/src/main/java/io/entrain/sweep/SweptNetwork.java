@@ -8,7 +8,6 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
-import io.entrain.training.LocalExperiment;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import java.nio.file.Path;
 record SweptNetwork(Combination combination, Path directory, GivenSettings given, Runnable files) {
   /** Number of loops that it was trained for. */
   int trained() {
-    return ExperimentDirectory.isInitialised(directory) ? trained(ExperimentDirectory.open(directory)) : 0;
+    return ExperimentDirectory.ifInitialised(directory).map(this::trained).orElse(0);
   }
 
   private int trained(ExperimentDirectory opened) {
@@ -46,21 +45,21 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
 
   /** Tests the newest checkpoint. */
   NetworkResult test(SweepSteps steps, int trials) {
-    if (!isTested(LocalExperiment.open(directory), trials)) {
+    if (!isTested(ExperimentDirectory.open(directory), trials)) {
       steps.test(directory, trials);
     }
     return NetworkResult.complete(combination, directory, TestResultsFile.read(directory.resolve(TestResultsFile.NAME)));
   }
 
-  private boolean isTested(LocalExperiment network, int trials) {
+  private boolean isTested(ExperimentDirectory network, int trials) {
     Path file = directory.resolve(TestResultsFile.NAME);
     if (!Files.exists(file)) {
       return false;
     }
     try {
       TestResults last = TestResultsFile.read(file);
-      return last.trials() == trials && last.checkpointLoop() == trained(network.directory())
-          && last.parametersDigest().equals(network.config().digest());
+      return last.trials() == trials && last.checkpointLoop() == trained(network)
+          && last.parametersDigest().equals(network.loaded().experiment().digest());
     } catch (DataFileException _) {
       return false; // it is written again
     }
@@ -68,7 +67,7 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
 
   /** Whether nothing is left to do. */
   boolean isComplete(int loops, int trials) {
-    return ExperimentDirectory.isInitialised(directory) && trained() == loops && isTested(LocalExperiment.open(directory), trials);
+    return ExperimentDirectory.ifInitialised(directory).filter(opened -> trained(opened) == loops && isTested(opened, trials)).isPresent();
   }
 
   /**

@@ -9,12 +9,14 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,23 +49,27 @@ final class IdentifiabilityTest {
     new Identifiability(List.of(score(50, new SingleTrialScore(network, 0.001, 0.1), false)), "").write(directory);
   }
 
+  private Optional<Warning> warning(int loop) {
+    return Identifiability.warning(StoredNetwork.in(directory), loop);
+  }
+
   @Test
   void shouldWarnIfTheScoreIsBelowHalfOfTheBest() {
     judge(0.03);
-    assertThat(Identifiability.warning(directory, 50)).hasValueSatisfying(
+    assertThat(warning(50)).hasValueSatisfying(
         warning -> assertThat(warning.message()).contains("does not determine", "0.03", "0.10"));
   }
 
   @Test
   void shouldNotWarnIfTheRecordingDeterminesTheWeights() {
     judge(0.08);
-    assertThat(Identifiability.warning(directory, 50)).isEmpty();
+    assertThat(warning(50)).isEmpty();
   }
 
   @Test
   void shouldSayThatAnotherCheckpointWasNotCompared() {
     judge(0.08);
-    assertThat(Identifiability.warning(directory, 60))
+    assertThat(warning(60))
         .hasValueSatisfying(warning -> assertThat(warning.message()).contains("Nothing shows", "loop 60"));
   }
 
@@ -71,14 +77,14 @@ final class IdentifiabilityTest {
   void shouldForgetTheScoreOfOtherWeightsOfTheSameLoop() {
     judge(0.08);
     trainTo(2);
-    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("not compared");
+    assertThat(warning(50).orElseThrow().message()).contains("not compared");
   }
 
   @Test
   void shouldKeepTheScoreAndTheFitOfEachCheckpoint() {
     judge(0.08);
-    Identifiability.read(directory).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1), true)).write(directory);
-    Identifiability known = Identifiability.read(directory);
+    Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1), true)).write(directory);
+    Identifiability known = Identifiability.read(StoredNetwork.in(directory));
     assertThat(List.of(known.isDetermined(50), known.isPoorFit(50))).containsExactly(true, false);
     assertThat(List.of(known.isDetermined(60), known.isPoorFit(60))).containsExactly(false, true);
   }
@@ -86,27 +92,27 @@ final class IdentifiabilityTest {
   @Test
   void shouldSayWhyThereIsNoScore() {
     new Identifiability(List.of(), "it is a test").write(directory);
-    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).endsWith(": it is a test. Do not rely on such effects.");
+    assertThat(warning(50).orElseThrow().message()).endsWith(": it is a test. Do not rely on such effects.");
   }
 
   @Test
   void shouldForgetTheScoreAfterANewInitialisation() {
     judge(0.08);
     ExperimentIdentity.create(directory);
-    assertThat(Identifiability.warning(directory, 50))
+    assertThat(warning(50))
         .hasValueSatisfying(warning -> assertThat(warning.message()).contains("not compared"));
   }
 
   @Test
   void shouldNotWarnAboutNetworksThatHaveNotLearnedARecording() throws IOException {
     Files.delete(directory.resolve(ExperimentFiles.RATES));
-    assertThat(Identifiability.warning(directory, 50)).isEmpty();
+    assertThat(warning(50)).isEmpty();
   }
 
   @Test
   void shouldNotFailIfTheFileIsDamaged() throws IOException {
     Files.writeString(directory.resolve(Identifiability.FILE), "{");
-    assertThat(Identifiability.warning(directory, 50))
+    assertThat(warning(50))
         .hasValueSatisfying(warning -> assertThat(warning.message()).contains("Nothing shows", "damaged"));
   }
 
@@ -114,13 +120,13 @@ final class IdentifiabilityTest {
   @Test
   void shouldWarnIfShuffledWeightsPredictAsWell() {
     new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06), false)), "").write(directory);
-    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("shuffled ones with 0.055", "Do not rely");
+    assertThat(warning(50).orElseThrow().message()).contains("shuffled ones with 0.055", "Do not rely");
   }
 
   @Test
   void shouldWarnIfSharedFactorsPredictAboutAsWell() {
     new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058), false)), "").write(directory);
 
-    assertThat(Identifiability.warning(directory, 50).orElseThrow().message()).contains("any connection reach 0.058", "Do not rely");
+    assertThat(warning(50).orElseThrow().message()).contains("any connection reach 0.058", "Do not rely");
   }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
-import io.entrain.provenance.Provenance;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,15 +24,12 @@ class LearnedRecordingTest {
 
   @Test
   void shouldRefuseANetworkThatHasLearnedNoRecording() throws IOException {
-    AttributeTable one = AttributeTable.ofRows(1);
-    ConvertedRecording.Session session =
-        new ConvertedRecording.Session(one, one, List.of("task"), new ConvertedRecording.Timing(0, 0.02, 10), "{}");
-    Provenance unknown = Provenance.of(null, null, null);
-    assertThatThrownBy(() -> LearnedRecording.requireSame(folder, unknown, Path.of("session.h5"), session))
+    RecordingFile recording = new RecordingFile(Path.of("session.h5"));
+    assertThatThrownBy(() -> LearnedRecording.requireSame(StoredNetwork.in(folder), recording))
         .isInstanceOf(ConfigException.class)
         .hasMessage("session.h5: is not the recording that the network in " + folder + " has learned; use a new directory");
     Files.createFile(folder.resolve("rates.h5"));
-    assertThatCode(() -> LearnedRecording.requireSame(folder, unknown, Path.of("session.h5"), session)).doesNotThrowAnyException();
+    assertThatCode(() -> LearnedRecording.requireSame(StoredNetwork.in(folder), recording)).doesNotThrowAnyException();
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.plugin.PluginLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The data directory of an experiment, with the settings to read it.
@@ -45,7 +46,14 @@ public record ExperimentDirectory(Path path, LoadedConfig loaded, PluginLoader p
 
   /** Whether a directory has a parameter file, and all files that initialisation writes. */
   public static boolean isInitialised(Path path) {
-    return Files.exists(path.resolve(ConfigLoader.FILE_NAME)) && local(path, ConfigLoader.inspect(path)).files().complete();
+    return ifInitialised(path).isPresent();
+  }
+
+  /** Opens a directory if it {@linkplain #isInitialised is initialised}. */
+  public static Optional<ExperimentDirectory> ifInitialised(Path path) {
+    return Files.exists(path.resolve(ConfigLoader.FILE_NAME))
+        ? Optional.of(local(path, ConfigLoader.inspect(path))).filter(opened -> opened.files().complete())
+        : Optional.empty();
   }
 
   /** A directory that several machines use. Waits for files that are not visible yet. */

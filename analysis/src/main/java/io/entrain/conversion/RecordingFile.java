@@ -1,0 +1,85 @@
+package io.entrain.conversion;
+
+import io.entrain.comparison.SessionTrials;
+import io.entrain.config.ConfigException;
+import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
+import io.entrain.parallel.Lazy;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The recording of a job. Each of its parts is read when it is first needed, and then shared by all steps of the job. Thread-safe. */
+public final class RecordingFile {
+  private final Path path;
+  private final long modifiedMs;
+  private final Lazy<Optional<Session>> session;
+  private final Lazy<Boolean> hasTrials;
+  private final Lazy<List<SessionTrials>> trials;
+  private final Lazy<String> sha256;
+
+  /** The file need not exist, and need not be a converted recording. */
+  public RecordingFile(Path path) {
+    this.path = path;
+    modifiedMs = path.toFile().lastModified();
+    session = new Lazy<>(() -> ConvertedRecording.session(path));
+    hasTrials = new Lazy<>(() -> ConvertedRecording.hasTrials(path));
+    trials = new Lazy<>(() -> SessionTrials.of(path, session()));
+    sha256 = new Lazy<>(this::computeSha256);
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  /** Returns this recording, or opens the file again if it has been replaced, as may happen during a long training. */
+  public RecordingFile reopenIfModified() {
+    return path.toFile().lastModified() == modifiedMs ? this : new RecordingFile(path);
+  }
+
+  /** The description of the recording; empty if the file is missing, or is not a converted recording. */
+  public Optional<Session> sessionIfConverted() {
+    return session.get();
+  }
+
+  /**
+   * The description of the recording.
+   *
+   * @throws ConfigException if the file is not a converted recording; the message says how to convert it
+   */
+  public Session session() {
+    return sessionIfConverted().orElseGet(() -> ConversionAdvice.session(path));
+  }
+
+  /** Whether the file has the activity in single trials, and not only mean rates. */
+  public boolean hasTrials() {
+    return hasTrials.get();
+  }
+
+  /** The single trials of each session. */
+  public List<SessionTrials> trials() {
+    return trials.get();
+  }
+
+  /** The first 64 bits of the SHA-256 of the file, in hexadecimal digits. */
+  public String sha256() {
+    return sha256.get();
+  }
+
+  private String computeSha256() {
+    try {
+      return Sha256.fingerprint(path);
+    } catch (IOException e) {
+      throw IoFailures.reading(path, e);
+    }
+  }
+
+  /** The path, for messages. */
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}
