@@ -32,9 +32,6 @@ public final class CouplingWeights {
    */
   private static final double MAX_VARIATION = 1;
 
-  /** Loops amplify errors by 1 / (1 - gain). Slow fluctuations that recorded neurons share look like a loop with a gain of about 1. */
-  private static final double MAX_LOOP_GAIN = 0.6;
-
   private CouplingWeights() {}
 
   /**
@@ -43,14 +40,14 @@ public final class CouplingWeights {
    * @param transfers rate of each cell of the network against its current
    * @param warnings receives a sentence if loops are weakened
    */
-  public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, Consumer<String> warnings) {
-    Limited limited = limited(couplings, transfers);
+  public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, double maxLoopGain, Consumer<String> warnings) {
+    Limited limited = limited(couplings, transfers, maxLoopGain);
     LoopGain loops = limited.loops;
     if (loops.weakenedNeurons() > 0) {
       warnings.accept(
           String.format(
               Locale.ROOT,
-              "the couplings among %d of the %d neurons " + CouplingNotes.WEAKENED + " of %.2f to %.2f, so that the network is stable; "
+              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
                   + "effects of perturbations that these loops amplify will tend to be too small",
               loops.weakenedNeurons(), transfers.length, limited.estimatedGain, loops.value()));
     }
@@ -58,10 +55,10 @@ public final class CouplingWeights {
   }
 
   /** What the limit on the loop gain does to the couplings. */
-  public static WeakenedLoops weakenedLoops(Couplings couplings, RicciardiTransfer[] transfers) {
+  public static WeakenedLoops weakenedLoops(Couplings couplings, RicciardiTransfer[] transfers, double maxLoopGain) {
     return new WeakenedLoops(
         couplings.incoming().map((to, _, coupling) -> variationLimit(couplings, to) * coupling),
-        limited(couplings, transfers).loops.factors(), couplings.tauMs());
+        limited(couplings, transfers, maxLoopGain).loops.factors(), couplings.tauMs());
   }
 
   private record Limited(SparseMatrix weights, LoopGain loops, double estimatedGain) {}
@@ -70,7 +67,7 @@ public final class CouplingWeights {
     return Math.min(1, MAX_VARIATION * couplings.ratesHz()[neuron] / couplings.deviationsHz()[neuron]);
   }
 
-  private static Limited limited(Couplings couplings, RicciardiTransfer[] transfers) {
+  private static Limited limited(Couplings couplings, RicciardiTransfer[] transfers, double maxLoopGain) {
     int neurons = transfers.length;
     int[][] sources = couplings.incoming().columns();
     double[][] weights = new double[neurons][];
@@ -85,7 +82,7 @@ public final class CouplingWeights {
     });
     LoopGain loops = new LoopGain(sources, gains);
     double estimated = loops.value();
-    loops.limitTo(MAX_LOOP_GAIN);
+    loops.limitTo(maxLoopGain);
     for (int to = 0; to < neurons; to++) {
       for (int i = 0; i < sources[to].length; i++) {
         weights[to][i] *= loops.factors()[to][i];

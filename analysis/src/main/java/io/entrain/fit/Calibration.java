@@ -42,25 +42,11 @@ import org.jspecify.annotations.Nullable;
  * networks are tried; its caller trains them.
  */
 public final class Calibration {
-  private static final int MAX_LOOPS = 20;
-  /** Without couplings or stimulations, little is left to learn after a {@link RegressionStart}. */
-  private static final int MAX_REGRESSED_LOOPS = 4;
-  /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
-  private static final int MAX_BALANCED_LOOPS = 50;
-
-  /** Limits of the number of trials of all tasks together. */
-  private static final int MIN_TRIALS = 100;
-  private static final int MAX_TRIALS = 1200;
-
   /** So many trials measure the variance that a trial current causes to about 10 %. */
   private static final int MIN_VARIABILITY_TRIALS = 400;
 
   /** There are so many that the noise of the measured mean rates is this fraction of the variance of the responses. */
   private static final double MEAN_RATE_NOISE = 0.003;
-
-  /** Limits the time and the memory for more than the minimum: neurons times the duration of all trials, in seconds. */
-  private static final double MAX_NEURON_SECONDS = 1e6;
-  private static final int MAX_BUDGET_FACTOR = 12;
 
   /** One more correction leaves little of a loss in the score up to this one, so no further pilot run follows. */
   private static final double SMALL_LOSS = 0.08;
@@ -80,6 +66,7 @@ public final class Calibration {
   private static final double MIN_RATE_HZ = 0.5;
 
   private final Experiment draft;
+  private final FitDesign design;
   private final double afterMs;
   private final RicciardiTransfer[] transfers;
   private final List<float[]> targetHz;
@@ -119,14 +106,15 @@ public final class Calibration {
    * @param draft the network with the targets that Ricciardi's formula gives
    * @param afterMs time of the rates to be learned after the centres of their rows
    */
-  public Calibration(Experiment draft, double afterMs) {
-    this(draft, afterMs, ConstantsFactory.noiseStrength(draft.config()), Optional.empty());
+  public Calibration(Experiment draft, FitDesign design, double afterMs) {
+    this(draft, design, afterMs, ConstantsFactory.noiseStrength(draft.config()), Optional.empty());
   }
 
   /** {@code sigmas}: those with which the formula has given the targets. {@code variability}: what trial currents are to reproduce. */
-  public Calibration(Experiment draft, double afterMs, double[] sigmas, Optional<RecordedVariability> variability) {
+  public Calibration(Experiment draft, FitDesign design, double afterMs, double[] sigmas, Optional<RecordedVariability> variability) {
     this.variability = variability;
     this.draft = draft;
+    this.design = design;
     this.afterMs = afterMs;
     transfers = TargetPlan.transfers(draft.config(), sigmas);
     double[] external = draft.model().constants().synapses().externalInput();
@@ -134,36 +122,13 @@ public final class Calibration {
     regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
   }
 
-  /** Whether the targets of a network with these parameters can be calibrated. */
-  public static boolean isPossible(ExperimentConfig config) {
-    return config.dynamics().synapses().k() == 0;
-  }
-
-  /** The last loop of a pilot run, if the training will have this number of loops. */
-  public int lastLoop(int plannedLoops) {
-    if (repeatsWholeTraining(draft)) {
-      return plannedLoops;
-    }
-    boolean regressed = RegressionStart.suits(draft.config()) && !draft.hasStimulations();
-    int unbalanced = regressed ? MAX_REGRESSED_LOOPS : MAX_LOOPS;
-    return Math.min(plannedLoops, (isBalanced() ? MAX_BALANCED_LOOPS : unbalanced) * draft.trainedTasks().size());
-  }
-
-  /**
-   * Whether pilot runs are as long as the training, which must then not stop early. This holds for networks that keep their couplings:
-   * their weights reach the couplings only in the last loop (see {@link CouplingStart}), so a shorter run would have other errors.
-   */
-  public static boolean repeatsWholeTraining(Experiment draft) {
-    return draft.model().changePenalty() != null && RecordedNetwork.isToldTheTask(draft.config());
+  /** The last loop of a pilot run. */
+  public int lastLoop() {
+    return design.lastPilotLoop(draft.trainedTasks().size());
   }
 
   private boolean isBalanced() {
-    return draft.config().dynamics().synapses().k() > 0;
-  }
-
-  /** The factor by which a recording of this number of sessions may exceed the limits on simulated trials. Memory sets its bound. */
-  public static int budgetFactor(int sessions) {
-    return Math.min(sessions, MAX_BUDGET_FACTOR);
+    return design.pilot().correction() == FitDesign.Correction.TWO_ROUNDS;
   }
 
   /** The number of trials of each task that follow a pilot run, for a recording of this number of sessions. */
@@ -174,8 +139,8 @@ public final class Calibration {
     if (variability.isPresent()) {
       wanted = Math.max(wanted, MIN_VARIABILITY_TRIALS);
     }
-    double affordable = isBalanced() ? 0 : budgetFactor(sessions) * MAX_NEURON_SECONDS / transfers.length / (time.trainTimeMs() / 1000);
-    int total = Math.clamp(Math.round(Math.min(wanted, affordable)), MIN_TRIALS, MAX_TRIALS);
+    TrialBudget budget = design.pilot().trials();
+    int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / transfers.length / (time.trainTimeMs() / 1000));
     int block = variability.isPresent() ? 2 * PilotRun.PAIR_DISTANCE : 1;
     return block * Math.ceilDiv(Math.max(MIN_TRIALS_PER_TASK, total / targetHz.size()), block);
   }
@@ -205,6 +170,9 @@ public final class Calibration {
    * @param fallback null if the couplings must stay as they are
    */
   public Result run(Function<Round, PilotErrors> pilot, @Nullable CouplingFallback fallback) {
+    if (design.pilot().correction() == FitDesign.Correction.SKIPPED) {
+      return new Result(network(Removal.NONE, List.of()), 0);
+    }
     AtomicInteger rounds = new AtomicInteger();
     CouplingFallback.Pilot counted = (removal, corrections) -> pilot.apply(
         new Round(
@@ -216,7 +184,7 @@ public final class Calibration {
       double[] biases = pilot.apply(new Round(2, "none", 1, () -> once)).biases();
       return new Result(corrected(once, changes(targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, _ -> 0)), 2);
     }
-    CouplingFallback.Choice choice = fallback == null || draft.model().changePenalty() == null
+    CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, counted)
         : fallback.choose(counted);
     return new Result(network(choice.removal(), choice.corrections()), rounds.get());
@@ -244,11 +212,11 @@ public final class Calibration {
       network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors.excessHz(), errors.biases(), errors::measuredBias)));
     }
     if (variability.isPresent()) {
-      VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), CouplingStart.RETAINED);
+      VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), design.retainedFraction());
       corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
       network = TonicWeights.addTo(fit.addTo(network), targetHz);
     }
-    return RegressionStart.suits(draft.config()) ? regression.get().addTo(network) : network;
+    return design.start().regression() ? regression.get().addTo(network, design.penalties().input()) : network;
   }
 
   private Experiment corrected(Experiment network, List<float[]> ofTasks) {

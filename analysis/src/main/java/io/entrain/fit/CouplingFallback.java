@@ -1,23 +1,21 @@
 package io.entrain.fit;
 
 import io.entrain.comparison.Outliers;
-import io.entrain.coupling.CouplingNotes;
 import io.entrain.files.SafeText;
 import io.entrain.network.SynapseTable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 
 /**
  * Gives up couplings with which a network cannot follow the responses of the training trials. It first removes those among the neurons
  * that a pilot run misses most, which opens their loops, then all couplings onto such neurons, and at last all couplings. Couplings stay if
  * a network without them is hardly better.
  *
- * @param warnings receives a sentence if couplings are given up
+ * @param outcomes is told if couplings are given up
  */
-public record CouplingFallback(Consumer<String> warnings) {
+public record CouplingFallback(CouplingOutcome.Listener outcomes) {
   /** A network that misses at most this fraction of the variance of the responses keeps its couplings. */
   private static final double MAX_UNEXPLAINED = 0.08;
 
@@ -106,7 +104,8 @@ public record CouplingFallback(Consumer<String> warnings) {
     double permitted = Math.max(MAX_UNEXPLAINED, least + MIN_IMPROVEMENT);
     Choice chosen = choices.stream().filter(choice -> choice.unexplained() <= permitted).findFirst().orElse(choices.getFirst());
     if (chosen.removal.extent != Extent.NONE) {
-      warnings.accept(message(chosen, choices.getFirst().unexplained()));
+      CouplingOutcome outcome = chosen.removal.extent == Extent.ALL ? CouplingOutcome.ALL_REMOVED : CouplingOutcome.SOME_REMOVED;
+      outcomes.occurred(outcome, message(chosen, choices.getFirst().unexplained()));
     }
     return chosen;
   }
@@ -115,14 +114,13 @@ public record CouplingFallback(Consumer<String> warnings) {
     List<Integer> neurons = chosen.removal.neurons.stream().boxed().toList();
     boolean all = chosen.removal.extent == Extent.ALL;
     String which = all
-        ? CouplingNotes.ALL
+        ? "all couplings"
         : "the couplings %s %d of the %d neurons (%s)".formatted(
             chosen.removal.extent == Extent.AMONG ? "among" : "onto", neurons.size(), chosen.corrections.getFirst().missed().length,
             SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
     return String.format(
         Locale.ROOT,
-        "%s " + CouplingNotes.GIVEN_UP + ", because a pilot run missed %.0f %% of the variance of the training responses with them, "
-            + "and %.0f %% without; %s",
+        "%s are given up, because a pilot run missed %.0f %% of the variance of the training responses with them, and %.0f %% without; %s",
         which, 100 * unexplainedWithAll, 100 * Math.max(0, chosen.unexplained()),
         all ? "only mean responses are learned" : "effects of perturbations on these neurons will tend to be too small");
   }

@@ -42,12 +42,6 @@ import java.util.stream.Stream;
  * the couplings are. The mean responses are learned in the other directions.
  */
 public final class CouplingStart {
-  /** S. With 10, networks overshoot if the recorded neurons share strong changes of their gain. */
-  private static final double STRENGTH = 5;
-
-  /** The fraction of the initial weights that learning leaves. */
-  static final double RETAINED = STRENGTH / (STRENGTH + 1);
-
   private CouplingStart() {}
 
   /**
@@ -82,19 +76,19 @@ public final class CouplingStart {
   /**
    * The weights with which a network begins. If tiled inputs carry the mean responses, it needs only the {@link InputGroups}.
    *
-   * @param loops number of training loops that are planned
+   * @param tasks the number of tasks that are trained
    * @param groups sets of neurons, such as areas, whose mean current into each neuron is held as well
    * @param warnings receives a sentence if couplings are weakened
    */
   public static InitialCouplings of(
-      SessionCouplings couplings, ExperimentConfig config, int loops, List<BitSet> groups, Consumer<String> warnings) {
+      SessionCouplings couplings, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups, Consumer<String> warnings) {
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     List<Block> blocks = SessionPart.map(couplings.parts(), part -> {
       int[] neurons = part.session().neurons();
       List<BitSet> held = groups.stream().map(group -> BitSets.of(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i]))))
           .filter(group -> !group.isEmpty()).toList();
       RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
-      return part.couplings().map(found -> block(found, own, config, loops, held)).orElseGet(() -> uncoupled(neurons.length, config));
+      return part.couplings().map(found -> block(found, own, config, design, tasks, held)).orElseGet(() -> uncoupled(neurons.length, design));
     });
     SparseMatrix weights = SparseMatrix.zeros(new int[transfers.length][0]);
     SparseMatrix penalty = SparseMatrix.zeros(new int[transfers.length][0]);
@@ -118,27 +112,28 @@ public final class CouplingStart {
   private record Block(SparseMatrix weights, ChangePenalty penalty, List<String> warnings) {}
 
   /** A session without couplings needs recurrent synapses only if they must keep the time. */
-  private static Block uncoupled(int neurons, ExperimentConfig config) {
+  private static Block uncoupled(int neurons, FitDesign design) {
     int[][] none = new int[neurons][0];
-    int[][] inputs = RecordedNetwork.isToldTheTask(config) ? none : SparseMatrix.densePattern(neurons);
+    int[][] inputs = design.start().inputsCarryResponses() ? none : SparseMatrix.densePattern(neurons);
     return new Block(SparseMatrix.zeros(inputs), new ChangePenalty(SparseMatrix.zeros(none)), List.of());
   }
 
-  private static Block block(Couplings couplings, RicciardiTransfer[] transfers, ExperimentConfig config, int loops, List<BitSet> groups) {
+  private static Block block(
+      Couplings couplings, RicciardiTransfer[] transfers, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups) {
     List<String> warnings = new ArrayList<>();
-    SparseMatrix weights = CouplingWeights.of(couplings, transfers, warnings::add);
+    SparseMatrix weights = CouplingWeights.of(couplings, transfers, design.start().maxLoopGain(), warnings::add);
     List<BitSet> inputs =
-        RecordedNetwork.isToldTheTask(config)
+        design.start().inputsCarryResponses()
             ? InputGroups.of(weights, config.population().feedForward())
             : InputGroups.all(weights.size());
     List<double[]> held = groups.stream().map(group -> meanTraces(group, couplings.ratesHz())).toList();
     Map<BitSet, int[]> shared = new HashMap<>();
     SparseMatrix initial =
         weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new));
-    Parallel.forEach(initial.size(), neuron -> addSurplus(initial.values()[neuron], initial.columns()[neuron], held));
-    double updates = (double) loops * config.time().targetRows();
+    Parallel.forEach(initial.size(), neuron -> addSurplus(initial.values()[neuron], initial.columns()[neuron], held, design.surplusFraction()));
+    double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
     SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
-    return new Block(initial, penalty(covariance, held, STRENGTH * updates), warnings);
+    return new Block(initial, penalty(covariance, held, design.penalties().fluctuation() * updates), warnings);
   }
 
   /** The mean spike traces of a group, 1/ms, and 0 for the other neurons. */
@@ -159,8 +154,8 @@ public final class CouplingStart {
   }
 
   /** Increases the weights onto a neuron by what learning will remove. It cannot remove anything along mean traces that are held. */
-  private static void addSurplus(double[] weights, int[] inputs, List<double[]> held) {
-    double[] surplus = Arrays.stream(weights).map(weight -> 1 / STRENGTH * weight).toArray();
+  private static void addSurplus(double[] weights, int[] inputs, List<double[]> held, double fraction) {
+    double[] surplus = Arrays.stream(weights).map(weight -> fraction * weight).toArray();
     for (double[] traces : held) {
       double[] received = Arrays.stream(inputs).mapToDouble(source -> traces[source]).toArray();
       double squares = Vectors.dot(received, received);

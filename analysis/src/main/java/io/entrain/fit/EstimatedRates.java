@@ -275,6 +275,11 @@ public final class EstimatedRates implements RatesToLearn {
     return counts.size() >= session.tasks().size() && counts.values().stream().allMatch(count -> count >= 2);
   }
 
+  /** The stimulations of the recording, each of which says whether it is learned or predicted. */
+  public List<Stimulation> stimulations() {
+    return session.stimulations();
+  }
+
   /** The sessions with all of their trials; none if the file has no single trials. */
   public List<SessionTrials> sessions() {
     return sessions;

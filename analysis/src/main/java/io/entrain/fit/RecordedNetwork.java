@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
  * Chooses the parameters of a network that learns a recording.
  *
  * <p>The penalties on weights are proportional to the mean of r'r over a trial, where r are the spike traces of the inputs: then an update
- * corrects a similar part of the error, whatever the rates and the number of inputs. The factors were chosen on synthetic and recorded
- * sessions; mean responses hardly depend on them.
+ * corrects a similar part of the error, whatever the rates and the number of inputs. The factors of the {@link FitDesign} were chosen on
+ * synthetic and recorded sessions; mean responses hardly depend on them.
  */
 public final class RecordedNetwork {
   /** What tells the network the time and the condition. */
@@ -82,14 +82,6 @@ public final class RecordedNetwork {
   /** The largest number of plastic inputs from each population in larger networks. */
   private static final int MAX_INPUTS = 100;
 
-  private static final double RECURRENT_FACTOR = 2;
-
-  /**
-   * The factor of the penalty if weights begin with couplings, and tiled inputs can carry the mean responses. With the usual one, learning
-   * would weaken the couplings along these responses, where they amplify perturbations most.
-   */
-  private static final double COUPLED_FACTOR = 1000;
-
   /**
    * Limits of the time constant of the responses. The plastic current decays at most as slowly, unless it has to bridge cues. */
   private static final double SHORTEST_MS = 10;
@@ -98,8 +90,6 @@ public final class RecordedNetwork {
 
   /** The decay times with which a network without couplings may bridge cues, ms. The first one suits most recordings. */
   private static final List<Double> CUE_DECAYS_MS = List.of(500.0, 250.0);
-  /** Its penalty is smaller, because its recurrent weights must do more. */
-  private static final double CUE_FACTOR = 0.7;
   /** Default of {@code wid}. */
   private static final double DEFAULT_WINDOW_MS = 50;
 
@@ -112,11 +102,13 @@ public final class RecordedNetwork {
   private final int maxInputs;
   private final double penaltyFactor;
 
-  private RecordedNetwork(RatesToLearn rates, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt known, double cueDecayMs) {
+  private RecordedNetwork(
+      RatesToLearn rates, FitDesign design, Optional<SessionCouplings> couplings, OptionalInt known, double cueDecayMs) {
     if (rates.neurons() < 2) {
       throw new ConfigException("the recording has a single neuron: a network needs at least two");
     }
     this.rates = rates;
+    Inputs inputs = design.inputs();
     timescaleMs = Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
     decayMs = couplings.map(SessionCouplings::tauMs).orElse(inputs == Inputs.CUES ? cueDecayMs : Math.min(2 * timescaleMs, LONGEST_MS));
     excitatory =
@@ -124,16 +116,12 @@ public final class RecordedNetwork {
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
     sources = couplings.map(SessionCouplings::simultaneous).orElse(rates.neurons());
     maxInputs = couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
-    penaltyFactor = switch (inputs) {
-      case TILED -> couplings.isPresent() ? COUPLED_FACTOR : RECURRENT_FACTOR;
-      case CUES -> couplings.isPresent() ? RECURRENT_FACTOR : CUE_FACTOR;
-      case NONE -> RECURRENT_FACTOR;
-    };
+    penaltyFactor = design.penalties().recurrent();
   }
 
   /** The parameter file of a network that learns these rates, with nothing known of its couplings. */
   public static String parameters(RatesToLearn rates, Inputs inputs) {
-    return parameters(rates, inputs, Optional.empty(), OptionalInt.empty());
+    return parameters(rates, inputs, Optional.empty(), OptionalInt.empty(), DesignOverrides.NONE);
   }
 
   /**
@@ -142,32 +130,27 @@ public final class RecordedNetwork {
    * @param couplings those with which it begins; empty: the recording does not determine them
    * @param excitatory number of excitatory neurons; empty: not known
    */
-  public static String parameters(RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory) {
-    return parameters(all, inputs, couplings, excitatory, CUE_DECAYS_MS.getFirst(), 1);
+  public static String parameters(
+      RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, DesignOverrides overrides) {
+    return parameters(all, inputs, couplings, excitatory, overrides, CUE_DECAYS_MS.getFirst());
   }
 
   private static String parameters(
-      RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, double cueDecayMs, double training) {
+      RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, DesignOverrides overrides,
+      double cueDecayMs) {
+    FitDesign design = FitDesign.of(NetworkTraits.generated(inputs, couplings.isPresent()), overrides);
     RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
-    RecordedNetwork network = new RecordedNetwork(rates, inputs, couplings, excitatory, cueDecayMs);
-    String recurrent = network.recurrent(ratesHz, training) + network.window();
+    RecordedNetwork network = new RecordedNetwork(rates, design, couplings, excitatory, cueDecayMs);
+    String recurrent = network.recurrent(ratesHz) + network.window();
     return inputs == Inputs.NONE
         ? recurrent
         : recurrent + new EventInputs(rates, inputs, network.decayMs).parameters(recurrent);
   }
 
-  /**
-   * The parameter file of a network with tiled inputs and couplings that is trained for a fraction of the usual number of loops. Its
-   * penalty is smaller in proportion, so that learning changes the couplings as much.
-   */
-  public static String forShortTraining(RatesToLearn rates, SessionCouplings couplings, OptionalInt excitatory, double fraction) {
-    return parameters(rates, Inputs.TILED, Optional.of(couplings), excitatory, CUE_DECAYS_MS.getFirst(), fraction);
-  }
-
   /** The parameter files of networks without couplings whose synapses are slow enough to bridge cues; the usual one comes first. */
-  public static List<String> bridgingCues(RatesToLearn rates, OptionalInt excitatory) {
-    return CUE_DECAYS_MS.stream().map(decayMs -> parameters(rates, Inputs.CUES, Optional.empty(), excitatory, decayMs, 1)).toList();
+  public static List<String> bridgingCues(RatesToLearn rates, OptionalInt excitatory, DesignOverrides overrides) {
+    return CUE_DECAYS_MS.stream().map(decayMs -> parameters(rates, Inputs.CUES, Optional.empty(), excitatory, overrides, decayMs)).toList();
   }
 
   /** The experiment of a parameter file with these settings; empty if they break a rule. */
@@ -184,7 +167,7 @@ public final class RecordedNetwork {
     return inputs(config) == Inputs.CUES && decayMs >= Collections.min(CUE_DECAYS_MS);
   }
 
-  private String recurrent(List<float[]> ratesHz, double training) {
+  private String recurrent(List<float[]> ratesHz) {
     int neurons = rates.neurons();
     int fromExcitatory = Math.min(excitatory, maxInputs);
     int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
@@ -198,7 +181,7 @@ public final class RecordedNetwork {
     values.put("group", String.valueOf(neurons));
     values.put("decay", ms(decayMs));
     int inputs = Math.min(sources, fromExcitatory + fromInhibitory);
-    values.put("penalty", rounded(training * penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
+    values.put("penalty", rounded(penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
     values.put("external", rounded(externalInput(ratesHz, config), 2));

@@ -1,6 +1,5 @@
 package io.entrain.fit;
 
-import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.RandomTrialInputs;
@@ -24,18 +23,11 @@ import java.util.stream.IntStream;
  * spike trace would be known, and with it the current that these weights must add. Training would find the same weights only after many
  * loops, in which the fluctuations of single trials average out. Tasks with a stimulation are left to training.
  */
-public final class RegressionStart {
+final class RegressionStart {
   /** The least ridge penalty, as a fraction of the mean of r'r, where r are the spike traces of the feed-forward neurons. */
   private static final double MIN_RIDGE = 0.001;
   /** A large {@code penlamFF} limits the weights as it would in so many loops of each task. */
   private static final double EQUIVALENT_LOOPS = 50;
-  /**
-   * The factor of {@code penlamFF} in a network with couplings. These make the currents of single trials so noisy that training would
-   * spoil the time course that the regression has found. With this factor, it still corrects the mean current of each neuron.
-   */
-  private static final double COUPLED_FACTOR = 5000;
-  /** The normal equations are dense, and solved in one process. With this number of feed-forward neurons, they take 256 MB. */
-  private static final int MAX_INPUTS = 4000;
 
   /** Smaller spike traces count as 0, 1/ms. */
   private static final double MIN_TRACE = 1e-7;
@@ -78,12 +70,6 @@ public final class RegressionStart {
     samples = Parallel.map(tasks, task -> samples(draft, task)).stream().flatMap(List::stream).toList();
     recurrentTraces = Parallel.map(model.neurons(), neuron -> meanTrace(model, neuron, targetHz.subList(0, tasks.size()), afterMs));
     inverse = invertNormalMatrix(samples, model.feedForward(), model.learning().penlamFF() / EQUIVALENT_LOOPS);
-  }
-
-  /** Whether a fit with these parameters begins with the regression: tiled inputs can provide the whole current, with any weights. */
-  public static boolean suits(ExperimentConfig config) {
-    return RecordedNetwork.isToldTheTask(config) && Calibration.isPossible(config) && !config.dynamics().learning().bounds().exist()
-        && config.population().feedForward() <= MAX_INPUTS;
   }
 
   private static List<Sample> samples(Experiment draft, TaskTables task) {
@@ -139,8 +125,8 @@ public final class RegressionStart {
     return SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values();
   }
 
-  /** Adds what is lacking to the feed-forward weights of a network. */
-  Experiment addTo(Experiment network) {
+  /** Adds what is lacking to the feed-forward weights of a network. With couplings, {@code inputPenalty} then protects them. */
+  Experiment addTo(Experiment network, double inputPenalty) {
     SynapseTable plastic = network.model().plasticSynapses();
     double[] weights = IntStream.range(0, plastic.synapses()).mapToDouble(plastic.weights()::get).toArray();
     Parallel.forEach(network.model().neurons(), neuron -> {
@@ -150,7 +136,7 @@ public final class RegressionStart {
     });
     Experiment started = network.withPlasticSynapses(plastic.withWeights(weights));
     ChangePenalty penalty = network.model().changePenalty();
-    return penalty == null ? started : started.with(new ChangePenalty(penalty.elements(), COUPLED_FACTOR));
+    return penalty == null ? started : started.with(new ChangePenalty(penalty.elements(), inputPenalty));
   }
 
   /** The weights from the feed-forward neurons, which are the first inputs of a neuron. */

@@ -6,6 +6,7 @@ import io.entrain.config.NeuronValues;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,8 +24,10 @@ public final class ShortLeadIn {
    * @param given settings that will be used with the file
    * @param directory where the file will be
    */
-  public static String addTo(String parameters, GivenSettings given, Path directory) {
-    return RecordedNetwork.parse(parameters, given, directory).filter(RegressionStart::suits).flatMap(ShortLeadIn::leadInMs)
+  public static String addTo(String parameters, GivenSettings given, Path directory, DesignOverrides overrides) {
+    return RecordedNetwork.parse(parameters, given, directory)
+        .filter(config -> FitDesign.of(NetworkTraits.of(config, false, List.of()), overrides).start().regression())
+        .flatMap(ShortLeadIn::leadInMs)
         .map(leadInMs -> parameters + ConfigTemplate.SETTLING.text(Map.of("duration", RecordedNetwork.ms(leadInMs))))
         .filter(shorter -> RecordedNetwork.parse(shorter, given, directory).isPresent()).orElse(parameters);
   }

@@ -81,7 +81,7 @@ public record Provenance(
   }
 
   /** Whether the targets were corrected for the weights after the last loop. Earlier ones may follow them better, but fire wrongly. */
-  public boolean needsLastLoop() {
+  boolean needsLastLoop() {
     return pilotRun != null && pilotRun.complete();
   }
 

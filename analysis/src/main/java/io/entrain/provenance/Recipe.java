@@ -10,6 +10,7 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
+import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +33,10 @@ public final class Recipe {
    *
    * @param lastLoop the loop of the newest checkpoint; 0: there is none
    */
-  public static List<String> of(Path directory, LoadedConfig loaded, int lastLoop) {
-    Provenance provenance = ProvenanceFile.relativeTo(directory, ProvenanceFile.read(directory));
+  public static List<String> of(StoredNetwork network, int lastLoop) {
+    Path directory = network.path();
+    LoadedConfig loaded = network.directory().loaded();
+    Provenance provenance = ProvenanceFile.relativeTo(directory, network.provenance());
     InitSources sources = provenance.sources();
     FitSpec fit = provenance.fit();
     boolean unknownFit = fit == null && sources != null && sources.rates().contains(ProvenanceFile.ESTIMATED_RATES);
@@ -46,9 +49,12 @@ public final class Recipe {
       commands.add(("entrain init " + COPY + " " + words(sources.toLines())).strip());
     } else {
       Provenance.Selection selection = provenance.selection();
+      DesignOverrides overrides = StoredDesign.overridesOf(network);
+      String environment =
+          overrides.isEmpty() ? "" : "ENTRAIN_JAVA_OPTS=" + SafeText.shellWord("-D" + DesignOverrides.PROPERTY + "=" + overrides) + " ";
       // The initialisation depends on the limit of loops, so a fit that was continued with another one is repeated in the same steps.
       Stream.of(fit.loops(), selection == null ? fit.loops() : selection.maxLoops()).distinct()
-          .forEach(loops -> commands.add(fit(provenance, fit, loops)));
+          .forEach(loops -> commands.add(environment + fit(provenance, fit, loops)));
       reachedLoop = selection == null ? 0 : selection.lastLoop();
     }
     if (lastLoop > reachedLoop && (fit == null || provenance.selection() != null)) {

@@ -2,15 +2,15 @@ package io.entrain.report;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.coupling.CouplingNotes;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
-import io.entrain.fit.RecordedNetwork;
-import io.entrain.fit.RegressionStart;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.Stimulation;
 import io.entrain.verdict.ConnectivityCheck;
 import java.nio.file.Files;
@@ -25,33 +25,22 @@ final class FitMethods {
   private final Provenance provenance;
   private final FitSpec spec;
   private final LoadedConfig loaded;
-  private final List<String> notes;
-  private final boolean calibrated;
+  private final StoredDesign stored;
 
-  private FitMethods(Path directory, Provenance provenance) {
-    this.directory = directory;
-    this.provenance = provenance;
+  private FitMethods(StoredNetwork network) {
+    directory = network.path();
+    provenance = network.provenance();
     spec = Objects.requireNonNull(provenance.fit());
-    loaded = ConfigLoader.inspect(directory);
-    notes = notes(directory);
-    calibrated = Optional.ofNullable(provenance.pilotRun()).map(Provenance.Refinement::rounds).orElse(0) > 0;
+    loaded = network.directory().loaded();
+    stored = StoredDesign.of(network);
   }
 
   /** Empty unless {@code fit} has made and scored the network, with the methods of release 0.6.0 or a later one. */
-  static Optional<FitMethods> of(Path directory) {
-    return ProvenanceFile.stored(directory).filter(each -> each.fit() != null && each.selection() != null && !each.predatesDenoising())
-        .filter(_ -> Files.exists(directory.resolve(ProvenanceFile.FIT_SUMMARY))).map(each -> new FitMethods(directory, each));
-  }
-
-  /** Whether the network has begun with couplings, of which the fit has kept at least some. */
-  static boolean keepsCouplings(Path directory) {
-    return Files.exists(directory.resolve(ExperimentFiles.CHANGE_PENALTY))
-        && notes(directory).stream().noneMatch(note -> note.startsWith(CouplingNotes.ALL + " " + CouplingNotes.GIVEN_UP));
-  }
-
-  private static List<String> notes(Path directory) {
-    Path file = directory.resolve(ProvenanceFile.FIT_SUMMARY);
-    return Files.exists(file) ? ReportData.read(file).path("warnings").findValuesAsText("message") : List.of();
+  static Optional<FitMethods> of(StoredNetwork network) {
+    Provenance provenance = network.provenance();
+    boolean known = provenance.fit() != null && provenance.selection() != null && !provenance.predatesDenoising()
+        && Files.exists(network.path().resolve(ProvenanceFile.FIT_SUMMARY));
+    return known ? Optional.of(new FitMethods(network)) : Optional.empty();
   }
 
   /** From 1; 0 if no trials are known to be held out. */
@@ -66,25 +55,27 @@ final class FitMethods {
   /** The steps up to the end of the training. All fits have equally many clauses, which are empty if they do not apply. */
   List<String> training() {
     ExperimentConfig config = loaded.experiment();
-    boolean coupled = keepsCouplings(directory);
+    boolean coupled = stored.keepsCouplings();
+    boolean calibrated = stored.design().pilot().correction() == FitDesign.Correction.ITERATED;
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
             config.population().neurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
             String.valueOf(provenance.program()).replace("entrain", "Entrain"), parameter("dt")),
+        when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
-        inputs(config),
+        inputs(),
         "the target current of each neuron was computed from " + (isDenoised() ? "the denoised" : "the") + " peri-stimulus time histogram "
             + "(PSTH) of its training trials" + when(calibrated, ", and corrected for the errors of pilot runs"),
         coupled
             ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
             : withoutCouplings(),
-        when(coupled && says(CouplingNotes.NOT_DETERMINED), "sessions that did not determine couplings got none"),
-        when(coupled && says(CouplingNotes.WEAKENED), "couplings in feedback loops were weakened, to limit the loop gain"),
-        when(coupled && says(CouplingNotes.GIVEN_UP), "some couplings were removed, because a pilot run missed the PSTHs with them"),
+        when(coupled && had(CouplingOutcome.NOT_DETERMINED), "sessions that did not determine couplings got none"),
+        when(coupled && had(CouplingOutcome.WEAKENED), "couplings in feedback loops were weakened, to limit the loop gain"),
+        when(coupled && had(CouplingOutcome.SOME_REMOVED), "some couplings were removed, because a pilot run missed the PSTHs with them"),
         when(spec.excitatory() != null, "the units with " + spec.excitatory() + " were taken to be excitatory"),
         when(parameter("plastic_wiring.sign").equals("dale"), "the weights obeyed Dale's law"),
-        when(calibrated && RegressionStart.suits(config), "input weights were initialised by ridge regression of the target currents"),
+        when(stored.design().start().regression(), "input weights were initialised by ridge regression of the target currents"),
         when(ExperimentFiles.stimulations(directory).stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
         when(!spec.predict().isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", spec.predict())),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)",
@@ -101,8 +92,8 @@ final class FitMethods {
     return "the check " + (result.equals(ConnectivityCheck.NOT_POSSIBLE.text()) ? "was " : "") + result;
   }
 
-  private static String inputs(ExperimentConfig config) {
-    return switch (RecordedNetwork.inputs(config)) {
+  private String inputs() {
+    return switch (stored.design().inputs()) {
       case TILED -> "input neurons that fired in sequence throughout the trial signalled the time and the condition";
       case CUES -> "input neurons fired only briefly after each event of a trial";
       case NONE -> "no input neurons were locked to the events of a trial";
@@ -110,7 +101,7 @@ final class FitMethods {
   }
 
   private String withoutCouplings() {
-    return when(says(CouplingNotes.NOT_DETERMINED), "single trials did not determine couplings, so ")
+    return when(had(CouplingOutcome.NOT_DETERMINED), "single trials did not determine couplings, so ")
         + "the recurrent weights were fitted to mean responses only";
   }
 
@@ -122,8 +113,8 @@ final class FitMethods {
     return Files.exists(directory.resolve(file));
   }
 
-  private boolean says(String words) {
-    return notes.stream().anyMatch(note -> note.contains(words));
+  private boolean had(CouplingOutcome outcome) {
+    return stored.outcomes().contains(outcome);
   }
 
   private static String when(boolean condition, String text) {

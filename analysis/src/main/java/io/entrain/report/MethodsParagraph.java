@@ -1,6 +1,6 @@
 package io.entrain.report;
 
-import java.nio.file.Path;
+import io.entrain.provenance.StoredNetwork;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +13,9 @@ final class MethodsParagraph {
   private MethodsParagraph() {}
 
   /** The paragraph for one fit, or for all fits of a cross-validation; empty if the methods of one are not known. */
-  static Optional<String> of(List<Path> directories, boolean perturbed) {
-    List<FitMethods> fits = directories.stream().flatMap(directory -> FitMethods.of(directory).stream()).toList();
-    if (fits.isEmpty() || fits.size() < directories.size()) {
+  static Optional<String> of(List<StoredNetwork> networks, boolean perturbed) {
+    List<FitMethods> fits = networks.stream().flatMap(network -> FitMethods.of(network).stream()).toList();
+    if (fits.isEmpty() || fits.size() < networks.size()) {
       return Optional.empty();
     }
     List<String> clauses = merged(fits.stream().map(FitMethods::training).toList());

@@ -14,7 +14,6 @@ import io.entrain.comparison.FoldScore;
 import io.entrain.config.Parameter;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.IoFailures;
@@ -25,6 +24,7 @@ import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Recipe;
 import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.table.FoldTables;
@@ -121,7 +121,8 @@ public final class ReportData {
   }
 
   ObjectNode json(Path directory) {
-    LoadedConfig loaded = ConfigLoader.inspect(directory);
+    StoredNetwork network = StoredNetwork.in(directory);
+    LoadedConfig loaded = network.directory().loaded();
     ObjectNode json = withoutNetwork(directory);
     PopulationConfig population = loaded.experiment().population();
     json.put("neurons", population.neurons());
@@ -137,16 +138,17 @@ public final class ReportData {
     if (!saved.isEmpty()) {
       json.set("checkpoints", checkpoints(saved));
     }
-    Recipe.of(directory, loaded, saved.isEmpty() ? 0 : saved.getFirst().checkpoint().loop()).forEach(json.putArray("recipe")::add);
+    Recipe.of(network, saved.isEmpty() ? 0 : saved.getFirst().checkpoint().loop()).forEach(json.putArray("recipe")::add);
     ProvenanceFile.stored(directory).ifPresent(provenance -> json.set("provenance", provenance(provenance)));
     if (Files.exists(directory.resolve(ShardTimesFile.NAME))) {
       json.set("times", table(AttributeCsv.read(directory.resolve(ShardTimesFile.NAME))));
     }
-    addResults(json, directory, StoredResults.withoutPaths(directory, loaded.experiment().digest()));
+    addResults(json, network, StoredResults.withoutPaths(directory, loaded.experiment().digest()));
     return json;
   }
 
-  private void addResults(ObjectNode json, Path directory, StoredResults results) {
+  private void addResults(ObjectNode json, StoredNetwork network, StoredResults results) {
+    Path directory = network.path();
     results.test().filter(result -> admit(result, json)).ifPresent(_ -> json.set("test", test(directory)));
     results.comparison().filter(result -> admit(result, json)).ifPresent(result -> {
       json.set("comparison", table(AttributeCsv.read(directory.resolve(result.file()))));
@@ -164,7 +166,7 @@ public final class ReportData {
     Optional<StoredResult> fit = results.fit();
     fit.filter(result -> admit(result, json)).ifPresent(_ -> json.set("fit", VerdictsSection.fit(directory)));
     if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
-      MethodsParagraph.of(List.of(directory), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
+      MethodsParagraph.of(List.of(network), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
     }
     Supplier<UnitNames> units = new Lazy<>(() -> UnitNames.in(directory));
     results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))

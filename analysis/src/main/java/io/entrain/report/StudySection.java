@@ -13,6 +13,8 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResults;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
@@ -68,7 +70,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
     Path summary = directory.resolve("cross-validation.json");
     if (scores.size() == names.size() && Files.exists(summary)) {
       json.set("warnings", ReportData.read(summary).path("warnings"));
-      MethodsParagraph.of(scores.stream().map(FoldScore::directory).toList(), json.has("effects"))
+      MethodsParagraph.of(scores.stream().map(score -> StoredNetwork.in(score.directory())).toList(), json.has("effects"))
           .ifPresent(text -> json.put("methods", text));
     }
   }
@@ -78,7 +80,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
     if (Files.exists(score.directory().resolve(ProvenanceFile.FIT_SUMMARY))) {
       fit.setAll(VerdictsSection.fit(score.directory()).retain("check", "passed", "single_trials"));
     }
-    fit.put("couplings", FitMethods.keepsCouplings(score.directory()));
+    fit.put("couplings", StoredDesign.of(StoredNetwork.in(score.directory())).keepsCouplings());
   }
 
   private ObjectNode mean(ToDoubleFunction<FoldScore> value) {

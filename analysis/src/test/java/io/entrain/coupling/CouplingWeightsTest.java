@@ -22,7 +22,7 @@ final class CouplingWeightsTest {
     Couplings couplings = new Couplings(
         40, incoming, new int[2], false, new double[] {10, secondHz}, incoming.map((_, _, _) -> coincidence),
         new double[] {1000 * TRACE_DEVIATION * backward, 1000 * TRACE_DEVIATION * forward}, _ -> incoming, 0.01, 0.001);
-    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, warnings::add).toDense();
+    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, 0.6, warnings::add).toDense();
   }
 
   /** By how much the rate of a cell changes with a small current, per Hz of the trace. */

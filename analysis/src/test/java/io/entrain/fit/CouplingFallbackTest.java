@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CouplingFallbackTest {
   private final List<String> warnings = new ArrayList<>();
+  private final List<CouplingOutcome> outcomes = new ArrayList<>();
 
   /** Of four neurons, the second has most of the error, and the fourth fires ten times too much. */
   private static PilotErrors errors(double unexplained) {
@@ -31,7 +32,10 @@ class CouplingFallbackTest {
   /** {@code unexplained}: what successive pilot runs miss; no further run may be started. */
   private Choice chosen(String unexplained) {
     Iterator<String> runs = List.of(unexplained.split(" ")).iterator();
-    Choice choice = new CouplingFallback(warnings::add).choose((_, _) -> errors(Double.parseDouble(runs.next())));
+    Choice choice = new CouplingFallback((outcome, message) -> {
+      outcomes.add(outcome);
+      warnings.add(message);
+    }).choose((_, _) -> errors(Double.parseDouble(runs.next())));
     assertThat(runs).isExhausted();
     return choice;
   }
@@ -61,12 +65,14 @@ class CouplingFallbackTest {
   void shouldNameTheNeuronsThatMissMostOrHaveAWrongRate() {
     chosen("0.9 0.8 0.05");
     assertThat(warnings).singleElement().asString().contains("among 2 of the 4 neurons (2, 4) are given up", "80 %", "5 % without");
+    assertThat(outcomes).containsExactly(CouplingOutcome.SOME_REMOVED);
   }
 
   @Test
   void shouldSayThatOnlyMeanResponsesAreLearnedWithoutAnyCouplings() {
     chosen("0.9 0.8 0.7 0.6 0.5 0.4 0.02");
     assertThat(warnings).singleElement().asString().startsWith("all couplings are given up").endsWith("only mean responses are learned");
+    assertThat(outcomes).containsExactly(CouplingOutcome.ALL_REMOVED);
   }
 
   /** Neurons 0 and 1 are concerned. Neuron 0 has inputs from 1, 2 and a feed-forward neuron, and neuron 2 has one from 0. */

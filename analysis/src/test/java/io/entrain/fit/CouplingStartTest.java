@@ -10,6 +10,7 @@ import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
+import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.SessionPart;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** Four neurons: 1 and 3 excite, 2 inhibits, and the sign of 0 is not known. */
@@ -31,6 +33,9 @@ class CouplingStartTest {
   private static final double[][] COINCIDENCE = {{1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}};
   private static final double[][] COVARIANCE = {{2e-5, 0, 0, 0}, {0, 3e-5, 1e-5, 0}, {0, 1e-5, 4e-5, 0}, {0, 0, 0, 5e-5}};
   private static final Couplings COUPLINGS = couplings(SparseMatrix.dense(COVARIANCE));
+
+  private static final FitDesign DESIGN =
+      FitDesign.of(NetworkTraits.of(config(ALL_INPUTS), true, List.of()), OptionalInt.of(30), DesignOverrides.NONE);
 
   private static Couplings couplings(SparseMatrix covariance) {
     return new Couplings(
@@ -53,21 +58,30 @@ class CouplingStartTest {
   @Test
   void shouldEndAtTheCouplingsWhenAllUpdatesHavePulledAtTheWeights() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings start = CouplingStart.of(oneSession(COUPLINGS), config, 30, List.of(), _ -> {});
+    InitialCouplings start = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), _ -> {});
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
-    SparseMatrix weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {});
+    SparseMatrix weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {});
     assertThat(end).isCloseTo(weights.get(0, 1), within(1e-12)).isPositive();
+  }
+
+  @Test
+  void shouldBeginAtTheCouplingsWithoutASurplus() {
+    ExperimentConfig config = config(ALL_INPUTS);
+    FitDesign design = FitDesign.of(NetworkTraits.of(config, true, List.of()), DesignOverrides.parse("surplus=false"));
+    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, design, 1, List.of(), _ -> {}).weights()[0])
+        .containsExactly(CouplingWeights.of(COUPLINGS, transfers, 0.6, _ -> {}).row(0));
   }
 
   @Test
   void shouldStoreHalfOfTheElementsOfASparsePenalty() {
     int[][] pairs = {{0}, {1, 2}, {1, 2}, {3}};
     List<BitSet> held = List.of(BitSet.valueOf(new long[] {0b0110}));
-    ChangePenalty dense = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), 30, held, _ -> {}).penalty();
+    ChangePenalty dense = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, held, _ -> {}).penalty();
     ChangePenalty sparse =
-        CouplingStart.of(oneSession(couplings(SparseMatrix.dense(COVARIANCE).select(pairs))), config(ALL_INPUTS), 30, held, _ -> {})
+        CouplingStart.of(oneSession(couplings(SparseMatrix.dense(COVARIANCE).select(pairs))), config(ALL_INPUTS), DESIGN, 1, held, _ -> {})
             .penalty();
     assertThat(sparse.elements().stored()).isEqualTo(5);
     assertThat(sparse.matrix()).isDeepEqualTo(dense.matrix());
@@ -75,11 +89,11 @@ class CouplingStartTest {
 
   @Test
   void shouldCallThoseExcitatoryThatExciteMost() {
-    BitSet excitatory = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), 30, List.of(), _ -> {}).excitatory();
+    BitSet excitatory = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), _ -> {}).excitatory();
     assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
     BitSet two =
         CouplingStart.of(
-            oneSession(COUPLINGS), config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), 30, List.of(), _ -> {})
+            oneSession(COUPLINGS), config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), DESIGN, 1, List.of(), _ -> {})
             .excitatory();
     assertThat(two.stream().toArray()).containsExactly(1, 3);
   }
@@ -97,10 +111,10 @@ class CouplingStartTest {
   @Test
   void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, 30, List.of(), _ -> {});
-    InitialCouplings held = CouplingStart.of(oneSession(COUPLINGS), config, 30, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), _ -> {});
+    InitialCouplings held = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
     double[] estimated =
-        CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), _ -> {}).row(0);
+        CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {}).row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
@@ -114,8 +128,8 @@ class CouplingStartTest {
         new SessionCouplings.Part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty()),
         new SessionCouplings.Part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS)));
     ExperimentConfig config = config(ALL_INPUTS.replace("Ncells = 4, Ne = 3", "Ncells = 8, Ne = 7").replace("Lexc = 3", "Lexc = 4"));
-    InitialCouplings pooled = CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, 30, List.of(), _ -> {});
-    InitialCouplings alone = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), 30, List.of(), _ -> {});
+    InitialCouplings pooled = CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, DESIGN, 1, List.of(), _ -> {});
+    InitialCouplings alone = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), _ -> {});
     assertThat(CouplingStart.tauMs(config, 4)).hasValue(40);
     assertThat(pooled.incoming().get(3, odd)).containsExactly(alone.weights()[1]);
     assertThat(pooled.inputs().get(3).stream().toArray()).containsExactly(odd);

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ten trials, aligned to a cue 1 s after their start, with a window from 0.5 s before the cue to 1.5 s after it. */
 class RecordedNetworkTest {
+  private static final DesignOverrides LONG_TRAINING = DesignOverrides.parse("regression=false");
+
   private static final int TRIALS = 10;
 
   @TempDir
@@ -84,8 +86,8 @@ class RecordedNetworkTest {
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     Optional<SessionCouplings> couplings =
         Optional.of(couplings(1, -1));
-    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty())).contains("penlambda = 0.0003 ");
-    assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty())).contains("penlambda = 0.2 ");
+    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty(), LONG_TRAINING)).contains("penlambda = 0.0003 ");
+    assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty(), LONG_TRAINING)).contains("penlambda = 0.2 ");
   }
 
   /** Two neurons whose rates follow a sine around 10 Hz. */
@@ -94,7 +96,7 @@ class RecordedNetworkTest {
     IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
     SessionCouplings couplings = couplings(1, -1);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
-    return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty());
+    return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty(), LONG_TRAINING);
   }
 
   @Test
@@ -133,7 +135,7 @@ class RecordedNetworkTest {
     Arrays.fill(table, 5);
     SessionCouplings couplings = couplings(new int[many]);
     RateTables rates = new RateTables(many, 2, 20, List.of(table));
-    String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty());
+    String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty(), LONG_TRAINING);
     assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters), many)).hasValue(40);
   }
 

@@ -35,7 +35,7 @@ class RegressionStartTest {
     float[] ratesHz = new float[time.targetRows() * NEURONS];
     Arrays.fill(ratesHz, 20);
 
-    SynapseTable synapses = new RegressionStart(draft, List.of(ratesHz), 10).addTo(draft).model().plasticSynapses();
+    SynapseTable synapses = new RegressionStart(draft, List.of(ratesHz), 10).addTo(draft, 1).model().plasticSynapses();
 
     TaskTables task = draft.tasks().getFirst();
     RandomTrialInputs trial = new RandomTrialInputs(draft.config(), draft.model().constants(), "test", 0, task);

@@ -28,7 +28,7 @@ class ShortLeadInTest {
     GivenSettings given = new GivenSettings("--set", List.of(settings));
     String usual = RecordedNetwork.parameters(new RateTables(10, 50, rowMs, List.of(table)), inputs);
 
-    String parameters = ShortLeadIn.addTo(usual, given, Path.of(""));
+    String parameters = ShortLeadIn.addTo(usual, given, Path.of(""), DesignOverrides.NONE);
 
     assertThat(RecordedNetwork.parse(parameters, given, Path.of("")).orElseThrow().time().stimOffMs()).isEqualTo(expectedMs);
   }

@@ -13,7 +13,10 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.files.Directories;
 import io.entrain.fit.Calibration;
 import io.entrain.fit.CouplingFallback;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
+import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.PilotErrors;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -87,10 +91,20 @@ final class CalibrationStage {
         .isPresent();
   }
 
-  /** Whether the draft is that of a fit with variability, and can be calibrated. */
+  /** Whether the draft is that of a fit with variability. */
   boolean needsVariability() {
     FitSpec fit = storedDraft.provenance().fit();
-    return fit != null && fit.hasVariability() && Calibration.isPossible(config());
+    return fit != null && fit.hasVariability();
+  }
+
+  /** Decides the design for a draft that has none in a plan, such as a variant in a sweep. It keeps the planned number of loops. */
+  FitDesign designOfDraft(DesignOverrides overrides) {
+    Provenance provenance = storedDraft.provenance();
+    NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed());
+    int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
+    FitDesign design = FitDesign.of(traits, OptionalInt.of(loopsPerTask), overrides);
+    FitSpec fit = provenance.fit();
+    return fit != null && fit.loops() == null ? design.withPlannedLoopsAsDefault() : design;
   }
 
   /** Deletes the draft and the pilot runs. */
@@ -124,16 +138,18 @@ final class CalibrationStage {
    * @param variability what trial currents are to reproduce; empty: the network has none
    * @param decisions receives what each pilot run has tried and found
    */
-  void run(@Nullable CouplingFallback fallback, Optional<RecordedVariability> variability, Consumer<Map<String, Object>> decisions) {
+  void run(
+      FitDesign design, @Nullable CouplingFallback fallback, Optional<RecordedVariability> variability,
+      Consumer<Map<String, Object>> decisions) {
     Provenance provenance = storedDraft.provenance();
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
-    if (Calibration.isPossible(draft.config()) || Objects.requireNonNull(provenance.sources()).embed()) {
+    if (design.allowsCalibration()) {
       double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-      Calibration calibration = new Calibration(draft, planned.afterMs(), sigmas, variability);
+      Calibration calibration = new Calibration(draft, design, planned.afterMs(), sigmas, variability);
       result = calibration.run(round -> {
-        PilotErrors errors = errors(round, calibration, plannedLoops(planned, draft), draft.config());
+        PilotErrors errors = errors(round, calibration, draft.config());
         decisions.accept(round.describe(errors));
         return errors;
       }, fallback);
@@ -141,7 +157,7 @@ final class CalibrationStage {
     reporter.advanced("writing the network", 0, 1);
     SharedInitialisation.requireNoCheckpoints(directory, draft.config());
     Provenance.Refinement done =
-        new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), Calibration.repeatsWholeTraining(draft), result.rounds());
+        new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), design.training().toLastLoop(), result.rounds());
     // The parameters are read again, so that an edit during the pilot runs is noticed.
     ExperimentCopy.write(draft(), result.network(), openTarget(), files -> {
       ProvenanceFile.writer(provenance.calibrated(done), directory).accept(files);
@@ -151,28 +167,22 @@ final class CalibrationStage {
   }
 
   /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
-  double unexplained() {
+  double unexplained(FitDesign design) {
     Provenance.Refinement planned = Objects.requireNonNull(storedDraft.provenance().pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
-    Calibration calibration = new Calibration(draft, planned.afterMs());
-    return errors(calibration.firstRound(), calibration, plannedLoops(planned, draft), draft.config()).unexplained();
+    Calibration calibration = new Calibration(draft, design, planned.afterMs());
+    return errors(calibration.firstRound(), calibration, draft.config()).unexplained();
   }
 
-  private static int plannedLoops(Provenance.Refinement planned, Experiment draft) {
-    int tasks = draft.trainedTasks().size();
-    int loopsPerTask = Math.max(1, planned.loopsPerTask());
-    return Calibration.repeatsWholeTraining(draft) ? new TrainingSchedule(tasks, loopsPerTask).lastLoop() : loopsPerTask * tasks;
-  }
-
-  private PilotErrors errors(Calibration.Round round, Calibration calibration, int plannedLoops, ExperimentConfig config) {
+  private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {
     Path file = pilot(round.number()).resolve(ERRORS);
     if (!Files.exists(file)) {
-      runPilot(round, calibration, plannedLoops).write(file, config.digest());
+      runPilot(round, calibration).write(file, config.digest());
     }
     return PilotErrors.read(file, config.digest());
   }
 
-  private PilotErrors runPilot(Calibration.Round round, Calibration calibration, int plannedLoops) {
+  private PilotErrors runPilot(Calibration.Round round, Calibration calibration) {
     Path pilot = pilot(round.number());
 
     if (!ExperimentDirectory.isInitialised(pilot)) {
@@ -181,7 +191,7 @@ final class CalibrationStage {
     }
     ExperimentDirectory opened = ExperimentDirectory.open(pilot);
     JobContext context = reporter.context();
-    int lastLoop = calibration.lastLoop(plannedLoops);
+    int lastLoop = calibration.lastLoop();
     TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     JobContext quiet = context.with(new PilotListener(reporter));
     if (!TrainJob.run(new TrainJob.Request(pilot, options, true), opened, quiet).complete()) {

@@ -11,10 +11,12 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Json;
+import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.provenance.Provenance;
+import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +35,9 @@ import java.util.stream.Collectors;
  *
  * @param recording the file that the request names
  * @param given the options of the request
+ * @param design its overrides of the design
  */
-record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec given, Reporter reporter) {
+record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec given, DesignOverrides design, Reporter reporter) {
   /** The options as texts by name, with their defaults. Seed and settings are left out, because they are compared as parameters. */
   static Map<String, String> fixedOptions(FitSpec spec) {
     FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS)));
@@ -72,6 +75,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
           "`events`, `predict`, `excitatory` and `no_couplings` have no effect on " + subject()
               + ", which is trained already; it does not record whether it was made with the same ones");
     }
+    requireDesign(StoredDesign.overridesOf(network));
     Experiment.requireInitialised(network.directory());
     return recorded.withLoops(null).withFold(fold.isPresent() ? fold.getAsInt() : null).withSeed(loaded.experiment().seed());
   }
@@ -82,6 +86,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     StoredNetwork first = StoredNetwork.in(trained.getFirst().directory());
     LearnedRecording.requireSame(first, recording);
     requireOptions(Objects.requireNonNullElse(first.provenance().fit(), stored.spec()).withInputs(RecordedNetwork.inputs(first.config())));
+    requireDesign(stored.designOverrides());
     if (!Objects.equals(stored.spec().seed(), requested.spec().seed())) {
       throw refusal("seed = " + requested.spec().seed(), "was begun with the seed " + stored.spec().seed());
     }
@@ -105,6 +110,12 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
       throw refusal("`inputs` " + requested.text(), "has the parameters for this value: " + inputs.text());
     }
     return inputs;
+  }
+
+  private void requireDesign(DesignOverrides recorded) {
+    if (!design.orElse(recorded).equals(recorded)) {
+      throw refusal(DesignOverrides.PROPERTY + "=" + design, "was fitted with " + (recorded.isEmpty() ? "the default design" : recorded));
+    }
   }
 
   private void requireOptions(FitSpec recorded) {

@@ -12,6 +12,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
+import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;
@@ -59,8 +60,14 @@ public final class CrossValidationJob {
    * @param recording a converted recording with folds
    * @param spec the options of all fits; it must name no fold
    * @param seeds the number of consecutive seeds for each fold; one by default
+   * @param design as in {@link FitJob.Request}
    */
-  public record Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds) {
+  public record Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds, DesignOverrides design) {
+    /** A request with the design of this process. */
+    public Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds) {
+      this(directory, recording, spec, seeds, DesignOverrides.ofThisProcess());
+    }
+
     public Request {
       ConfigException.requireAtLeast(1, "seeds", Objects.requireNonNullElse(seeds, 1));
       if (spec.fold() != null) {
@@ -152,7 +159,7 @@ public final class CrossValidationJob {
   private Result complete(CrossValidationPlan plan) {
     Fits fits = new Fits(plan);
     reporter.context().otherNodes().distribute(fits);
-    fitHere(fits.all.stream().filter(fit -> outcome(fit, plan).isEmpty()).toList(), plan.spec());
+    fitHere(fits.all.stream().filter(fit -> outcome(fit, plan).isEmpty()).toList(), plan);
     Result result = result(plan);
     if (result.complete()) {
       AtomicFile.writeText(directory.resolve(SUMMARY), Json.pretty(Json.of(result).put("format_version", 1)) + "\n");
@@ -172,29 +179,31 @@ public final class CrossValidationJob {
     if ((long) folds * seeds > MAX_FITS) {
       throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
     }
-    CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, recording.sha256());
+    DesignOverrides design = request.design().orElse(earlier.map(CrossValidationPlan::designOverrides).orElse(DesignOverrides.NONE));
+    CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, recording.sha256(), design);
     CrossValidationPlan stored = earlier.orElse(plan);
     if (stored.trainedFits(directory).isEmpty()) {
       return plan;
     }
-    new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), reporter).requireSameStudy(stored, plan);
+    new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), request.design(), reporter)
+        .requireSameStudy(stored, plan);
     // A setting that changes nothing in the trained fits may still matter for the others.
     List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set() : spec.set();
-    return new CrossValidationPlan(stored.spec().withLoops(spec.loops()).withSettings(settings), folds, seeds, stored.recording());
+    return new CrossValidationPlan(stored.spec().withLoops(spec.loops()).withSettings(settings), folds, seeds, stored.recording(), design);
   }
 
   private Optional<FoldOutcome> outcome(Fit fit, CrossValidationPlan plan) {
     return Optional.ofNullable(outcomes.computeIfAbsent(fit, _ -> FoldOutcome.stored(fit, plan.spec().loops()).orElse(null)));
   }
 
-  private void fitHere(List<Fit> fits, FitSpec spec) {
+  private void fitHere(List<Fit> fits, CrossValidationPlan plan) {
     Queue<Fit> waiting = new ConcurrentLinkedQueue<>(fits);
     int lanes = Math.clamp(fits.size(), 1, sideBySide());
     JobContext context = reporter.context().sharedBy(lanes).with(new FitListener(fits.size()));
     Parallel.forEach(lanes, _ -> {
       for (Task task = next(waiting); task != null && !reporter.stopRequested(); task = next(waiting)) {
         try {
-          fitOrRemove(task, spec, context);
+          fitOrRemove(task, plan, context);
         } catch (CancellationException _) {
           return;
         } catch (RuntimeException | Error e) {
@@ -219,11 +228,11 @@ public final class CrossValidationJob {
   }
 
   /** A new fit that is refused leaves no directory, which would have only the copy of the parameters. */
-  private void fitOrRemove(Task task, FitSpec spec, JobContext context) {
+  private void fitOrRemove(Task task, CrossValidationPlan plan, JobContext context) {
     Path own = task.fit.directory();
     boolean isNew = !Files.exists(own);
     try {
-      fit(task, spec, context);
+      fit(task, plan, context);
     } catch (ConfigException e) {
       if (isNew && DirectoryIdentity.of(own) instanceof DirectoryIdentity.Network) {
         Directories.remove(own);
@@ -239,9 +248,9 @@ public final class CrossValidationJob {
     return context.insistsOnGpus() ? 1 : Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism());
   }
 
-  private void fit(Task task, FitSpec common, JobContext context) {
+  private void fit(Task task, CrossValidationPlan plan, JobContext context) {
     Fit fit = task.fit;
-    FitSpec spec = common.withFold(fit.fold()).withSeed(fit.seed());
+    FitSpec spec = plan.spec().withFold(fit.fold()).withSeed(fit.seed());
     if (hasParameters()) {
       BaseParameters base = BaseParameters.forInitialisation(directory, GivenSettings.NONE);
       GivenSettings given = spec.over(FitSpec.DEFAULT).settings();
@@ -250,8 +259,8 @@ public final class CrossValidationJob {
       }
       spec = spec.withSettings(base.inCopy(given).lines());
     }
-    FitJob.Result result =
-        FitJob.run(new FitJob.Request(fit.directory(), request.recording(), spec), recording, _ -> task.estimates, context);
+    FitJob.Request single = new FitJob.Request(fit.directory(), request.recording(), spec, plan.designOverrides());
+    FitJob.Result result = FitJob.run(single, recording, _ -> task.estimates, context);
     if (result.evaluation().isPresent()) {
       FoldOutcome outcome = FoldOutcome.store(fit, result);
       outcomes.put(fit, outcome);
@@ -313,7 +322,7 @@ public final class CrossValidationJob {
 
     @Override
     public void run(int task, int concurrency) {
-      fitOrRemove(task(all.get(task)), plan.spec(), reporter.context().sharedBy(concurrency).with(new FitListener(all.size())));
+      fitOrRemove(task(all.get(task)), plan, reporter.context().sharedBy(concurrency).with(new FitListener(all.size())));
     }
   }
 

@@ -5,6 +5,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
+import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,10 +24,15 @@ import java.util.stream.IntStream;
  * @param spec the options of all fits, without a fold; its seed is the first one
  * @param seeds the number of consecutive seeds for each fold
  * @param recording the checksum of the recording
+ * @param designOverrides those of all fits; plans of releases before 0.7.0 have none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording) {
+record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording, DesignOverrides designOverrides) {
   static final String FILE = "cross-validation-plan.json";
+
+  CrossValidationPlan {
+    designOverrides = Objects.requireNonNullElse(designOverrides, DesignOverrides.NONE);
+  }
 
   /** One of the fits. {@code fold}: from 1. */
   record Fit(int fold, long seed, Path directory) {}

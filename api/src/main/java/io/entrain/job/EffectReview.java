@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.WeakenedLoops;
 import io.entrain.files.SafeText;
+import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.CouplingStart;
 import io.entrain.fit.FitSpec;
 import io.entrain.metrics.TestResults;
@@ -11,6 +12,7 @@ import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.provenance.Provenance;
+import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
@@ -91,7 +93,8 @@ final class EffectReview {
     Provenance provenance = network.provenance();
     FitSpec spec = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT);
     Estimates estimates = new Estimates(recording.orElseThrow(), Objects.requireNonNullElse(provenance.heldOutFold(), 0));
-    return new RecordedCouplings(estimates, true, spec.excitatory(), spec.predict(), reporter).weakenedLoops(network.config());
+    return new RecordedCouplings(estimates, true, spec.excitatory(), spec.predict(), reporter, CouplingOutcome.Listener.NONE)
+        .weakenedLoops(network.config(), StoredDesign.of(network).design());
   }
 
   /** Names the doubted effects, and says what would settle them; empty if there are none. */

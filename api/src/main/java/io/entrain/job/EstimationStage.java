@@ -2,14 +2,17 @@ package io.entrain.job;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
-import io.entrain.fit.Calibration;
 import io.entrain.fit.CandidateNetwork;
+import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.EstimatedRates;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.LongSteps;
+import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.ShortLeadIn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.provenance.InitSources;
@@ -18,10 +21,12 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.TrialEvents;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
@@ -33,65 +38,79 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
 
   private static final String NOTE = "note: ";
 
-  /**
-   * Runs the stage, and records it in the plan.
-   *
-   * @param conditions number of the tasks without a stimulation
-   */
-  void run(int conditions) {
+  /** Runs the stage, and records it in the plan. */
+  void run() {
     FitSpec spec = plan.spec();
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
     String denoising = rates.denoise(reporter).orElse("none");
-    RecordedCouplings couplings = new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter);
-    Integer loopsPerTask = spec.loops() == null ? null : (Integer) Math.ceilDiv(spec.loops(), conditions);
+    Set<CouplingOutcome> outcomes = EnumSet.noneOf(CouplingOutcome.class);
+    CouplingOutcome.Listener listener = (outcome, message) -> {
+      outcomes.add(outcome);
+      reporter.warn(Warning.Kind.COUPLINGS, message);
+    };
+    RecordedCouplings couplings =
+        new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter, listener);
     if (!Files.exists(parameterFile())) {
-      List<String> candidates =
-          couplings.candidates(rates, Objects.requireNonNull(spec.inputs()), spec.settings(), directory, true).stream()
-              .map(text -> LongSteps.addTo(text, rates, spec.settings(), directory))
-              .map(text -> ShortLeadIn.addTo(text, spec.settings(), directory)).toList();
-      writeParameters(candidates.getFirst());
-      if (candidates.size() > 1 && Calibration.isPossible(config())) {
-        List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings, loopsPerTask)).toList();
-        writeParameters(CandidateNetwork.choose(validated, message -> reporter.warn(Warning.Kind.COUPLINGS, message)).parameters());
-      }
+      chooseParameters(rates, couplings, listener);
       reportParameters(rates);
     }
-    Draft draft = writeDraft(rates, couplings, loopsPerTask, reporter);
+    CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), reporter);
+    Draft draft = writeDraft(calibration, rates, couplings, listener);
     Map<String, Object> decisions = Map.of(
-        PARAMETERS, draft.parametersDigest, "couplings", draft.coupled, "denoising", denoising, "events",
+        PARAMETERS, calibration.config().digest(), "couplings", draft.design.start().couplings(), "denoising", denoising, "events",
         rates.events().stream().map(TrialEvents.Event::column).toList());
+    plan.setDesign(draft.design);
+    plan.addOutcomes(outcomes);
     plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
     reporter.report(draft.result);
   }
 
-  private record Draft(InitJob.Result result, String parametersDigest, boolean coupled) {}
+  private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
+    GivenSettings settings = plan.spec().settings();
+    List<String> candidates =
+        couplings.candidates(rates, Objects.requireNonNull(plan.spec().inputs()), settings, directory, plan.overrides()).stream()
+            .map(text -> LongSteps.addTo(text, rates, settings, directory))
+            .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides())).toList();
+    writeParameters(candidates.getFirst());
+    if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
+      List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings)).toList();
+      writeParameters(CandidateNetwork.choose(validated, message -> outcomes.occurred(CouplingOutcome.ALL_REMOVED, message)).parameters());
+    }
+  }
 
-  /** Stores the network of the present parameter file. {@code loopsPerTask}: null for the default. */
-  private Draft writeDraft(EstimatedRates rates, RecordedCouplings couplings, @Nullable Integer loopsPerTask, Reporter listener) {
+  private FitDesign design(ExperimentConfig config, boolean coupled, EstimatedRates rates) {
+    Integer loops = plan.spec().loops();
+    int conditions = estimates.recording().session().undisturbedTasks();
+    OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
+    return FitDesign.of(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
+  }
+
+  private record Draft(InitJob.Result result, FitDesign design) {}
+
+  /** Decides the design for the present parameter file, and stores its network. */
+  private Draft writeDraft(
+      CalibrationStage calibration, EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     FitSpec spec = plan.spec();
     int fold = Objects.requireNonNull(spec.fold());
-    ExperimentConfig config = config();
+    ExperimentConfig config = calibration.config();
     Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
     InitSources sources = rates.write(estimated)
         ? InitSources.ofRates(estimated, null, spec.excitatory())
         : InitSources.ofRates(estimates.recording().path(), fold == 0 ? null : fold, spec.excitatory());
-    int ifCoupled = Objects.requireNonNullElse(loopsPerTask, TrainingSchedule.defaultLoopsPerTask(config, false));
-    InitOptions options =
-        couplings.addTo(SourceResolver.resolve(sources).with(listener.context().threadsFor(config)), config, ifCoupled, listener);
-    boolean coupled = options.wiring().couplings().isPresent();
-    int planned =
-        Objects.requireNonNullElse(loopsPerTask, TrainingSchedule.defaultLoopsPerTask(config, !coupled && couplings.hasStimulations()));
+    InitOptions options = SourceResolver.resolve(sources).with(reporter.context().threadsFor(config));
+    FitDesign design = design(config, couplings.estimateFor(config), rates);
     Provenance provenance = new Provenance(
         null, null, sources, new Provenance.Recording(estimates.recording().path(), plan.recording()), fold, spec,
-        new Provenance.Refinement(rates.afterMs(), planned, false, 0), null, null);
-    return new Draft(new CalibrationStage(directory, spec.settings(), listener).writeDraft(options, provenance), config.digest(), coupled);
+        new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null);
+    return new Draft(calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance), design);
   }
 
-  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings, @Nullable Integer loopsPerTask) {
+  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings) {
     writeParameters(parameters);
     return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
-      boolean coupled = writeDraft(rates, couplings, loopsPerTask, quiet).coupled;
-      return new CandidateNetwork(parameters, coupled, new CalibrationStage(directory, plan.spec().settings(), quiet).unexplained());
+      CalibrationStage calibration = new CalibrationStage(directory, plan.spec().settings(), quiet);
+      FitDesign design = writeDraft(calibration, rates, couplings, CouplingOutcome.Listener.NONE).design;
+      return new CandidateNetwork(parameters, design.start().couplings(), calibration.unexplained(design));
     });
   }
 

@@ -9,7 +9,8 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.ScoringTrials;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
 record FitEvaluation(
-    ExperimentDirectory directory, RecordingFile recording, IntFunction<Estimates> estimates, RecordedTrials trials, Reporter reporter) {
+    ExperimentDirectory directory, FitDesign design, RecordingFile recording, IntFunction<Estimates> estimates, RecordedTrials trials,
+    Reporter reporter) {
   /** The files of the simulated trials, and the decision that has their checksums. A later test may replace them. */
   private static final List<String> TRIAL_FILES = List.of(TestResultsFile.NAME, SpikeFormat.SONATA.fileName());
 
@@ -61,13 +63,13 @@ record FitEvaluation(
         .toList();
   }
 
-  private TestJob.Result test(FitPreparation.Prepared prepared, Provenance provenance) {
+  private TestJob.Result test(FitPreparation.Prepared prepared) {
     if (prepared.plan().decisions(FitPlan.Stage.EVALUATION).stream().anyMatch(made -> trialChecksums().equals(made.get(TRIAL_CHECKSUMS)))) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
       return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
     }
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    int simulated = ScoringTrials.of(recording.session(), prepared.scoredFold(), provenance);
+    int simulated = ScoringTrials.of(recording.session(), prepared.scoredFold(), design.testTrials());
     return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
   }
 
@@ -82,7 +84,7 @@ record FitEvaluation(
 
   private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared) {
     Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
-    TestJob.Result test = test(prepared, provenance);
+    TestJob.Result test = test(prepared);
     reporter.report(test);
     StoredNetwork network = StoredNetwork.in(directory);
     Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold());
@@ -92,7 +94,7 @@ record FitEvaluation(
     Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
         compared -> FitVerdict.of(
             compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
-            RecordedNetwork.inputs(directory.loaded().experiment()), directory.files().hasCouplings(), alignment));
+            design.inputs(), design.start().couplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
@@ -104,7 +106,7 @@ record FitEvaluation(
     CheckpointStore store = Checkpoints.store(directory);
     Checkpoint newest = store.list().getFirst();
     Provenance before = ProvenanceFile.read(directory.path());
-    Checkpoint selected = before.needsLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
+    Checkpoint selected = design.training().toLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
     Provenance.Selection selection = new Provenance.Selection(selected.loop(), newest.loop(), WeightsId.of(newest).digest(), maxLoops);
     Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
     ProvenanceFile.replace(provenance, directory.path());

@@ -4,15 +4,16 @@ import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.RunLock;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedTrials;
-import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
 import io.entrain.simulation.Backend;
-import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,8 +32,14 @@ public final class FitJob {
    * What to fit. In a directory with a trained network, an option that contradicts the recorded one is refused.
    *
    * @param recording a converted recording
+   * @param design how the method differs from the default; none: as the directory has recorded it
    */
-  public record Request(Path directory, Path recording, FitSpec spec) {}
+  public record Request(Path directory, Path recording, FitSpec spec, DesignOverrides design) {
+    /** A request with the design of this process, which is the default one except in tests and ablations. */
+    public Request(Path directory, Path recording, FitSpec spec) {
+      this(directory, recording, spec, DesignOverrides.ofThisProcess());
+    }
+  }
 
   /**
    * The outcome of a fit.
@@ -110,11 +117,12 @@ public final class FitJob {
     FitPreparation.Prepared prepared = new FitPreparation(request, recording, estimates, reporter).prepare();
     FitPlan plan = prepared.plan();
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
+    FitDesign design = plan.design().orElseGet(() -> StoredDesign.of(StoredNetwork.in(directory)).design());
     boolean trainedBefore = plan.isComplete(FitPlan.Stage.TRAINING);
     if (!trainedBefore) {
       plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
     }
-    TrainJob.Result training = train(directory, plan);
+    TrainJob.Result training = train(directory, plan, design);
     try (RunLock _ = RunLock.forCommand(directory.path(), reporter::warn)) {
       if (trainedBefore && training.loops().isEmpty()) {
         plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
@@ -126,18 +134,15 @@ public final class FitJob {
       }
       reporter.report(training);
       Optional<Evaluation> evaluation = training.complete()
-          ? Optional.of(new FitEvaluation(directory, recording.reopenIfModified(), estimates, trials, reporter).run(prepared))
+          ? Optional.of(new FitEvaluation(directory, design, recording.reopenIfModified(), estimates, trials, reporter).run(prepared))
           : Optional.empty();
       return new Result(evaluation, reporter.warnings());
     }
   }
 
-  private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan) {
+  private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan, FitDesign design) {
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    Provenance provenance = ProvenanceFile.read(directory.path());
-    TrainOptions options = TrainingSchedule.of(provenance, directory.loaded().experiment(), tasks, tasks > session.undisturbedTasks())
-        .options(plan.spec().loops(), provenance.needsLastLoop());
-    TrainJob.Request training = new TrainJob.Request(directory.path(), options, true);
+    TrainJob.Request training = new TrainJob.Request(directory.path(), design.trainOptions(tasks, plan.spec().loops()), true);
     if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, directory, reporter.context());
     }

@@ -6,19 +6,24 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
-import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
 import io.entrain.files.Sha256;
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
+import io.entrain.provenance.EarlierDesigns;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,11 +34,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The specification of a fit, and the decisions and warnings of the stages that it has completed. Each change is stored at once in the data
- * directory, so that an interrupted fit continues as if it had not been interrupted. Not thread-safe.
+ * The specification and the design of a fit, and the decisions, outcomes and warnings of the stages that it has completed. Each stage is
+ * stored at once in the data directory, so that an interrupted fit continues as if it had not been interrupted. Not thread-safe.
  */
 final class FitPlan {
-  static final String FILE = "fit-plan.json";
+  static final String FILE = StoredDesign.PLAN_FILE;
 
   /** The warnings that only the estimation and the calibration give. */
   private static final Set<Warning.Kind> OF_PREPARATION =
@@ -62,14 +67,20 @@ final class FitPlan {
    *
    * @param recording checksum of the recording
    * @param parameterFile checksum of the parameter file that the fit has written; null if the user has written it
+   * @param design null until the estimation is complete. Releases before 0.7.0 stored neither this field nor the next two
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Content(FitSpec spec, String recording, @Nullable String parameterFile, Map<Stage, Progress> stages) {}
+  private record Content(
+      FitSpec spec, String recording, @Nullable String parameterFile, Map<Stage, Progress> stages, @Nullable FitDesign design,
+      @Nullable DesignOverrides designOverrides, @Nullable Set<CouplingOutcome> outcomes) {}
 
   private final Path directory;
   private final String recording;
   private final Map<Stage, Progress> stages = new EnumMap<>(Stage.class);
+  private final DesignOverrides overrides;
+  private final Set<CouplingOutcome> outcomes = EnumSet.noneOf(CouplingOutcome.class);
   private FitSpec spec;
+  private @Nullable FitDesign design;
   private @Nullable String parameterFile;
 
   private FitPlan(Path directory, Content content) {
@@ -78,18 +89,26 @@ final class FitPlan {
     recording = content.recording;
     parameterFile = content.parameterFile;
     stages.putAll(content.stages);
+    design = content.design;
+    overrides = Objects.requireNonNullElse(content.designOverrides, DesignOverrides.NONE);
+    outcomes.addAll(Objects.requireNonNullElseGet(content.outcomes, () -> earlierOutcomes(content)));
+  }
+
+  private static Set<CouplingOutcome> earlierOutcomes(Content content) {
+    return EarlierDesigns
+        .outcomes(content.stages.values().stream().flatMap(stage -> stage.warnings.stream()).map(Warning::message).toList());
   }
 
   /** Stores the plan of a fit that begins anew. {@code recording}: its checksum. */
-  static FitPlan begin(Path directory, FitSpec spec, String recording) {
-    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of()));
+  static FitPlan begin(Path directory, FitSpec spec, DesignOverrides overrides, String recording) {
+    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of(), null, overrides, Set.of()));
     plan.save();
     return plan;
   }
 
   /** Stores a plan for a trained network that has none, because an earlier release or another command has made it. */
   static FitPlan adopt(Path directory, FitSpec spec, String recording) {
-    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of()));
+    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of(), null, DesignOverrides.NONE, Set.of()));
     plan.record(Stage.CALIBRATION, true, Map.of(), earlierWarnings(directory));
     return plan;
   }
@@ -117,15 +136,30 @@ final class FitPlan {
 
   /** Reads a file with the options of fits, if it exists. */
   static <T> Optional<T> read(Path file, Class<T> type) {
-    try {
-      return ChecksummedJson.read(file).map(json -> Json.read(json.node(), type));
-    } catch (DamagedFileException | IllegalArgumentException e) {
-      throw new DataFileException(file, "is damaged", "restore it, or delete it and give all options again", e);
-    }
+    return StoredDesign.readPlan(file, json -> Optional.of(Json.read(json, type)));
   }
 
   FitSpec spec() {
     return spec;
+  }
+
+  DesignOverrides overrides() {
+    return overrides;
+  }
+
+  /** The design; empty before the estimation, and if an earlier release or another command has made the network. */
+  Optional<FitDesign> design() {
+    return Optional.ofNullable(design);
+  }
+
+  /** Sets the design, which the next {@link #record} stores. */
+  void setDesign(FitDesign decided) {
+    design = decided;
+  }
+
+  /** Adds outcomes, which the next {@link #record} stores. */
+  void addOutcomes(Set<CouplingOutcome> more) {
+    outcomes.addAll(more);
   }
 
   /** The checksum of the recording. */
@@ -190,6 +224,7 @@ final class FitPlan {
   }
 
   private void save() {
-    AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(Json.of(new Content(spec, recording, parameterFile, stages))));
+    Content content = new Content(spec, recording, parameterFile, stages, design, overrides, outcomes);
+    AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(Json.of(content)));
   }
 }

@@ -6,6 +6,8 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.files.Directories;
 import io.entrain.fit.CouplingFallback;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FitPlan.Stage;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -54,7 +57,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
       if (work instanceof DirectoryIdentity.Study) {
         throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
       }
-      Continuation continuation = new Continuation(work, recording, request.spec(), reporter);
+      Continuation continuation = new Continuation(work, recording, request.spec(), request.design(), reporter);
       return work.isTrained() ? resume(continuation.requireSameFit()) : initialise(continuation);
     });
   }
@@ -96,23 +99,26 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
         : Objects.requireNonNullElse(given.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
     int fold = Objects.requireNonNullElse(given.fold(), defaultFold());
     FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
-    Optional<FitPlan> continued = stored.filter(plan -> plan.recording().equals(checksum) && plan.spec().equals(spec) && isUsable(plan));
+    Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
+    DesignOverrides overrides = request.design().orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
+    Optional<FitPlan> continued =
+        ofRecording.filter(plan -> plan.spec().equals(spec) && plan.overrides().equals(overrides) && isUsable(plan));
     continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
     Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold))
-        .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, fold, ownParameters)));
+        .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, overrides, fold, ownParameters)));
     calibrate(prepared.plan, fold);
     return prepared;
   }
 
   /** Begins anew. {@code ownParameters}: whether an earlier estimation has chosen the parameters, so that this one does it again. */
-  private Prepared estimate(FitSpec spec, int fold, boolean ownParameters) {
+  private Prepared estimate(FitSpec spec, DesignOverrides overrides, int fold, boolean ownParameters) {
     Path directory = request.directory();
     if (ownParameters) {
       Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
     }
-    FitPlan plan = FitPlan.begin(directory, spec, recording.sha256());
+    FitPlan plan = FitPlan.begin(directory, spec, overrides, recording.sha256());
     return reporter.context().run(stage -> {
-      new EstimationStage(directory, plan, estimates.apply(fold), stage).run(recording.session().undisturbedTasks());
+      new EstimationStage(directory, plan, estimates.apply(fold), stage).run();
       return new Prepared(plan, OptionalInt.of(fold), fold);
     });
   }
@@ -155,17 +161,21 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
     CalibrationStage stage = new CalibrationStage(request.directory(), plan.spec().settings(), reporter);
     if (!plan.isComplete(Stage.CALIBRATION)) {
       List<Warning> warnings = new ArrayList<>();
-      Optional<RecordedVariability> variability = stage.needsVariability() ? estimates.apply(fold).variability() : Optional.empty();
+      FitDesign design = plan.design().orElseGet(() -> stage.designOfDraft(plan.overrides()));
+      plan.setDesign(design);
+      Optional<RecordedVariability> variability =
+          design.allowsCalibration() && stage.needsVariability() ? estimates.apply(fold).variability() : Optional.empty();
       if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability())) {
         warnings.add(
             new Warning(
                 Warning.Kind.LOW_VARIABILITY,
                 "`variability` has no effect: it needs about a dozen single training trials, and a network without static synapses"));
       }
-      stage.run(
-          new CouplingFallback(message -> warnings.add(new Warning(Warning.Kind.COUPLINGS, message))),
-          variability,
-          round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
+      CouplingFallback fallback = new CouplingFallback((outcome, message) -> {
+        plan.addOutcomes(Set.of(outcome));
+        warnings.add(new Warning(Warning.Kind.COUPLINGS, message));
+      });
+      stage.run(design, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);
       reporter.report(new FitJob.Calibrated());

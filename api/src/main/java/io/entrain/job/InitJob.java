@@ -12,7 +12,11 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.RunLock;
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.EstimatedRates;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.RateTables;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -28,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +42,9 @@ public final class InitJob {
 
   /** The number of training loops for each task for which couplings are prepared. Results hardly depend on it. */
   private static final int PLANNED_LOOPS = 50;
+
+  /** Unlike a fit, an initialisation leaves the input weights to the training. */
+  private static final DesignOverrides WITHOUT_REGRESSION = DesignOverrides.parse("regression=false");
 
   /**
    * What to initialise.
@@ -85,7 +93,7 @@ public final class InitJob {
     boolean wholeRecording =
         sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
     couplings = estimates.filter(_ -> wholeRecording)
-        .map(known -> new RecordedCouplings(known, true, sources.excitatory(), List.of(), reporter));
+        .map(known -> new RecordedCouplings(known, true, sources.excitatory(), List.of(), reporter, this::warn));
   }
 
   public static Result run(Request request, JobContext context) {
@@ -124,7 +132,7 @@ public final class InitJob {
     if (!kept.isEmpty()) {
       reporter.report(new SettingsKept(directory.resolve(GivenSettings.FILE_NAME), kept));
     }
-    InitOptions complete = couplings.map(recorded -> recorded.addTo(options, loaded.experiment(), PLANNED_LOOPS, reporter)).orElse(options);
+    InitOptions complete = couplings.map(recorded -> withCouplings(recorded, loaded.experiment())).orElse(options);
     Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
     Provenance provenance = Provenance.of(request.sources(), learned, LearnedRecording.foldOf(request.sources()));
     InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
@@ -133,13 +141,22 @@ public final class InitJob {
         : initialise(directory, chosen, provenance, reporter);
   }
 
+  private InitOptions withCouplings(RecordedCouplings recorded, ExperimentConfig config) {
+    NetworkTraits traits = NetworkTraits.of(config, recorded.estimateFor(config), List.of());
+    return recorded.addTo(options, config, FitDesign.of(traits, OptionalInt.of(PLANNED_LOOPS), WITHOUT_REGRESSION), this::warn);
+  }
+
+  private void warn(CouplingOutcome outcome, String message) {
+    reporter.warn(Warning.Kind.COUPLINGS, message);
+  }
+
   private Result calibrate(InitOptions chosen, Provenance provenance, ExperimentConfig config) {
     CalibrationStage stage = new CalibrationStage(request.directory(), request.settings(), reporter);
     try (RunLock _ = RunLock.forCommand(request.directory(), reporter::warn)) {
       SharedInitialisation.requireNoCheckpoints(request.directory(), config);
       try {
         Result draft = stage.writeDraft(chosen, provenance.calibrated(new Provenance.Refinement(0, PLANNED_LOOPS, false, 0)));
-        stage.run(null, Optional.empty(), _ -> {});
+        stage.run(stage.designOfDraft(DesignOverrides.NONE), null, Optional.empty(), _ -> {});
         return draft;
       } finally {
         stage.discard();
@@ -157,7 +174,8 @@ public final class InitJob {
     Inputs inputs = request.inputs();
     if (estimates.isPresent()) {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
-      return couplings.map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory(), false).getFirst())
+      return couplings
+          .map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory(), WITHOUT_REGRESSION).getFirst())
           .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
     }
     Double bin = request.bin();

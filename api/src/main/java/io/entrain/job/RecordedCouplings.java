@@ -5,13 +5,16 @@ import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.CouplingNotes;
 import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
 import io.entrain.coupling.WeakenedLoops;
 import io.entrain.experiment.ConstantsFactory;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.CouplingStart;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
 import io.entrain.fit.RatesToLearn;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.SessionCouplings;
@@ -34,6 +37,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,7 +54,8 @@ final class RecordedCouplings {
   private final List<Stimulation> stimulations;
   private final Set<Integer> predicted;
   private final int tasks;
-  private final Reporter reporter;
+  private final ProgressListener listener;
+  private final CouplingOutcome.Listener outcomes;
 
   /** The number of neurons in the largest session. */
   private final int simultaneous;
@@ -64,11 +69,14 @@ final class RecordedCouplings {
    * @param excitatory condition on the excitatory neurons; null: the recording decides
    * @param predicted names of stimulations that are not used
    */
-  RecordedCouplings(Estimates estimates, boolean estimated, @Nullable String excitatory, List<String> predicted, Reporter reporter) {
+  RecordedCouplings(
+      Estimates estimates, boolean estimated, @Nullable String excitatory, List<String> predicted, ProgressListener listener,
+      CouplingOutcome.Listener outcomes) {
     this.estimates = estimates;
     this.estimated = estimated;
     this.excitatory = excitatory;
-    this.reporter = reporter;
+    this.listener = listener;
+    this.outcomes = outcomes;
     ConvertedRecording.Session session = estimates.recording().session();
     stimulations = session.stimulations().stream().filter(each -> !predicted.contains(each.name())).toList();
     this.predicted =
@@ -85,27 +93,27 @@ final class RecordedCouplings {
 
   /** Estimates couplings, and returns the parameters of the networks that may learn the rates, the usual one first. There are several
    * only with cues, which most networks cannot bridge with the fast synapses of their couplings.
-   *
-   * @param calibrated whether pilot runs follow, as in a fit
    */
-  List<String> candidates(RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory, boolean calibrated) {
+  List<String> candidates(
+      RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory, DesignOverrides overrides) {
     estimate(OptionalDouble.empty());
     if (determined.isEmpty() && excitatory == null) {
-      warn("it is not known which neurons excite, so each may both excite and inhibit. If you know them, select them with `excitatory`");
+      outcomes.occurred(
+          CouplingOutcome.SIGNS_UNKNOWN,
+          "it is not known which neurons excite, so each may both excite and inhibit. If you know them, select them with `excitatory`");
     }
     OptionalInt count =
         excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
-    Optional<String> coupled = determined.map(
-        found -> calibrated && inputs == RecordedNetwork.Inputs.TILED
-            ? RecordedNetwork.forShortTraining(rates, found, count, TrainingSchedule.FRACTION_AFTER_REGRESSION)
-            : RecordedNetwork.parameters(rates, inputs, Optional.of(found), count));
+    Optional<String> coupled = determined.map(_ -> RecordedNetwork.parameters(rates, inputs, determined, count, overrides));
     if (coupled.isPresent() && !allowsCouplings(coupled.get(), settings, directory)) {
-      warn("a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
+      outcomes.occurred(
+          CouplingOutcome.PREVENTED_BY_PARAMETERS,
+          "a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
       coupled = Optional.empty();
     }
     return inputs == RecordedNetwork.Inputs.CUES
-        ? Stream.concat(RecordedNetwork.bridgingCues(rates, count).stream(), coupled.stream()).toList()
-        : List.of(coupled.orElseGet(() -> RecordedNetwork.parameters(rates, inputs, Optional.empty(), count)));
+        ? Stream.concat(RecordedNetwork.bridgingCues(rates, count, overrides).stream(), coupled.stream()).toList()
+        : List.of(coupled.orElseGet(() -> RecordedNetwork.parameters(rates, inputs, Optional.empty(), count, overrides)));
   }
 
   private boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
@@ -113,32 +121,34 @@ final class RecordedCouplings {
         .orElse(true); // the error is reported, with its place, when the file and the settings are read
   }
 
-  /**
-   * Adds couplings to the options of an initialisation, if the recording determines them and the parameters allow it.
-   *
-   * @param loops number of training loops that are planned for each task
-   * @param listener is told if couplings are weakened
-   */
-  InitOptions addTo(InitOptions options, ExperimentConfig config, int loops, Reporter listener) {
+  /** Whether a network with these parameters can begin with couplings. They are estimated again if it has another time constant. */
+  boolean estimateFor(ExperimentConfig config) {
     OptionalDouble tauMs = CouplingStart.tauMs(config, simultaneous);
     if (tauMs.isPresent() && (!tried || determined.filter(found -> found.tauMs() != tauMs.getAsDouble()).isPresent())) {
       estimate(tauMs);
     }
-    if (tauMs.isEmpty() || determined.isEmpty()) {
+    return tauMs.isPresent() && determined.isPresent();
+  }
+
+  /**
+   * Adds the couplings of {@link #estimateFor} to the options of an initialisation, if the design begins with them.
+   *
+   * @param ofNetwork is told if couplings are weakened
+   */
+  InitOptions addTo(InitOptions options, ExperimentConfig config, FitDesign design, CouplingOutcome.Listener ofNetwork) {
+    if (!design.start().couplings()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }
-    return options.with(
-        WiringOptions.of(
-            CouplingStart.of(
-                determined.get(), config, loops * tasks, heldGroups(config), message -> listener.warn(Warning.Kind.COUPLINGS, message))));
+    Consumer<String> weakened = message -> ofNetwork.occurred(CouplingOutcome.WEAKENED, message);
+    return options.with(WiringOptions.of(CouplingStart.of(determined.orElseThrow(), config, design, tasks, heldGroups(design), weakened)));
   }
 
   /**
    * The neurons of each area, and those of each stimulation. What they send in sum is what silencing them takes away, and mean responses
    * say nothing about it. Only tiled inputs can make up for a mean current that is held.
    */
-  private List<BitSet> heldGroups(ExperimentConfig config) {
-    if (!RecordedNetwork.isToldTheTask(config)) {
+  private List<BitSet> heldGroups(FitDesign design) {
+    if (!design.start().inputsCarryResponses()) {
       return List.of();
     }
     Map<String, BitSet> areas = new TreeMap<>();
@@ -149,23 +159,16 @@ final class RecordedCouplings {
   }
 
   /** What the limit on the loop gain does in a network of a single session; empty if the recording determines no couplings. */
-  Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config) {
+  Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config, FitDesign design) {
     SessionTrials session = estimates.recording().trials().getFirst();
     return estimate(session, CouplingStart.tauMs(config, simultaneous)).ifDetermined()
-        .map(found -> CouplingWeights.weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config))));
-  }
-
-  /** Whether trials with stimulations are among those to be learned. */
-  boolean hasStimulations() {
-    return !stimulations.isEmpty();
+        .map(
+            found -> CouplingWeights
+                .weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), design.start().maxLoopGain()));
   }
 
   private String area(int neuron) {
     return neurons.textOr(TestResults.AREA, neuron, "");
-  }
-
-  private void warn(String message) {
-    reporter.warn(Warning.Kind.COUPLINGS, message);
   }
 
   /** Without a time constant, each session finds its best one, and the median of these holds for all. */
@@ -174,7 +177,7 @@ final class RecordedCouplings {
       return;
     }
     List<SessionTrials> sessions = estimates.rates().sessions();
-    IntConsumer progress = done -> reporter.advanced("estimating couplings between neurons", done, sessions.size());
+    IntConsumer progress = done -> listener.advanced("estimating couplings between neurons", done, sessions.size());
     double[] tausMs = SessionPart.map(sessions, session -> estimate(session, tauMs), progress).stream()
         .flatMap(result -> result.ifDetermined().stream()).mapToDouble(Couplings::tauMs).sorted().toArray();
     List<CouplingEstimate> results = SessionPart.map(sessions, session -> {
@@ -188,10 +191,10 @@ final class RecordedCouplings {
       SessionPart part = sessions.get(i).part();
       parts.add(new SessionCouplings.Part(part, results.get(i).ifDetermined()));
       if (results.get(i) instanceof CouplingEstimate.NotDetermined(String why)) {
-        notes.add(part.name(), CouplingNotes.NOT_DETERMINED + ": " + why + "; only mean responses are learned");
+        notes.add(part.name(), "the recording does not determine couplings between neurons: " + why + "; only mean responses are learned");
       }
     }
-    notes.lines().forEach(this::warn);
+    notes.lines().forEach(line -> outcomes.occurred(CouplingOutcome.NOT_DETERMINED, line));
     tried = true;
     determined = SessionCouplings.of(parts, signs);
   }

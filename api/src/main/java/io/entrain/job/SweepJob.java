@@ -10,6 +10,8 @@ import io.entrain.initialisation.WiringOptions;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.sweep.Combination;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.Sweep;
@@ -76,14 +78,16 @@ public final class SweepJob implements SweepListener {
 
   private Sweep plan(Request request, List<Combination> combinations, int threads) {
     Path directory = request.directory();
-    Provenance original = ProvenanceFile.read(directory);
+    StoredNetwork network = StoredNetwork.in(directory);
+    Provenance original = network.provenance();
     InitSources sources = request.sources();
     boolean ownSources = sources == null || isSame(sources, original, directory);
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
     InitOptions options = options(directory, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
-    SweepSteps steps = new SweepStages(reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability);
+    SweepSteps steps = new SweepStages(
+        reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network));
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
   }
 

@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.RunLock;
+import io.entrain.fit.DesignOverrides;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.provenance.Provenance;
 import io.entrain.sweep.SweepSteps;
@@ -19,8 +20,10 @@ import java.util.Optional;
  *
  * @param options what the networks are initialised with, besides their settings
  * @param variability what trial currents are to reproduce; empty: the networks have none
+ * @param overrides those with which the original was fitted
  */
-record SweepStages(JobContext context, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability)
+record SweepStages(
+    JobContext context, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability, DesignOverrides overrides)
     implements SweepSteps {
   private static final TrainingListener SILENT = new TrainingListener() {};
 
@@ -36,7 +39,7 @@ record SweepStages(JobContext context, InitOptions options, Provenance provenanc
         if (!calibration.hasDraft()) {
           calibration.writeDraft(own, provenance);
         }
-        calibration.run(null, variability, _ -> {});
+        calibration.run(calibration.designOfDraft(overrides), null, variability, _ -> {});
         calibration.discard();
         return network;
       }

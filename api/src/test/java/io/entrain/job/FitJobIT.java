@@ -8,7 +8,6 @@ import io.entrain.Entrain;
 import io.entrain.ExportOptions;
 import io.entrain.LearningCurve;
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.fit.FitSpec;
@@ -20,6 +19,7 @@ import io.entrain.parallel.Parallel;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Recipe;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.training.PilotRun;
@@ -142,7 +142,7 @@ class FitJobIT {
     fit(FitSpec.DEFAULT);
 
     assertThat(network().resolve("X_trial.h5")).doesNotExist();
-    assertThat(Recipe.of(network(), ConfigLoader.load(network()), 2).getLast()).contains("--no-variability");
+    assertThat(Recipe.of(StoredNetwork.in(network()), 2).getLast()).contains("--no-variability");
     assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withVariability(true))).hasMessageContaining("was fitted without trial currents");
   }
 

@@ -1,9 +1,5 @@
-package io.entrain.job;
+package io.entrain.fit;
 
-import io.entrain.config.ExperimentConfig;
-import io.entrain.fit.FitSpec;
-import io.entrain.fit.RegressionStart;
-import io.entrain.provenance.Provenance;
 import io.entrain.training.TrainOptions;
 import java.time.Duration;
 import java.util.Objects;
@@ -17,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TrainingSchedule(int tasks, int loopsPerTask) {
   /** Numbers of loops for each task. */
-  private static final int MAX_LOOPS = 50;
-  /** With half as many, strong couplings can still run away in some trials. */
-  private static final int LOOPS_AFTER_REGRESSION = 20;
+  private static final int LONG_SCHEDULE = 50;
   private static final int VALIDATION_INTERVAL = 10;
   /** Early stopping, in numbers of validations: training ends if the last ones explain no more of the targets than this in addition. */
   private static final int MIN_VALIDATIONS = 2;
@@ -28,29 +22,12 @@ record TrainingSchedule(int tasks, int loopsPerTask) {
   /** More than other trainings take, because the least improvement is small. */
   private static final int VALIDATION_TRIALS = 10;
 
-  static final double FRACTION_AFTER_REGRESSION = (double) LOOPS_AFTER_REGRESSION / MAX_LOOPS;
-
-  /** {@code stimulated}: whether tasks with a stimulation are trained, of which a {@link RegressionStart} knows nothing. */
-  static int defaultLoopsPerTask(ExperimentConfig config, boolean stimulated) {
-    return RegressionStart.suits(config) && !stimulated ? LOOPS_AFTER_REGRESSION : MAX_LOOPS;
-  }
-
-  /** The schedule of an initialised network if the user sets no limit. Networks of earlier releases keep theirs. */
-  static TrainingSchedule of(Provenance provenance, ExperimentConfig config, int tasks, boolean stimulated) {
-    FitSpec fit = provenance.fit();
-    Provenance.Refinement planned = provenance.pilotRun();
-    if (provenance.predatesDenoising() || fit == null || planned == null) {
-      return new TrainingSchedule(tasks, MAX_LOOPS);
-    }
-    return new TrainingSchedule(tasks, fit.loops() == null ? planned.loopsPerTask() : defaultLoopsPerTask(config, stimulated));
-  }
-
   /**
    * In the long schedule, the validated loops have each task in its turn. A shorter one must train all tasks equally often, so that their
    * antithetic pairs of trials are complete.
    */
   private int validationInterval() {
-    return VALIDATION_INTERVAL * tasks - (loopsPerTask == MAX_LOOPS && tasks > 1 ? 1 : 0);
+    return VALIDATION_INTERVAL * tasks - (loopsPerTask == LONG_SCHEDULE && tasks > 1 ? 1 : 0);
   }
 
   int lastLoop() {

@@ -1,12 +1,14 @@
-package io.entrain.job;
+package io.entrain.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.fit.FitSpec;
+import io.entrain.provenance.EarlierDesigns;
 import io.entrain.provenance.Provenance;
+import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +27,8 @@ class TrainingScheduleTest {
         "entrain " + release, 1L, null, null, 1, FitSpec.DEFAULT.withLoops(limit), new Provenance.Refinement(0, planned, true, 1), null,
         null);
 
-    assertThat(TrainingSchedule.of(provenance, TILED, 4, stimulated).lastLoop()).isEqualTo(lastLoop);
+    List<Stimulation> stimulations = stimulated ? List.of(FitDesignTest.LIGHT) : List.of();
+    FitDesign design = EarlierDesigns.design(provenance, NetworkTraits.of(TILED, false, stimulations));
+    assertThat(design.trainOptions(4, null).loops()).isEqualTo(lastLoop);
   }
 }

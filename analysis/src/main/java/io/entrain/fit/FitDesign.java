@@ -1,0 +1,165 @@
+package io.entrain.fit;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.training.TrainOptions;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The method by which one network is fitted. The pure function {@link #of} makes all decisions, the plan of the fit stores them, and the
+ * steps of the fit only follow them.
+ *
+ * @param testTrials limits the trials of each condition that are simulated for the score
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials) {
+  /** The normal equations of the regression are dense, and solved in one process. With this number of inputs, they take 256 MB. */
+  private static final int MAX_REGRESSION_INPUTS = 4000;
+
+  /**
+   * The initial weights.
+   *
+   * @param couplings whether the recurrent weights begin with the couplings of the recording
+   * @param surplus whether they begin above these couplings; see {@link CouplingStart}
+   * @param maxLoopGain couplings in feedback loops are weakened to this gain
+   * @param inputsCarryResponses whether the inputs can provide the mean responses. A network with couplings then needs no other recurrent
+   *     synapses, and keeps the mean current from each area
+   * @param regression whether the input weights begin with a ridge regression of the target currents
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Start(boolean couplings, boolean surplus, double maxLoopGain, boolean inputsCarryResponses, boolean regression) {}
+
+  /**
+   * The penalties of recursive least squares, as factors that {@link DesignSetting} explains.
+   *
+   * @param recurrent gives {@code penlambda} in a generated parameter file
+   * @param input multiplies {@code penlamFF}
+   * @param fluctuation opposes changes of the couplings
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Penalties(double recurrent, double input, double fluctuation) {}
+
+  /** How the targets are corrected for the errors of pilot runs. */
+  public enum Correction {
+    /** The network stays as it is initialised, without tonic weights and trial currents, because it has static synapses. */
+    NOT_POSSIBLE,
+    /** The network gets its initial weights and trial currents, but no pilot run. */
+    SKIPPED,
+    /** Pilot runs are repeated while the error is large and falls. */
+    ITERATED,
+    /** A recording in a balanced network has two pilot runs, of which the second corrects only the mean rates. */
+    TWO_ROUNDS
+  }
+
+  /**
+   * The pilot runs of the calibration.
+   *
+   * @param trials limits the trials after each run, of all tasks together
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Pilot(Correction correction, int loopsPerTask, TrialBudget trials) {}
+
+  /**
+   * The training.
+   *
+   * @param plannedLoopsPerTask the number of loops for which penalties and pilot runs are made
+   * @param defaultLoopsPerTask the number of loops if the user sets no limit, as when a short fit is continued
+   * @param toLastLoop whether pilot runs repeat the whole training, which must then not stop early. Weights that keep their couplings reach
+   *     them only in the last loop, so a shorter run would have other errors
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Training(int plannedLoopsPerTask, int defaultLoopsPerTask, boolean toLastLoop) {}
+
+  /** Decides the design for a network that is trained for the default number of loops. */
+  public static FitDesign of(NetworkTraits network, DesignOverrides settings) {
+    return of(network, OptionalInt.empty(), settings);
+  }
+
+  /** Decides the design for a network. {@code loopsPerTask}: the limit of the user, if there is one. */
+  public static FitDesign of(NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
+    boolean regression = settings.isOn(DesignSetting.REGRESSION) && network.toldTheTask() && !network.balanced() && !network.bounded()
+        && network.feedForward() <= MAX_REGRESSION_INPUTS;
+    Start start = new Start(
+        network.coupled(), settings.isOn(DesignSetting.SURPLUS), settings.number(DesignSetting.MAX_LOOP_GAIN), network.toldTheTask(),
+        regression);
+    Penalties penalties = new Penalties(
+        recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
+        settings.number(DesignSetting.FLUCTUATION_PENALTY));
+    // The regression knows nothing of stimulations, so training has to learn them from the beginning.
+    int loops = settings.count(regression && !network.trainsStimulations() ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS);
+    Training training = new Training(loopsPerTask.orElse(loops), loops, network.coupled() && network.toldTheTask());
+    TrialBudget pilotTrials = new TrialBudget(
+        settings.count(DesignSetting.MIN_PILOT_TRIALS), settings.count(DesignSetting.MAX_PILOT_TRIALS),
+        network.balanced() ? 0 : settings.number(DesignSetting.PILOT_NEURON_SECONDS));
+    Pilot pilot = new Pilot(correction(network, settings), pilotLoops(network, regression, training, settings), pilotTrials);
+    TrialBudget testTrials = new TrialBudget(
+        settings.count(DesignSetting.MIN_TEST_TRIALS), settings.count(DesignSetting.MAX_TEST_TRIALS),
+        settings.number(DesignSetting.TEST_NEURON_SECONDS));
+    return new FitDesign(network.inputs(), start, penalties, pilot, training, testTrials);
+  }
+
+  /**
+   * A shorter training gets a smaller penalty, so that it changes the couplings as much. The penalty is chosen before the other parameters,
+   * so it assumes a regression even if they turn out to prevent one.
+   */
+  private static double recurrentPenalty(NetworkTraits network, DesignOverrides settings) {
+    if (network.inputs() == Inputs.TILED && network.coupled()) {
+      double loops = settings.count(settings.isOn(DesignSetting.REGRESSION) ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS);
+      return loops / settings.count(DesignSetting.LOOPS) * settings.number(DesignSetting.COUPLED_PENALTY);
+    }
+    boolean bridgesCues = network.inputs() == Inputs.CUES && !network.coupled();
+    return settings.number(bridgesCues ? DesignSetting.CUE_PENALTY : DesignSetting.RECURRENT_PENALTY);
+  }
+
+  private static Correction correction(NetworkTraits network, DesignOverrides settings) {
+    if (network.balanced()) {
+      return network.embedded() ? Correction.TWO_ROUNDS : Correction.NOT_POSSIBLE;
+    }
+    return settings.isOn(DesignSetting.CALIBRATION) ? Correction.ITERATED : Correction.SKIPPED;
+  }
+
+  private static int pilotLoops(NetworkTraits network, boolean regression, Training training, DesignOverrides settings) {
+    if (training.toLastLoop) {
+      return training.plannedLoopsPerTask;
+    }
+    DesignSetting limit = DesignSetting.PILOT_LOOPS;
+    if (network.balanced()) {
+      limit = DesignSetting.BALANCED_PILOT_LOOPS;
+    } else if (regression && network.stimulations().isEmpty()) {
+      limit = DesignSetting.PILOT_LOOPS_AFTER_REGRESSION;
+    }
+    return Math.min(training.plannedLoopsPerTask, settings.count(limit));
+  }
+
+  /** The design for a network that was prepared for another default number of loops, as by an earlier release. */
+  public FitDesign withPlannedLoopsAsDefault() {
+    int loops = training.plannedLoopsPerTask;
+    return new FitDesign(inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials);
+  }
+
+  /** Whether the parameters of the network allow pilot runs and trial currents. */
+  public boolean allowsCalibration() {
+    return pilot.correction != Correction.NOT_POSSIBLE;
+  }
+
+  /** The last loop of a pilot run of this number of tasks. */
+  public int lastPilotLoop(int tasks) {
+    return training.toLastLoop ? new TrainingSchedule(tasks, pilot.loopsPerTask).lastLoop() : pilot.loopsPerTask * tasks;
+  }
+
+  /** The options for the training of this number of tasks. {@code maxLoops}: the present limit of the user; null: none. */
+  public TrainOptions trainOptions(int tasks, @Nullable Integer maxLoops) {
+    return new TrainingSchedule(tasks, training.defaultLoopsPerTask).options(maxLoops, training.toLastLoop);
+  }
+
+  /** The fraction of the couplings by which the initial weights exceed them. */
+  double surplusFraction() {
+    return start.surplus ? 1 / penalties.fluctuation : 0;
+  }
+
+  /** The fraction of the initial recurrent weights that training is expected to leave. */
+  public double retainedFraction() {
+    return start.surplus ? penalties.fluctuation / (penalties.fluctuation + 1) : 1;
+  }
+}

@@ -1,0 +1,94 @@
+package io.entrain.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.Json;
+import io.entrain.fit.FitDesign.Correction;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.recording.Stimulation;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class FitDesignTest {
+  static final Stimulation LIGHT = new Stimulation(1, 0, "light", 0, 100, new BitSet(), true);
+
+  private static FitDesign design(Inputs inputs, boolean coupled, String parameters, String overrides) {
+    return FitDesign.of(NetworkTraits.of(config(inputs, parameters), coupled, List.of()), DesignOverrides.parse(overrides));
+  }
+
+  private static ExperimentConfig config(Inputs inputs, String parameters) {
+    return ConfigLoader.parse("""
+        seed = 1, K = 0, sig = 0.65, LX = 30
+        feedforward_rates { plugin = io.entrain.input.EventResponses, args { events = go, go = 0 ms, responses = %s } }
+        %s
+        """.formatted(inputs.text(), parameters), Path.of("")).experiment();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      TILED | true  | ''                  | ''               | true  | 400  | 20 | 20
+      TILED | false | ''                  | ''               | true  | 2    | 4  | 20
+      TILED | false | weight_bound = 9 ms | ''               | false | 2    | 20 | 50
+      TILED | true  | LX = 4001           | ''               | false | 400  | 50 | 50
+      TILED | true  | ''                  | regression=false | false | 1000 | 50 | 50
+      CUES  | true  | ''                  | ''               | false | 2    | 20 | 50
+      CUES  | false | ''                  | loops=7          | false | 0.7  | 7  | 7
+      """)
+  void shouldChooseTheStartThePenaltyAndTheLoopsTogether(
+      Inputs inputs, boolean coupled, String parameters, String overrides, boolean regression, double penalty, int pilotLoops, int loops) {
+    FitDesign design = design(inputs, coupled, parameters, overrides);
+    assertThat(design.start().regression()).isEqualTo(regression);
+    assertThat(design.penalties().recurrent()).isEqualTo(penalty);
+    assertThat(design.lastPilotLoop(1)).isEqualTo(pilotLoops);
+    assertThat(design.trainOptions(1, null).loops()).isEqualTo(loops);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true, 50", "false, false, 20", "true, true, 20"})
+  void shouldTrainLongerOnlyIfAStimulationIsTrained(boolean coupled, boolean learned, int loops) {
+    NetworkTraits traits = NetworkTraits.of(config(Inputs.TILED, ""), coupled, List.of(LIGHT.with(learned)));
+    assertThat(FitDesign.of(traits, DesignOverrides.NONE).training().plannedLoopsPerTask()).isEqualTo(loops);
+  }
+
+  @Test
+  void shouldPlanForALimitButKeepTheDefaultForALaterFitWithoutOne() {
+    FitDesign design = FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), OptionalInt.of(3), DesignOverrides.NONE);
+    assertThat(design.lastPilotLoop(2)).isEqualTo(6);
+    assertThat(design.trainOptions(2, null).loops()).isEqualTo(40);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', '', ITERATED", "'', calibration=false, SKIPPED", "K = 5, '', NOT_POSSIBLE"})
+  void shouldCalibrateNetworksWithoutStaticSynapses(String parameters, String overrides, Correction correction) {
+    assertThat(design(Inputs.TILED, false, parameters, overrides).pilot().correction()).isEqualTo(correction);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldDependOnEverySetting(DesignSetting setting) {
+    String override = setting.key() + "=" + (setting.defaultText().equals("true") ? "false" : "3");
+    List<NetworkTraits> networks = List.of(
+        NetworkTraits.generated(Inputs.TILED, true), NetworkTraits.generated(Inputs.TILED, false),
+        NetworkTraits.generated(Inputs.CUES, false), new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()));
+    assertThat(networks)
+        .anyMatch(network -> !FitDesign.of(network, DesignOverrides.parse(override)).equals(FitDesign.of(network, DesignOverrides.NONE)));
+  }
+
+  @Test
+  void shouldBeReadAsItWasStored() {
+    DesignOverrides overrides = DesignOverrides.parse("max_loop_gain=0.8");
+    StoredDesign stored =
+        new StoredDesign(FitDesign.of(NetworkTraits.generated(Inputs.CUES, true), overrides), overrides, Set.of(CouplingOutcome.WEAKENED));
+    assertThat(Json.read(Json.of(stored), StoredDesign.class)).isEqualTo(stored);
+  }
+}

@@ -1,0 +1,28 @@
+package io.entrain.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.fit.RecordedNetwork.Inputs;
+import org.junit.jupiter.api.Test;
+
+final class ScoringTrialsTest {
+  private static final TrialBudget BUDGET =
+      FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), DesignOverrides.parse("test_neuron_seconds=50000")).testTrials();
+
+  @Test
+  void shouldSimulateSixteenTrialsForEachScoredOne() {
+    assertThat(ScoringTrials.of(22, 2, 61, 1, 1, BUDGET)).isEqualTo(176);
+  }
+
+  @Test
+  void shouldSimulateFewerTrialsOfLargeRecordings() {
+    assertThat(ScoringTrials.of(30, 2, 100, 2.5, 1, BUDGET)).isEqualTo(100);
+  }
+
+  @Test
+  void shouldStayWithinItsBounds() {
+    assertThat(ScoringTrials.of(60, 4, 10_000, 1, 1, BUDGET)).isEqualTo(50);
+    assertThat(ScoringTrials.of(0, 1, 10, 1, 1, BUDGET)).isEqualTo(50);
+    assertThat(ScoringTrials.of(1000, 1, 10, 1, 1, BUDGET)).isEqualTo(400);
+  }
+}
