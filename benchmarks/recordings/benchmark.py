@@ -5,6 +5,7 @@ docs/explanation/real-recordings.md describes the data and the columns.
 """
 
 import argparse
+import re
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -30,6 +31,9 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), default=1, help="the held-out fold (default: %(default)s)")
     parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
     parser.add_argument("--no-variability", dest="variability", action="store_false", help="fits without trial currents")
+    parser.add_argument(
+        "--design", nargs="+", default=[], metavar="NAME=VALUE",
+        help="an ablation, such as calibration=false or max_loop_gain=0.8; the class DesignSetting lists the names")
     parser.add_argument("--against", type=Path, default=COMMITTED, help="the table to compare with (default: the committed one)")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--processes", type=int, default=1, help="fits at a time, each on one thread (default: %(default)s)")
@@ -39,6 +43,10 @@ def parse() -> argparse.Namespace:
         parser.error(f"these files are missing: {', '.join(missing)}")
     if options.processes < 1:
         parser.error(f"--processes {options.processes}: must be at least 1")
+    if wrong := [setting for setting in options.design if not re.fullmatch(r"\w+=[\w.+-]+", setting)]:
+        parser.error(f"--design {wrong[0]}: must be NAME=VALUE")
+    if options.update and (options.design or not options.variability):
+        parser.error("--update: the committed table is that of the default method; leave out --design and --no-variability")
     return options
 
 
@@ -51,7 +59,10 @@ def main() -> int:
     table: results.Table = {}
     print(results.aligned("recording", results.SHOWN), flush=True)
     pool = ThreadPoolExecutor(options.processes)
-    fits = {name: Fit(RECORDINGS[name], options.fold, options.seed, entrain, data, folder, options.variability) for name in options.only}
+    design = ",".join(sorted(options.design))
+    fits = {
+        name: Fit(RECORDINGS[name], options.fold, options.seed, entrain, data, folder, options.variability, design)
+        for name in options.only}
     try:
         for name, row in [(name, pool.submit(results.measure, fit)) for name, fit in fits.items()]:
             try:
@@ -61,7 +72,7 @@ def main() -> int:
                 print(error, file=sys.stderr)
     finally:
         pool.shutdown(cancel_futures=True)
-    path = folder / f"results-fold{options.fold}-seed{options.seed}.csv"
+    path = folder / f"results-{fits[options.only[0]].network.name}.csv"
     results.write(table, path)
     print(*results.summary(table, earlier), f"table: {path}", sep="\n")
     if len(table) < len(fits):

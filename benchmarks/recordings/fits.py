@@ -29,6 +29,7 @@ class Fit:
     data: Path
     results: Path
     variability: bool
+    design: str
 
     @property
     def converted(self) -> Path:
@@ -36,7 +37,9 @@ class Fit:
 
     @property
     def network(self) -> Path:
-        return self.converted.with_name(f"fold{self.fold}-seed{self.seed}" + ("" if self.variability else "-no-variability"))
+        """The name has no dot, because the files beside the network differ from it in their suffixes."""
+        parts = [f"fold{self.fold}-seed{self.seed}", "" if self.variability else "no-variability", self.design.replace(".", "_")]
+        return self.converted.with_name("-".join(filter(None, parts)))
 
     def run(self) -> dict[str, Any]:
         """The result of `entrain fit`, and its cost. An interrupted fit begins again, so that all of its time is measured."""
@@ -49,6 +52,8 @@ class Fit:
             shutil.rmtree(self.network, ignore_errors=True)
             options = ["--fold", self.fold, "--seed", self.seed, "--threads", 1, *([] if self.variability else ["--no-variability"])]
             result = self.command("fit", self.network, self.converted, *options)
+            if self.design and not json.loads((self.network / "fit-plan.json").read_text()).get("design_overrides"):
+                raise CommandError(f"{self.entrain}: has ignored --design, which needs release 0.7.0 or a later one")
             stored.with_suffix(".tmp").write_text(json.dumps(result))
             stored.with_suffix(".tmp").replace(stored)
         return dict(json.loads(stored.read_text()))
@@ -56,9 +61,11 @@ class Fit:
     def command(self, *words: object) -> dict[str, Any]:
         output, log = self.network.with_suffix(".out"), self.network.with_suffix(".log")
         command = [str(self.entrain), *map(str, words), "--output", "json"]
+        java_options = f"{os.environ.get('ENTRAIN_JAVA_OPTS', '')} -Dentrain.fit.design={self.design}"
+        environment = os.environ | {"ENTRAIN_JAVA_OPTS": java_options}
         start = time.monotonic()
         with output.open("w") as stdout, log.open("w") as stderr:
-            with subprocess.Popen(command, cwd=self.data, stdout=stdout, stderr=stderr) as child:
+            with subprocess.Popen(command, cwd=self.data, env=environment, stdout=stdout, stderr=stderr) as child:
                 _, status, usage = os.wait4(child.pid, 0)
         if status != 0:
             raise CommandError(f"{self.recording.name}: entrain {words[0]} has failed: {log.read_text().strip()}")
