@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Guards the directory of a fit or a cross-validation, so that a request that is refused leaves it as it was. */
+/** Guards the directory of a fit, a cross-validation or a sweep, so that a request that is refused leaves it as it was. */
 final class FitDirectory {
   /** Files that a fit writes before the parameter file, and the events of a cluster. */
   private static final Set<String> EARLY_FILES = Set.of(FitPlan.FILE, "seed.conf", "run.lock", "events.jsonl");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
@@ -76,14 +77,13 @@ public final class SweepJob implements SweepListener {
         reporter -> new SweepJob(reporter, combinations.size(), request.loops()).run(request, combinations, limited.parallelism()));
   }
 
-  private Sweep plan(Request request, List<Combination> combinations, int threads) {
+  private Sweep plan(Request request, StoredNetwork network, List<Combination> combinations, int threads) {
     Path directory = request.directory();
-    StoredNetwork network = StoredNetwork.in(directory);
     Provenance original = network.provenance();
     InitSources sources = request.sources();
     boolean ownSources = sources == null || isSame(sources, original, directory);
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
-    InitOptions options = options(directory, provenance, ownSources);
+    InitOptions options = options(network.directory(), provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
     SweepSteps steps = new SweepStages(
@@ -91,8 +91,14 @@ public final class SweepJob implements SweepListener {
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
   }
 
+  /** On a cluster, the process that has begun the sweep holds its lock. */
   private Result run(Request request, List<Combination> combinations, int threads) {
-    Sweep sweep = plan(request, combinations, threads);
+    StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory()));
+    Supplier<Result> work = () -> run(request, plan(request, network, combinations, threads), combinations, threads);
+    return reporter.context().otherNodes().haveBegunJob() ? work.get() : FitDirectory.locked(network.path(), reporter, _ -> work.get());
+  }
+
+  private Result run(Request request, Sweep sweep, List<Combination> combinations, int threads) {
     SweepFolder folder = sweep.folder();
     OtherNodes others = reporter.context().otherNodes();
     if (!others.haveBegunJob()) {
@@ -127,7 +133,8 @@ public final class SweepJob implements SweepListener {
   }
 
   /** Variants begin with the couplings of the original, as its calibration has left them. */
-  private InitOptions options(Path directory, Provenance provenance, boolean ownSources) {
+  private InitOptions options(ExperimentDirectory original, Provenance provenance, boolean ownSources) {
+    Path directory = original.path();
     InitSources sources = provenance.sources();
     if (sources == null) {
       throw new ConfigException(
@@ -135,7 +142,6 @@ public final class SweepJob implements SweepListener {
               .formatted(directory.resolve(ExperimentFiles.OPTIONS), directory));
     }
     InitOptions options = SourceResolver.resolve(sources);
-    ExperimentDirectory original = ExperimentDirectory.open(directory);
     if (ownSources && original.files().hasCouplings()) {
       options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
     }
@@ -162,11 +168,6 @@ public final class SweepJob implements SweepListener {
   @Override
   public void ended(NetworkResult result) {
     reporter.report(new NetworkEnded(result, networks));
-  }
-
-  @Override
-  public void warn(Combination combination, String message) {
-    reporter.warn(combination.name() + ": " + message);
   }
 
   @Override

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Initialises, trains and tests a network of a sweep on one thread, with the trainer and the hardware of the job. Only its training
- * reports anything.
+ * Initialises, trains and tests a network of a sweep on one thread, with the trainer and the hardware of the job. It reports the loops of its
+ * training, and all warnings under the name of the network.
  *
  * @param options what the networks are initialised with, besides their settings
  * @param variability what trial currents are to reproduce; empty: the networks have none
@@ -30,12 +30,12 @@ record SweepStages(
   @Override
   public void initialise(Path network, GivenSettings settings) {
     InitOptions own = options.with(settings);
-    reportingTo(SILENT).run(silent -> {
+    reportingTo(network, SILENT).run(reporter -> {
       if (provenance.pilotRun() == null) {
-        return InitJob.initialise(network, own, provenance, silent);
+        return InitJob.initialise(network, own, provenance, reporter);
       }
-      try (RunLock _ = RunLock.forCommand(network, silent::warn)) {
-        CalibrationStage calibration = new CalibrationStage(network, own.settings(), silent);
+      try (RunLock _ = RunLock.forCommand(network, reporter::warn)) {
+        CalibrationStage calibration = new CalibrationStage(network, own.settings(), reporter);
         if (!calibration.hasDraft()) {
           calibration.writeDraft(own, provenance);
         }
@@ -48,15 +48,15 @@ record SweepStages(
 
   @Override
   public void train(Path network, int lastLoop, TrainingListener listener) {
-    TrainJob.run(new TrainJob.Request(network, TrainOptions.ofLoops(lastLoop), true), reportingTo(listener));
+    TrainJob.run(new TrainJob.Request(network, TrainOptions.ofLoops(lastLoop), true), reportingTo(network, listener));
   }
 
   @Override
   public void test(Path network, int trials) {
-    TestJob.run(new TestJob.Request(network, trials, null, new RestorePoint.Latest(), null), reportingTo(SILENT));
+    TestJob.run(new TestJob.Request(network, trials, null, new RestorePoint.Latest(), null), reportingTo(network, SILENT));
   }
 
-  private JobContext reportingTo(TrainingListener training) {
+  private JobContext reportingTo(Path network, TrainingListener training) {
     return context.onOneThread().with(new JobListener() {
       @Override
       public void loopCompleted(LoopSummary summary) {
@@ -65,7 +65,7 @@ record SweepStages(
 
       @Override
       public void warn(Warning warning) {
-        training.warn(warning.message());
+        context.listener().warn(new Warning(warning.kind(), network.getFileName() + ": " + warning.message()));
       }
 
       @Override

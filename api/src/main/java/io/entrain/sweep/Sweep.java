@@ -167,7 +167,7 @@ public final class Sweep {
   private NetworkResult trained(SweptNetwork network) {
     if (!listener.stopRequested()) {
       network.initialise(options.steps());
-      network.train(options.steps(), options.loops(), new Training(network.combination()));
+      network.train(options.steps(), options.loops(), new Training());
     }
     return network.trained() < options.loops() ? stopped(network) : network.test(options.steps(), options.trials());
   }
@@ -180,20 +180,9 @@ public final class Sweep {
 
   /** Passes what happens to a network to the listener of the sweep. */
   private final class Training implements TrainingListener {
-    private final Combination combination;
-
-    Training(Combination combination) {
-      this.combination = combination;
-    }
-
     @Override
     public void loopCompleted(LoopSummary summary) {
       listener.loopCompleted();
-    }
-
-    @Override
-    public void warn(String message) {
-      listener.warn(combination, message);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The folder {@value #NAME} of a data directory: the networks of all its sweeps. Each has the parameters of the
@@ -55,7 +57,7 @@ public final class SweepFolder {
    * Opens the folder of a data directory, which need not exist yet.
    *
    * @param provenance what the networks are made from, besides the parameters
-   * @throws ConfigException if a parameter of the directory is invalid, or has changed since the first sweep
+   * @throws ConfigException if a parameter of the directory is invalid, or has changed since a network was initialised
    */
   public static SweepFolder open(Path directory, Provenance provenance) {
     BaseParameters base = BaseParameters.of(directory);
@@ -102,10 +104,19 @@ public final class SweepFolder {
       stored.put(SOURCES, isEarlierForm(earlier, sources) ? common.values().get(SOURCES) : earlier);
     }
     List<String> differences = new ParameterSnapshot(stored).differences(parameters);
-    if (!differences.isEmpty()) {
+    if (!differences.isEmpty() && hasNetworks()) {
       throw new ConfigException(
           "%s: the networks in it cannot be compared with new ones, because %s; rename or delete it, or give the earlier values with %s"
               .formatted(folder, String.join("; ", differences), OPTION));
+    }
+  }
+
+  /** Whether a network, or the draft of its calibration, is initialised. Until then, a sweep with other parameters begins anew. */
+  private boolean hasNetworks() {
+    try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+      return files.anyMatch(file -> file.endsWith(ParameterSnapshot.FILE_NAME));
+    } catch (IOException e) {
+      throw IoFailures.reading(folder, e);
     }
   }
 

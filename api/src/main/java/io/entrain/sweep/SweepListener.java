@@ -8,9 +8,6 @@ public interface SweepListener {
   /** Called when a network is complete, has failed, or was stopped. */
   default void ended(NetworkResult result) {}
 
-  /** Called with a warning about a network, in one line. */
-  default void warn(Combination combination, String message) {}
-
   /** Called between loops; true ends the sweep after a last checkpoint of each network. */
   default boolean stopRequested() {
     return false;
