@@ -5,6 +5,8 @@ import io.entrain.config.catalog.ParameterCatalog;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.rates.RatesToLearn;
+import io.entrain.fit.rates.ResponseSharpness;
 import io.entrain.input.EventResponses;
 import io.entrain.input.ResponseWidths;
 import io.entrain.recording.TrialEvents.Event;

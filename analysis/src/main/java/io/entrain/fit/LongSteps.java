@@ -2,6 +2,7 @@ package io.entrain.fit;
 
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.fit.rates.RatesToLearn;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 

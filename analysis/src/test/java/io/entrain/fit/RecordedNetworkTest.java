@@ -10,6 +10,8 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.Couplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.rates.EstimatedRates;
+import io.entrain.fit.rates.RateTables;
 import io.entrain.input.EventResponses;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.ConvertedRecording;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.rates.RateTables;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

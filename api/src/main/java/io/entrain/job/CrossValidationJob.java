@@ -13,6 +13,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.Estimates;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;

@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.Sha256;
 import io.entrain.fit.FitSpec;

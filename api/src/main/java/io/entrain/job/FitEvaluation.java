@@ -9,6 +9,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
+import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.ScoringTrials;
 import io.entrain.hdf5.Hdf5File;

@@ -5,6 +5,7 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.RunLock;
 import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedTrials;

@@ -7,7 +7,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.fit.EstimatedRates;
+import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;

@@ -12,6 +12,7 @@ import io.entrain.coupling.SynapticWeights;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
+import io.entrain.fit.Estimates;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.network.SynapseTable;
 import io.entrain.provenance.ResultInputs;

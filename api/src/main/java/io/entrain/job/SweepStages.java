@@ -4,13 +4,13 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.RunLock;
 import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.provenance.Provenance;
 import io.entrain.sweep.SweepSteps;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
-import io.entrain.variability.RecordedVariability;
 import java.nio.file.Path;
 import java.util.Optional;
 

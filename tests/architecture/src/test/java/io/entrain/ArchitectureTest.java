@@ -57,8 +57,8 @@ final class ArchitectureTest {
     "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.session..", "io.entrain.checkpoint", "io.entrain.metrics",
     "io.entrain.recording", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training", "io.entrain.analysis",
     "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
-    "io.entrain.fit", "io.entrain.migration", "io.entrain.provenance", "io.entrain.table", "io.entrain.report", "io.entrain.sweep",
-    "io.entrain.denoising", "io.entrain.variability", "io.entrain"
+    "io.entrain.fit..", "io.entrain.migration", "io.entrain.provenance", "io.entrain.table", "io.entrain.report", "io.entrain.sweep",
+    "io.entrain"
   };
 
   /** Commands that write no results: they show parameters, check or measure this machine, or hand the Java API to the user. */

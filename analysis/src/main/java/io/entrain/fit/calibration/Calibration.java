@@ -1,0 +1,294 @@
+package io.entrain.fit.calibration;
+
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.TimeConfig;
+import io.entrain.experiment.ConstantsFactory;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.TargetPlan;
+import io.entrain.experiment.TaskTables;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.TrialBudget;
+import io.entrain.fit.calibration.CouplingFallback.Removal;
+import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.fit.variability.VariabilityErrors;
+import io.entrain.fit.variability.VariabilityFit;
+import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronTable;
+import io.entrain.parallel.Lazy;
+import io.entrain.parallel.Parallel;
+import io.entrain.training.PilotRun;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Corrects targets for what a network makes of them. A trained network misses the recorded rates in a systematic way: penalties blunt sharp
+ * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained in a pilot run, and
+ * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
+ * needs; the error of its mean rate is removed in full. This is repeated while the error is large and falls. Networks with static synapses
+ * keep their targets, unless a recording is embedded in them; then there are two rounds.
+ *
+ * <p>The pilot runs also validate the couplings, with the trials that are learned: see {@link CouplingFallback}. This class decides which
+ * networks are tried; its caller trains them.
+ */
+public final class Calibration {
+  /** So many trials measure the variance that a trial current causes to about 10 %. */
+  private static final int MIN_VARIABILITY_TRIALS = 400;
+
+  /** There are so many that the noise of the measured mean rates is this fraction of the variance of the responses. */
+  private static final double MEAN_RATE_NOISE = 0.003;
+
+  /** One more correction leaves little of a loss in the score up to this one, so no further pilot run follows. */
+  private static final double SMALL_LOSS = 0.08;
+
+  /** Nor does one follow if the last correction has left more than this fraction of the loss: the rest is noise, or cannot be learned. */
+  private static final double STALLED = 0.6;
+
+  private static final int MAX_CORRECTIONS = 4;
+
+  private static final int MIN_TRIALS_PER_TASK = 20;
+  private static final double STEP_SIZE = 0.5;
+
+  /** Largest change of a target, in units of the threshold. */
+  private static final double MAX_CHANGE = 0.25;
+
+  /** Differences between lower rates do not count, Hz. */
+  private static final double MIN_RATE_HZ = 0.5;
+
+  private final Experiment draft;
+  private final FitDesign design;
+  private final double afterMs;
+  private final RicciardiTransfer[] transfers;
+  private final List<float[]> targetHz;
+  private final Optional<RecordedVariability> variability;
+  private final Lazy<RegressionStart> regression;
+  /** The changes of the targets that each pilot run has led to, which all later runs need again. */
+  private final IdentityHashMap<PilotErrors, List<float[]>> changes = new IdentityHashMap<>();
+
+  /**
+   * One pilot run.
+   *
+   * @param number from 1. The first one has the couplings and the targets of the draft
+   * @param removed which couplings its network lacks: {@code none}, {@code among} or {@code onto} some neurons, or {@code all}
+   * @param corrections how often its targets have been corrected for the errors of the runs before
+   */
+  public record Round(int number, String removed, int corrections, Supplier<Experiment> network) {
+    /** What was tried, and the fraction of the variance of the responses that it has missed. */
+    public Map<String, Object> describe(PilotErrors errors) {
+      String missed = String.format(Locale.ROOT, "%.1f %%", 100 * errors.scoreLoss());
+      return Map.of("pilot_run", number, "removed_couplings", removed, "corrected_targets", corrections > 0, "missed", missed);
+    }
+
+    /** The random stream of its trials. Those for which the targets were corrected would hide the noise of this correction. */
+    public String stream() {
+      return PilotRun.STREAM + (corrections == 0 ? "" : "-" + corrections);
+    }
+  }
+
+  /**
+   * The calibrated network.
+   *
+   * @param rounds the number of pilot runs
+   */
+  public record Result(Experiment network, int rounds) {}
+
+  /**
+   * @param draft the network with the targets that Ricciardi's formula gives
+   * @param afterMs time of the rates to be learned after the centres of their rows
+   */
+  public Calibration(Experiment draft, FitDesign design, double afterMs) {
+    this(draft, design, afterMs, ConstantsFactory.noiseStrength(draft.config()), Optional.empty());
+  }
+
+  /** {@code sigmas}: those with which the formula has given the targets. {@code variability}: what trial currents are to reproduce. */
+  public Calibration(Experiment draft, FitDesign design, double afterMs, double[] sigmas, Optional<RecordedVariability> variability) {
+    this.variability = variability;
+    this.draft = draft;
+    this.design = design;
+    this.afterMs = afterMs;
+    transfers = TargetPlan.transfers(draft.config(), sigmas);
+    double[] external = draft.model().constants().synapses().externalInput();
+    targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
+    regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
+  }
+
+  /** The last loop of a pilot run. */
+  public int lastLoop() {
+    return design.lastPilotLoop(draft.trainedTasks().size());
+  }
+
+  private boolean isBalanced() {
+    return design.pilot().correction() == FitDesign.Correction.TWO_ROUNDS;
+  }
+
+  /** The number of trials of each task that follow a pilot run, for a recording of this number of sessions. */
+  public int trials(int sessions) {
+    TimeConfig time = draft.config().time();
+    BinnedTargets targets = new BinnedTargets(targetHz, transfers.length, time.learnEveryMs(), afterMs);
+    double wanted = targets.totalHz() / (MEAN_RATE_NOISE * targets.varianceOverTime()) / (time.trainDurationMs() / 1000);
+    if (variability.isPresent()) {
+      wanted = Math.max(wanted, MIN_VARIABILITY_TRIALS);
+    }
+    TrialBudget budget = design.pilot().trials();
+    int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / transfers.length / (time.trainTimeMs() / 1000));
+    int block = variability.isPresent() ? 2 * PilotRun.PAIR_DISTANCE : 1;
+    return block * Math.ceilDiv(Math.max(MIN_TRIALS_PER_TASK, total / targetHz.size()), block);
+  }
+
+  /** The pilot run with which every calibration begins. */
+  public Round firstRound() {
+    return new Round(1, "none", 0, () -> network(Removal.NONE, List.of()));
+  }
+
+  /** Compares these trials with the rates to be learned. */
+  public PilotErrors errors(List<PilotRun.Spikes> simulated) {
+    ExperimentConfig config = draft.config();
+    List<SpikeTrains.Trial> trials =
+        simulated.stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
+    int[] trained = IntStream.range(0, transfers.length).map(neuron -> draft.isTrained(neuron) ? neuron : -1).toArray();
+    SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials).ofNeurons(trained);
+    int undisturbed = draft.undisturbed().tasks().size();
+    PilotErrors errors = PilotErrors.of(spikes, targetHz, undisturbed, config.time().learnEveryMs(), afterMs);
+    return variability.map(recorded -> errors.with(VariabilityErrors.of(spikes.select(trial -> trial.task() < undisturbed), recorded)))
+        .orElse(errors);
+  }
+
+  /**
+   * Calibrates the draft. The same errors always lead to the same rounds, so those of an interrupted calibration can be stored.
+   *
+   * @param pilot returns the errors of a pilot run
+   * @param fallback null if the couplings must stay as they are
+   */
+  public Result run(Function<Round, PilotErrors> pilot, @Nullable CouplingFallback fallback) {
+    if (design.pilot().correction() == FitDesign.Correction.SKIPPED) {
+      return new Result(network(Removal.NONE, List.of()), 0);
+    }
+    AtomicInteger rounds = new AtomicInteger();
+    CouplingFallback.Pilot counted = (removal, corrections) -> pilot.apply(
+        new Round(
+            rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), corrections.size(),
+            () -> network(removal, corrections)));
+    if (isBalanced()) {
+      Experiment once = network(Removal.NONE, List.of(counted.run(Removal.NONE, List.of())));
+      // Only the mean rates are corrected again: the errors in single rows that are left cannot be learned, and would raise the rates.
+      double[] biases = pilot.apply(new Round(2, "none", 1, () -> once)).biases();
+      return new Result(corrected(once, changes(targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, _ -> 0)), 2);
+    }
+    CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
+        ? CouplingFallback.Choice.of(Removal.NONE, counted)
+        : fallback.choose(counted);
+    return new Result(network(choice.removal(), choice.corrections()), rounds.get());
+  }
+
+  /** Repeats the pilot run of a network, which is given the errors so far, as long as this is worthwhile. Returns all errors. */
+  static List<PilotErrors> corrections(Function<List<PilotErrors>, PilotErrors> pilot) {
+    List<PilotErrors> errors = new ArrayList<>();
+    double before;
+    double loss = Double.POSITIVE_INFINITY;
+    do {
+      before = loss;
+      errors.add(pilot.apply(List.copyOf(errors)));
+      loss = errors.getLast().scoreLoss();
+    } while (loss > SMALL_LOSS && loss < STALLED * before && errors.size() < MAX_CORRECTIONS);
+    return errors;
+  }
+
+  private Experiment network(Removal removal, List<PilotErrors> corrections) {
+    Experiment network = draft.withPlasticSynapses(removal.applyTo(draft.model().plasticSynapses()));
+    if (!isBalanced() && variability.isEmpty()) {
+      network = TonicWeights.addTo(network, targetHz);
+    }
+    for (PilotErrors errors : corrections) {
+      network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors.excessHz(), errors.biases(), errors::measuredBias)));
+    }
+    if (variability.isPresent()) {
+      VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), design.retainedFraction());
+      corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
+      network = TonicWeights.addTo(fit.addTo(network), targetHz);
+    }
+    return design.start().regression() ? regression.get().addTo(network, design.penalties().input()) : network;
+  }
+
+  private Experiment corrected(Experiment network, List<float[]> ofTasks) {
+    return new Experiment(draft.config(), network.model(), Parallel.map(ofTasks.size(), task -> {
+      TaskTables tables = network.tasks().get(task);
+      return tables.withTargets(changed(tables.targets(), ofTasks.get(task)));
+    }));
+  }
+
+  /** The changes of the targets of each task, {@code [row * neurons + neuron]}. */
+  private List<float[]> changes(List<float[]> excess, double[] biases, IntToDoubleFunction included) {
+    int neurons = transfers.length;
+    double[] external = draft.model().constants().synapses().externalInput();
+    double[] lowest = Arrays.stream(transfers).mapToDouble(transfer -> transfer.meanInput(MIN_RATE_HZ)).toArray();
+    return IntStream.range(0, targetHz.size()).mapToObj(task -> {
+      NeuronTable targets = draft.tasks().get(task).targets();
+      float[] wantedHz = targetHz.get(task);
+      float[] excessHz = withWholeBias(excess.get(task), wantedHz, biases, included);
+      float[] result = new float[wantedHz.length];
+      Parallel.forEach(targets.rows().length, row -> {
+        for (int neuron = 0; neuron < neurons; neuron++) {
+          int i = row * neurons + neuron;
+          double needed = wantedHz[i] > MIN_RATE_HZ ? targets.get(row, neuron) + external[neuron] : lowest[neuron];
+          result[i] = (float) change(transfers[neuron], needed, lowest[neuron], wantedHz[i] + excessHz[i]);
+        }
+      });
+      return result;
+    }).toList();
+  }
+
+  /**
+   * Enlarges an excess, so that one step removes all of the bias of each neuron. The step is small because the excess in a single row is
+   * noisy, but the bias is known from all rows.
+   *
+   * @param included the bias of each neuron that the excess contains already
+   */
+  static float[] withWholeBias(float[] excessHz, float[] targetHz, double[] biases, IntToDoubleFunction included) {
+    float[] enlarged = excessHz.clone();
+    for (int i = 0; i < enlarged.length; i++) {
+      int neuron = i % biases.length;
+      enlarged[i] += (float) ((biases[neuron] / STEP_SIZE - included.applyAsDouble(neuron)) * targetHz[i]);
+    }
+    return enlarged;
+  }
+
+  private static float[] ratesHz(NeuronTable targets, RicciardiTransfer[] transfers, double[] external) {
+    int neurons = transfers.length;
+    float[] rates = new float[targets.rows().length * neurons];
+    for (int i = 0; i < rates.length; i++) {
+      double target = targets.get(i / neurons, i % neurons);
+      rates[i] = Double.isNaN(target) ? 0 : (float) transfers[i % neurons].rate(target + external[i % neurons]);
+    }
+    return rates;
+  }
+
+  private static NeuronTable changed(NeuronTable targets, float[] changes) {
+    int neurons = targets.neurons().size();
+    RealArray[] rows = IntStream.range(0, targets.rows().length).mapToObj(row -> {
+      double[] values = new double[neurons];
+      Arrays.setAll(values, neuron -> targets.get(row, neuron) + changes[row * neurons + neuron]);
+      return RealArray.copyOf(targets.rows()[row].precision(), values, neurons);
+    }).toArray(RealArray[]::new);
+    return new NeuronTable(targets.neurons(), rows);
+  }
+
+  /** {@code needed}, {@code lowest}: the inputs for the rate to be learned, and for the lowest rate that counts. */
+  private static double change(RicciardiTransfer transfer, double needed, double lowest, double modelHz) {
+    // An enlarged excess can exceed the highest rate that a neuron can have.
+    double reached =
+        modelHz <= MIN_RATE_HZ ? lowest : transfer.meanInput(Math.min(modelHz, transfer.rate(needed + MAX_CHANGE / STEP_SIZE)));
+    return Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
+  }
+}

@@ -1,0 +1,163 @@
+package io.entrain.fit.calibration;
+
+import io.entrain.config.TimeConfig;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.RandomTrialInputs;
+import io.entrain.experiment.TaskTables;
+import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.CholeskyInverse;
+import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
+import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
+import io.entrain.simulation.ExpectedTraces;
+import io.entrain.simulation.NetworkModel;
+import io.entrain.training.PilotRun;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Sets the initial weights from feed-forward neurons by ridge regression. If all neurons fired at the rates to be learned, the mean of each
+ * spike trace would be known, and with it the current that these weights must add. Training would find the same weights only after many
+ * loops, in which the fluctuations of single trials average out. Tasks with a stimulation are left to training.
+ */
+final class RegressionStart {
+  /** The least ridge penalty, as a fraction of the mean of r'r, where r are the spike traces of the feed-forward neurons. */
+  private static final double MIN_RIDGE = 0.001;
+  /** A large {@code penlamFF} limits the weights as it would in so many loops of each task. */
+  private static final double EQUIVALENT_LOOPS = 50;
+
+  /** Smaller spike traces count as 0, 1/ms. */
+  private static final double MIN_TRACE = 1e-7;
+
+  /** The spike traces of the feed-forward neurons at one update of the weights, without those of silent ones. */
+  private record Sample(int[] inputs, double[] traces) {
+    double dot(double[] weights) {
+      double sum = 0;
+      for (int i = 0; i < inputs.length; i++) {
+        sum += weights[inputs[i]] * traces[i];
+      }
+      return sum;
+    }
+
+    void addTo(double[] sums, double factor) {
+      for (int i = 0; i < inputs.length; i++) {
+        sums[inputs[i]] += factor * traces[i];
+      }
+    }
+  }
+
+  private final int rows;
+  /** Of each row of the targets, task after task. */
+  private final List<Sample> samples;
+  /** The mean spike trace of each neuron of the network in these samples, 1/ms. */
+  private final List<double[]> recurrentTraces;
+  /** The inverse of the matrix of the normal equations. */
+  private final double[][] inverse;
+
+  /**
+   * Prepares the regression for all networks that differ from the draft in their targets and weights only.
+   *
+   * @param targetHz the rates to be learned in each task, {@code [row * neurons + neuron]}
+   * @param afterMs their time after the centres of their rows
+   */
+  RegressionStart(Experiment draft, List<float[]> targetHz, double afterMs) {
+    List<TaskTables> tasks = draft.undisturbed().tasks();
+    NetworkModel model = draft.model();
+    rows = model.time().targetRows();
+    samples = Parallel.map(tasks, task -> samples(draft, task)).stream().flatMap(List::stream).toList();
+    recurrentTraces = Parallel.map(model.neurons(), neuron -> meanTrace(model, neuron, targetHz.subList(0, tasks.size()), afterMs));
+    inverse = invertNormalMatrix(samples, model.feedForward(), model.learning().penlamFF() / EQUIVALENT_LOOPS);
+  }
+
+  private static List<Sample> samples(Experiment draft, TaskTables task) {
+    TimeConfig time = draft.config().time();
+    RandomTrialInputs trial = new RandomTrialInputs(draft.config(), draft.model().constants(), PilotRun.STREAM, 0, task);
+    ExpectedTraces expected = new ExpectedTraces(draft.model());
+    expected.begin();
+    List<Sample> samples = new ArrayList<>();
+    for (int step = time.nextUpdate(0); step <= time.steps(); step = time.nextUpdate(step)) {
+      double[] traces = expected.advanceTo(step, trial);
+      int[] inputs = IntStream.range(0, traces.length).filter(input -> traces[input] > MIN_TRACE).toArray();
+      samples.add(new Sample(inputs, Arrays.stream(inputs).mapToDouble(input -> traces[input]).toArray()));
+    }
+    return samples;
+  }
+
+  /** Before the first row, the neuron has rested at the rate of that row. */
+  private static double[] meanTrace(NetworkModel model, int neuron, List<float[]> targetHz, double afterMs) {
+    int rows = model.time().targetRows();
+    double rowMs = model.time().learnEveryMs();
+    double kept = StrictMath.exp(-rowMs / model.constants().synapses().tauPlasMs()[neuron]);
+    double[] trace = new double[targetHz.size() * rows];
+    for (int task = 0; task < targetHz.size(); task++) {
+      float[] ratesHz = targetHz.get(task);
+      double filteredHz = ratesHz[neuron];
+      for (int row = 0; row < rows; row++) {
+        double centre = Math.clamp(row - afterMs / rowMs, 0, rows - 1);
+        int before = (int) centre;
+        double first = ratesHz[before * model.neurons() + neuron];
+        double second = ratesHz[Math.min(before + 1, rows - 1) * model.neurons() + neuron];
+        filteredHz = kept * filteredHz + (1 - kept) * (first + (centre - before) * (second - first));
+        trace[task * rows + row] = filteredHz / 1000;
+      }
+    }
+    return trace;
+  }
+
+  private static double[][] invertNormalMatrix(List<Sample> samples, int inputs, double ridge) {
+    double[][] matrix = new double[inputs][inputs];
+    double squares = 0;
+    for (Sample sample : samples) {
+      for (int i = 0; i < sample.inputs.length; i++) {
+        sample.addTo(matrix[sample.inputs[i]], sample.traces[i]);
+      }
+      squares += Vectors.dot(sample.traces, sample.traces);
+    }
+    for (int i = 0; i < inputs; i++) {
+      matrix[i][i] += Math.max(ridge, MIN_RIDGE * squares / samples.size());
+    }
+    if (!CholeskyInverse.invert(matrix)) {
+      throw new IllegalStateException("a ridge penalty makes the normal equations positive definite");
+    }
+    return SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values();
+  }
+
+  /** Adds what is lacking to the feed-forward weights of a network. With couplings, {@code inputPenalty} then protects them. */
+  Experiment addTo(Experiment network, double inputPenalty) {
+    SynapseTable plastic = network.model().plasticSynapses();
+    double[] weights = IntStream.range(0, plastic.synapses()).mapToDouble(plastic.weights()::get).toArray();
+    Parallel.forEach(network.model().neurons(), neuron -> {
+      if (network.isTrained(neuron)) {
+        System.arraycopy(solve(network, neuron, weights), 0, weights, plastic.begin(neuron), inverse.length);
+      }
+    });
+    Experiment started = network.withPlasticSynapses(plastic.withWeights(weights));
+    ChangePenalty penalty = network.model().changePenalty();
+    return penalty == null ? started : started.with(new ChangePenalty(penalty.elements(), inputPenalty));
+  }
+
+  /** The weights from the feed-forward neurons, which are the first inputs of a neuron. */
+  private double[] solve(Experiment network, int neuron, double[] weights) {
+    SynapseTable plastic = network.model().plasticSynapses();
+    int firstRecurrent = plastic.begin(neuron) + inverse.length;
+    double[] recurrent = new double[samples.size()];
+    for (int synapse = firstRecurrent; synapse < plastic.end(neuron); synapse++) {
+      if (weights[synapse] != 0) {
+        Vectors.addScaled(recurrent, recurrentTraces.get(plastic.partners()[synapse]), weights[synapse]);
+      }
+    }
+    double[] solution = Arrays.copyOfRange(weights, plastic.begin(neuron), firstRecurrent);
+    double[] products = new double[solution.length];
+    for (int i = 0; i < recurrent.length; i++) {
+      double lacking = network.tasks().get(i / rows).targets().get(i % rows, neuron) - recurrent[i] - samples.get(i).dot(solution);
+      samples.get(i).addTo(products, lacking);
+    }
+    for (int input = 0; input < products.length; input++) {
+      Vectors.addScaled(solution, inverse[input], products[input]);
+    }
+    return solution;
+  }
+}

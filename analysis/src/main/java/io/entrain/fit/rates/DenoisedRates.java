@@ -1,0 +1,68 @@
+package io.entrain.fit.rates;
+
+import io.entrain.comparison.LearnedRates;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.Precision;
+import io.entrain.linalg.RealArray;
+import io.entrain.network.NeuronRange;
+import io.entrain.network.NeuronTable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The best estimate of the rates in some trials that needs no network. A fit learns it, and is judged against it: it is the denoised
+ * baseline. It is computed when it is first needed. Thread-safe.
+ */
+final class DenoisedRates {
+  private final Supplier<SpikeTrains> reader;
+  private final int rows;
+  private final double rowMs;
+  private @Nullable ResponseEstimate filtered;
+  private Denoiser.@Nullable Result denoised;
+
+  /** {@code reader}: returns at least two trials of each task, none with a stimulation. */
+  DenoisedRates(Supplier<SpikeTrains> reader, int rows, double rowMs) {
+    this.reader = reader;
+    this.rows = rows;
+    this.rowMs = rowMs;
+  }
+
+  /** The estimate of the Wiener filter alone, which takes far less time. */
+  synchronized ResponseEstimate filtered() {
+    if (filtered == null) {
+      filtered = new ResponseEstimate(reader.get(), rows, rowMs);
+    }
+    return filtered;
+  }
+
+  private synchronized Denoiser.Result denoised() {
+    if (denoised == null) {
+      SpikeTrains trials = reader.get();
+      denoised = Denoiser.denoise(
+          trials, rows, rowMs, some -> ResponseEstimate.inRows(new ResponseEstimate(some, rows, rowMs).rates(0), trials.neurons()));
+    }
+    return denoised;
+  }
+
+  ResponseEstimate responses() {
+    return new ResponseEstimate(denoised().ratesHz(), rows, rowMs);
+  }
+
+  /** Which estimates the cross-validation has chosen. */
+  String method() {
+    return denoised().method();
+  }
+
+  /** The rates as a prediction for other trials, in the bins in which a network is compared with a recording. */
+  LearnedRates baseline(SpikeTrains model, SpikeTrains recorded, double binMs) {
+    RealArray[] all =
+        Arrays.stream(denoised().ratesHz()).map(row -> RealArray.copyOf(Precision.FLOAT64, row, row.length)).toArray(RealArray[]::new);
+    List<NeuronTable> tables = IntStream.range(0, all.length / rows)
+        .mapToObj(task -> new NeuronTable(new NeuronRange(0, all[0].length()), Arrays.copyOfRange(all, task * rows, (task + 1) * rows)))
+        .toList();
+    return LearnedRates.of(tables, rowMs, 0, model, recorded, binMs);
+  }
+}

@@ -1,0 +1,384 @@
+package io.entrain.fit.rates;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.comparison.Baseline;
+import io.entrain.comparison.SessionTrials;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.experiment.ProgressListener;
+import io.entrain.files.Json;
+import io.entrain.fit.events.EarlyDifference;
+import io.entrain.fit.events.SessionEvents;
+import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.SessionPart;
+import io.entrain.recording.Stimulation;
+import io.entrain.recording.TrialEvents;
+import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recording.TrialRates;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rates that a network shall learn from a converted recording: computed again from its spikes, as {@link DenoisedRates} instead of
+ * with a fixed smoothing. If the noise is unknown, because a task has a single trial, they are the rates in the file.
+ */
+public final class EstimatedRates implements RatesToLearn {
+  /** Rates that change within fewer rows than this need shorter ones. */
+  private static final double LEAST_ROWS = 2;
+
+  /** Shorter rows would contain hardly more than noise. */
+  private static final double SHORTEST_ROW_MS = 5;
+
+  /** Neurons follow a change of their current about this much later: half of their membrane time constant. */
+  private static final double RESPONSE_DELAY_MS = 5;
+
+  /** The time step of generated networks, of which a row must be a multiple. */
+  private static final double STEP_MS = 0.1;
+
+  private final Path recording;
+  private final Session session;
+  /** The sessions; none if the file has no single trials. */
+  private final List<SessionTrials> sessions;
+  /** Their trials to be learned; none if there are too few for an estimate. All variants of this object share them. */
+  private final List<PseudoPopulation> populations;
+
+  private @Nullable List<float[]> tablesHz;
+
+  private final SessionEvents events;
+
+  /** Whether the tasks differ before a time, ms, as far as it was asked: this takes long in large recordings. */
+  private final Map<Double, Boolean> differences = new ConcurrentHashMap<>();
+
+  private EstimatedRates(
+      Path recording, Session session, SessionEvents events, List<SessionTrials> sessions, List<PseudoPopulation> populations) {
+    this.recording = recording;
+    this.session = session;
+    this.events = events;
+    this.sessions = sessions;
+    this.populations = populations;
+  }
+
+  /** Computes the estimate now, and returns which methods cross-validation has chosen; empty if the rates are those of the file. */
+  public Optional<String> denoise(ProgressListener progress) {
+    List<String> methods = SessionPart.map(
+        populations, each -> each.denoised(session).method(),
+        done -> progress.advanced("estimating the recorded rates", done, populations.size()));
+    return methods.stream().findFirst().map(first -> methods.size() == 1 ? first : "an estimate for each session, such as " + first);
+  }
+
+  /** The denoised baseline of a session, in the bins in which it is compared with a network; empty if the rates are those of the file. */
+  public Optional<Baseline> baseline(SessionPart part, SpikeTrains model, SpikeTrains recorded, double binMs) {
+    return populations.stream().flatMap(
+        each -> each.columnsOf(part).stream()
+            .map(columns -> each.denoised(session).baseline(model, recorded, binMs).select(columns, part::ownTask)))
+        .findFirst();
+  }
+
+  private Optional<List<float[]>> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {
+    if (populations.isEmpty()) {
+      return Optional.empty();
+    }
+    List<List<float[]>> own = SessionPart.map(
+        populations,
+        each -> new FittedResponses(() -> each.trials(tasks()), each.part().alone(session), estimate.apply(each.denoised(session)))
+            .ratesHz(afterMs));
+    return Optional.of(IntStream.range(0, tasks()).mapToObj(task -> {
+      float[] table = new float[rows() * neurons()];
+      for (int i = 0; i < own.size(); i++) {
+        SessionPart part = populations.get(i).part();
+        part.copy(part.ratesOrImputed(session, task, own.get(i)::get), table);
+      }
+      return table;
+    }).toList());
+  }
+
+  /** The same without the trials in which neurons were stimulated. */
+  @Override
+  public EstimatedRates undisturbed() {
+    int tasks = session.undisturbedTasks();
+    return tasks == session.tasks().size()
+        ? this
+        : new EstimatedRates(
+            recording,
+            new Session(session.neurons(), session.trials(), session.tasks().subList(0, tasks), session.timing(), session.provenance()),
+            events.ofTasks(tasks), sessions, populations);
+  }
+
+  /**
+   * The same for a network that does not learn some of the stimulations, but predicts them.
+   *
+   * @param names names of these stimulations
+   * @throws ConfigException if there is none of this name
+   */
+  public EstimatedRates predicting(List<String> names) {
+    List<String> known = session.stimulations().stream().map(Stimulation::name).distinct().toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw new ConfigException(
+            "--predict " + name + ": must be a stimulation of the recording; "
+                + (known.isEmpty() ? "it has none" : "these are " + String.join(", ", known)));
+      }
+    }
+    List<Stimulation> stimulations = session.stimulations().stream().map(each -> each.with(!names.contains(each.name()))).toList();
+    if (stimulations.equals(session.stimulations())) {
+      return this;
+    }
+    return new EstimatedRates(
+        recording,
+        new Session(session.neurons(), session.trials(), session.tasks(), session.timing(), stimulations, session.provenance()), events,
+        sessions, populations);
+  }
+
+  /**
+   * The same with shorter rows, if the rates change so fast that the rows of the recording do not show how. Rows are halved until they do,
+   * or are as short as the simulation can use.
+   */
+  public EstimatedRates resolved() {
+    return withRowsOf(rowMs() / 2).filter(_ -> needsShorterRows()).map(EstimatedRates::resolved).orElse(this);
+  }
+
+  private boolean needsShorterRows() {
+    return undisturbed().ratesHz(DenoisedRates::filtered, 0)
+        .filter(tables -> new RateTables(neurons(), rows(), rowMs(), tables).timescaleMs() < LEAST_ROWS * rowMs())
+        .isPresent();
+  }
+
+  /**
+   * The same with rows of another length.
+   *
+   * @return empty if this is not possible: the rows of the recording are not a whole multiple of these, or these are shorter than
+   *     {@value #SHORTEST_ROW_MS} ms, or no multiple of {@value #STEP_MS} ms and of the bins of binned activity
+   */
+  public Optional<EstimatedRates> withRowsOf(double lengthMs) {
+    Timing timing = session.timing();
+    double parts = rowMs() / lengthMs;
+    if (Math.abs(parts - 1) < 1e-6) {
+      return Optional.of(this);
+    }
+    boolean possible = !populations.isEmpty() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
+        && populations.stream().allMatch(each -> each.binMs() == 0 || isWhole(lengthMs / each.binMs()))
+        && isWhole(lengthMs / STEP_MS) && timing.rows() * parts <= ResponseEstimate.MOST_FREQUENCIES;
+    if (!possible) {
+      return Optional.empty();
+    }
+    Timing finer = new Timing(timing.startS(), lengthMs / 1000, (int) Math.rint(timing.rows() * parts));
+    String provenance = smoothedLess(parts);
+    return Optional.of(
+        new EstimatedRates(
+            recording, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
+            sessions, populations));
+  }
+
+  /** The provenance with a kernel that is shorter by this factor, so that figures show what the shorter rows do. */
+  private String smoothedLess(double factor) {
+    SmoothingKernel kernel = TrialEvents.describe(recording, session).smoothing();
+    return provenance(Map.of(TrialEvents.SMOOTHING, new SmoothingKernel(kernel.shape(), kernel.widthS() / factor).toString()));
+  }
+
+  /** The provenance with what was found out about the events. */
+  private String provenance() {
+    Map<String, String> found = new HashMap<>();
+    found.put(TrialEvents.CHOSEN, events().stream().map(Event::column).collect(Collectors.joining("\n")));
+    events.alignment().ifPresent(note -> found.put(TrialEvents.ALIGNMENT_NOTE, note));
+    return provenance(found);
+  }
+
+  private String provenance(Map<String, String> settings) {
+    try {
+      ObjectNode json = (ObjectNode) new ObjectMapper().readTree(session.provenance());
+      settings.forEach(json.withObject("/settings")::put);
+      return Json.pretty(json);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the provenance was read before", e);
+    }
+  }
+
+  private static boolean isWhole(double value) {
+    return Math.abs(value - Math.rint(value)) < 1e-6;
+  }
+
+  @Override
+  public int neurons() {
+    return session.neurons().rows();
+  }
+
+  @Override
+  public int tasks() {
+    return session.tasks().size();
+  }
+
+  @Override
+  public int rows() {
+    return session.timing().rows();
+  }
+
+  @Override
+  public double rowMs() {
+    return 1000 * session.timing().binWidthS();
+  }
+
+  /**
+   * Estimates the rates in the trials outside of a fold.
+   *
+   * @param recording a file that {@code entrain convert} wrote
+   * @param heldOutFold fold whose trials are left out, from 1; 0: none
+   */
+  public static EstimatedRates of(RecordingFile recording, int heldOutFold) {
+    Path file = recording.path();
+    Session session = recording.session();
+    return recording.hasTrials()
+        ? survey(file, session, recording.trials(), heldOutFold)
+        : new EstimatedRates(file, session, SessionEvents.withoutTrials(file, session), List.of(), List.of());
+  }
+
+  /** Looks at the trials of each session, for their events and for whether they suffice. */
+  private static EstimatedRates survey(Path recording, Session session, List<SessionTrials> sessions, int heldOutFold) {
+    record Found(SessionEvents events, PseudoPopulation.Member member, boolean sufficient) {}
+
+    List<Found> found = SessionPart.map(sessions, each -> {
+      Session alone = each.part().alone(session);
+      SpikeTrains trials = each.read().withTasks(each.part()::ownTask);
+      return new Found(
+          SessionEvents.find(recording, alone, trials, heldOutFold), new PseudoPopulation.Member(each, trials.binMs()),
+          suffice(trials, alone, heldOutFold));
+    });
+    List<PseudoPopulation> populations = found.stream().allMatch(Found::sufficient)
+        ? PseudoPopulation.of(found.stream().map(Found::member).toList(), heldOutFold)
+        : List.of();
+    SessionEvents events = SessionEvents.join(recording, session, found.stream().map(Found::events).toList());
+    return new EstimatedRates(recording, session, events, sessions, populations);
+  }
+
+  /** The same with the events of these columns of the table of trials. */
+  public EstimatedRates withEvents(List<String> columns) {
+    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), sessions, populations);
+  }
+
+  private static boolean suffice(SpikeTrains all, Session session, int heldOutFold) {
+    SpikeTrains fitted = all.select(trial -> trial.fold() != heldOutFold - 1);
+    Map<Integer, Long> counts = fitted.trials().stream().collect(Collectors.groupingBy(Trial::task, Collectors.counting()));
+    return counts.size() >= session.tasks().size() && counts.values().stream().allMatch(count -> count >= 2);
+  }
+
+  /** The stimulations of the recording, each of which says whether it is learned or predicted. */
+  public List<Stimulation> stimulations() {
+    return session.stimulations();
+  }
+
+  /** The sessions with all of their trials; none if the file has no single trials. */
+  public List<SessionTrials> sessions() {
+    return sessions;
+  }
+
+  Path recording() {
+    return recording;
+  }
+
+  Session session() {
+    return session;
+  }
+
+  @Override
+  public synchronized List<float[]> tablesHz() {
+    if (tablesHz == null) {
+      tablesHz = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> ConvertedRecording.rates(recording));
+    }
+    return tablesHz;
+  }
+
+  @Override
+  public List<Event> events() {
+    return events.events();
+  }
+
+  /** What a user should know of the events that a network is told; a line for each. */
+  public List<String> describeEvents() {
+    Stream<String> unexplained = new ResponseSharpness(undisturbed()).withoutEvent(events.events(), session).stream();
+    return Stream.of(events.describe(session).stream(), knownBefore().stream(), unexplained).flatMap(lines -> lines).toList();
+  }
+
+  /** Says that neurons know the condition before the first event, as in the delay before a movement, or if the event is a wrong one. */
+  private Optional<String> knownBefore() {
+    return events().stream().findFirst().filter(first -> differBetweenTasks(first.earliestMs())).map(
+        first -> ("note: before %1$s, the neurons already fire differently in the conditions. Do nothing if the animal knows the "
+            + "condition by then, as before a movement. If it cannot, the times of %1$s in your table may be too late.")
+            .formatted(first.column()));
+  }
+
+  @Override
+  public boolean differBetweenTasks(double untilMs) {
+    return differences.computeIfAbsent(
+        untilMs,
+        time -> EarlyDifference.existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(each.trials(tasks()), time))));
+  }
+
+  /** The rates that figures show. */
+  private List<float[]> shownHz() {
+    return TrialRates.of(recording, session).map(tables -> tables.stream().map(EstimatedRates::single).toList())
+        .orElseGet(() -> ConvertedRecording.rates(recording).stream().map(this::inRows).toList());
+  }
+
+  /** A table of the recording, in which each row is repeated as often as it has rows here. */
+  private float[] inRows(float[] table) {
+    int neurons = session.neurons().rows();
+    int rows = session.timing().rows();
+    int recorded = table.length / neurons;
+    float[] result = new float[rows * neurons];
+    for (int row = 0; row < rows; row++) {
+      System.arraycopy(table, row * recorded / rows * neurons, result, row * neurons, neurons);
+    }
+    return result;
+  }
+
+  public static float[] single(double[] values) {
+    float[] result = new float[values.length];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = (float) values[i];
+    }
+    return result;
+  }
+
+  /**
+   * Writes a file with the same neurons and tasks as the recording, in which these rates are those to be learned. It has neither folds nor
+   * spikes. Learning compares currents with a row at its end, so each row has the rate that the current at this time will cause.
+   *
+   * @return whether the file was written; false if the rates are those of the recording
+   */
+  public boolean write(Path target) {
+    ratesHz(DenoisedRates::responses, afterMs()).ifPresent(
+        ratesHz -> new ConvertedRecording(
+            session.neurons(), session.trials(), session.tasks(), session.timing(), shownHz(), List.of(),
+            Optional.empty(), session.stimulations(), provenance())
+            .write(target, ratesHz));
+    return !populations.isEmpty();
+  }
+
+  /** Whether a file that {@link #write} wrote has these rates, bit for bit. Before 0.6.0, they were those of the Wiener filter alone. */
+  public boolean isStoredIn(Path file) {
+    Object[] stored = ConvertedRecording.rates(file).toArray();
+    return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses)
+        .flatMap(estimate -> ratesHz(estimate, afterMs()).stream()).anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), stored));
+  }
+
+  /** Time of the rates to be learned after the centres of their rows, ms. */
+  public double afterMs() {
+    return populations.isEmpty() ? 0 : rowMs() / 2 + RESPONSE_DELAY_MS;
+  }
+}

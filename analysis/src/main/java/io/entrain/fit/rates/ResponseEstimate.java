@@ -1,0 +1,263 @@
+package io.entrain.fit.rates;
+
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Estimates the firing rates behind recorded spikes by a Wiener filter: each frequency of the mean response is multiplied by the share of
+ * its power that is signal, not noise. The noise is known from the differences between trials. The response that all tasks have in common
+ * and the differences between tasks are filtered separately, because more trials contribute to the first. So a weak or sparse response is
+ * smoothed more than a strong one, and a difference between tasks that could be chance is reduced.
+ */
+public final class ResponseEstimate {
+  /** Rates below this one, which have no meaningful mean input, are set to it, Hz. */
+  private static final float LEAST_HZ = 0.1f;
+
+  /** Higher frequencies are left out. */
+  static final int MOST_FREQUENCIES = 1000;
+
+  private final int neurons;
+  private final int rows;
+  private final double binMs;
+  private final int frequencies;
+
+  /**
+   * Standard deviation of the Gaussian that smooths the changes by a stimulation, ms. They are not reduced to what is certain, as responses
+   * are: a network that learned smaller changes would predict smaller ones everywhere.
+   */
+  private static final double CHANGES_MS = 40;
+
+  /** The estimated response in each task: coefficients {@code [frequency][neuron]}. */
+  private final List<double[][]> responses;
+
+  /**
+   * Estimates the responses in rows of {@code binMs}.
+   *
+   * @param spikes trials of all tasks; at least two of each
+   */
+  ResponseEstimate(SpikeTrains spikes, int rows, double binMs) {
+    this(spikes, rows, binMs, List.of(), 0, true);
+  }
+
+  /**
+   * As the other constructor, with the differences to these rates in place of the responses.
+   *
+   * @param reduced whether the result is reduced where it could be chance, or only smoothed
+   */
+  private ResponseEstimate(SpikeTrains spikes, int rows, double binMs, List<float[]> expectedHz, double afterMs, boolean reduced) {
+    neurons = spikes.neurons();
+    this.rows = rows;
+    this.binMs = binMs;
+    frequencies = Math.min(rows, MOST_FREQUENCIES);
+    double[][] cosines = cosines(0);
+    List<Spectrum> tasks = Parallel.map(spikes.tasks(), task -> {
+      Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == task).toList(), cosines);
+      return expectedHz.isEmpty() ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.get(task), cosines));
+    });
+    responses = reduced ? filtered(tasks) : tasks.stream().map(task -> smoothed(task.mean())).toList();
+  }
+
+  /** Represents given rates, {@code [task * rows + row][neuron]}, so that they can be interpolated. */
+  ResponseEstimate(double[][] ratesHz, int rows, double binMs) {
+    neurons = ratesHz[0].length;
+    this.rows = rows;
+    this.binMs = binMs;
+    frequencies = Math.min(rows, MOST_FREQUENCIES);
+    double[][] cosines = cosines(0);
+    responses =
+        Parallel.map(ratesHz.length / rows, task -> coefficients(Arrays.copyOfRange(ratesHz, task * rows, (task + 1) * rows), cosines));
+  }
+
+  /**
+   * Estimates by how much the rates behind spikes exceed the expected ones.
+   *
+   * @param expectedHz rates of each task, Hz, {@code [row * neurons + neuron]}
+   * @param afterMs time of each of these rates after the centre of its row
+   * @return differences in the same order
+   */
+  public static List<float[]> excess(SpikeTrains spikes, List<float[]> expectedHz, double binMs, double afterMs) {
+    int rows = expectedHz.getFirst().length / spikes.neurons();
+    ResponseEstimate estimate = new ResponseEstimate(spikes, rows, binMs, expectedHz, afterMs, true);
+    double[][] cosines = estimate.cosines(0);
+    return estimate.responses.stream().map(coefficients -> estimate.ratesHz(coefficients, cosines)).toList();
+  }
+
+  /**
+   * Estimates by how much the responses differ from the rates in other trials.
+   *
+   * @param spikes trials of tasks with the same stimulation
+   * @param undisturbedHz rates of each task without it, at the centres of the rows
+   */
+  static ResponseEstimate ofChanges(SpikeTrains spikes, List<float[]> undisturbedHz, double binMs) {
+    return new ResponseEstimate(spikes, undisturbedHz.getFirst().length / spikes.neurons(), binMs, undisturbedHz, 0, false);
+  }
+
+  /** Coefficients of the difference between a response and the expected rates. */
+  private double[][] difference(double[][] response, double afterMs, float[] expectedHz, double[][] cosines) {
+    float[] differences = ratesHz(response, cosines(afterMs));
+    for (int i = 0; i < differences.length; i++) {
+      differences[i] -= expectedHz[i];
+    }
+    return coefficients(inRows(List.of(differences), neurons), cosines);
+  }
+
+  private double[][] coefficients(double[][] ratesHz, double[][] cosines) {
+    double[][] coefficients = new double[frequencies][neurons];
+    for (int row = 0; row < rows; row++) {
+      for (int f = 0; f < frequencies; f++) {
+        for (int i = 0; i < neurons; i++) {
+          coefficients[f][i] += cosines[row][f] * ratesHz[row][i] * binMs / 1000;
+        }
+      }
+    }
+    return coefficients;
+  }
+
+  /** The tables of all tasks as one, {@code [task * rows + row][neuron]}. */
+  static double[][] inRows(List<float[]> tables, int neurons) {
+    int rows = tables.getFirst().length / neurons;
+    double[][] result = new double[tables.size() * rows][neurons];
+    for (int row = 0; row < result.length; row++) {
+      float[] table = tables.get(row / rows);
+      for (int i = 0; i < neurons; i++) {
+        result[row][i] = table[row % rows * neurons + i];
+      }
+    }
+    return result;
+  }
+
+  /** Cosine of each frequency at a time after the centre of each row, {@code [row][frequency]}; orthonormal at the centres. */
+  private double[][] cosines(double afterMs) {
+    double[][] cosines = new double[rows][frequencies];
+    for (int row = 0; row < rows; row++) {
+      for (int f = 0; f < frequencies; f++) {
+        cosines[row][f] = Math.sqrt((f == 0 ? 1.0 : 2.0) / rows) * StrictMath.cos(Math.PI * f * (row + 0.5 + afterMs / binMs) / rows);
+      }
+    }
+    return cosines;
+  }
+
+  /**
+   * The rates of each task, Hz, {@code [row * neurons + neuron]}.
+   *
+   * @param afterMs time of each rate after the centre of its row
+   */
+  List<float[]> rates(double afterMs) {
+    List<float[]> rates = changes(afterMs);
+    rates.forEach(ResponseEstimate::limit);
+    return rates;
+  }
+
+  /** Sets rates that are too low to the lowest one that has a mean input. */
+  static void limit(float[] ratesHz) {
+    for (int i = 0; i < ratesHz.length; i++) {
+      ratesHz[i] = Math.max(LEAST_HZ, ratesHz[i]);
+    }
+  }
+
+  /** As {@link #rates}, but not limited to values that a rate can have. */
+  List<float[]> changes(double afterMs) {
+    double[][] cosines = cosines(afterMs);
+    return responses.stream().map(coefficients -> ratesHz(coefficients, cosines)).toList();
+  }
+
+  /**
+   * Mean number of spikes in a row, as a sum of cosines.
+   *
+   * @param mean coefficients, {@code [frequency][neuron]}
+   * @param noise variance of these coefficients by chance
+   */
+  private record Spectrum(double[][] mean, double[][] noise) {
+    /** The same noise with other coefficients. */
+    Spectrum with(double[][] other) {
+      return new Spectrum(other, noise);
+    }
+  }
+
+  private Spectrum spectrum(List<Trial> trials, double[][] cosines) {
+    double[][] sum = new double[neurons][frequencies];
+    double[][] squares = new double[neurons][frequencies];
+    double[][] own = new double[neurons][frequencies];
+    for (Trial trial : trials) {
+      for (int spike = 0; spike < trial.timesMs().length; spike++) {
+        int row = (int) (trial.timesMs()[spike] / binMs);
+        if (row < rows) {
+          Vectors.addScaled(own[trial.neurons()[spike]], cosines[row], trial.count(spike));
+        }
+      }
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        moveToSums(own[neuron], sum[neuron], squares[neuron]);
+      }
+    }
+    int n = trials.size();
+    Spectrum spectrum =
+        new Spectrum(map((f, i) -> sum[i][f] / n), map((f, i) -> (squares[i][f] - sum[i][f] * sum[i][f] / n) / ((double) n * (n - 1))));
+    ObservedMeans.of(trials, neurons, rows, binMs, cosines).forEach(partial -> partial.writeTo(spectrum.mean(), spectrum.noise()));
+    return spectrum;
+  }
+
+  /** Adds the coefficients of a trial, and their squares, to the sums, and clears them for the next trial. */
+  private static void moveToSums(double[] coefficients, double[] sums, double[] squares) {
+    for (int f = 0; f < coefficients.length; f++) {
+      sums[f] += coefficients[f];
+      squares[f] += coefficients[f] * coefficients[f];
+      coefficients[f] = 0;
+    }
+  }
+
+  /** The coefficients of each task after the filter. */
+  private List<double[][]> filtered(List<Spectrum> tasks) {
+    int count = tasks.size();
+    double[][] common = map((f, i) -> tasks.stream().mapToDouble(task -> task.mean()[f][i]).sum() / count);
+    double[][] noise = map((f, i) -> tasks.stream().mapToDouble(task -> task.noise()[f][i]).sum());
+    SignalShare ofCommon =
+        new SignalShare(map((f, i) -> common[f][i] * common[f][i]), map((f, i) -> noise[f][i] / count / count), 1);
+    double[][] differences = map((f, i) -> tasks.stream().mapToDouble(task -> task.mean()[f][i] - common[f][i]).map(d -> d * d).sum());
+    SignalShare ofDifferences = new SignalShare(differences, map((f, i) -> noise[f][i] * (count - 1) / count), 0);
+    return tasks.stream()
+        .map(
+            task -> map(
+                (f, i) -> common[f][i] * ofCommon.of(f, i) + (task.mean()[f][i] - common[f][i]) * ofDifferences.of(f, i)))
+        .toList();
+  }
+
+  private double[][] smoothed(double[][] coefficients) {
+    return map((f, i) -> {
+      double width = Math.PI * f * CHANGES_MS / (rows * binMs);
+      return coefficients[f][i] * StrictMath.exp(-width * width / 2);
+    });
+  }
+
+  private float[] ratesHz(double[][] coefficients, double[][] cosines) {
+    float[] rates = new float[rows * neurons];
+    double[] sums = new double[neurons];
+    for (int row = 0; row < rows; row++) {
+      Arrays.fill(sums, 0);
+      for (int f = 0; f < frequencies; f++) {
+        Vectors.addScaled(sums, coefficients[f], cosines[row][f]);
+      }
+      for (int i = 0; i < neurons; i++) {
+        rates[row * neurons + i] = (float) (1000 * sums[i] / binMs);
+      }
+    }
+    return rates;
+  }
+
+  private interface Coefficient {
+    double of(int frequency, int neuron);
+  }
+
+  private double[][] map(Coefficient coefficient) {
+    double[][] result = new double[frequencies][neurons];
+    Parallel.forEach(frequencies, f -> {
+      for (int i = 0; i < neurons; i++) {
+        result[f][i] = coefficient.of(f, i);
+      }
+    });
+    return result;
+  }
+}

@@ -1,0 +1,54 @@
+package io.entrain.fit.variability;
+
+import io.entrain.comparison.CountResiduals;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.parallel.Parallel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The variability of a pilot run, as ratios to that of the recording. A ratio that cannot be measured is 1.
+ *
+ * @param fano that of the Fano factor of each neuron
+ * @param factors that of the shared variance along each factor, {@code [session][factor]}
+ */
+public record VariabilityErrors(double[] fano, double[][] factors) {
+  private static final String FANO = "fano_ratio";
+  private static final String FACTORS = "factor_ratio";
+
+  /** Measures simulated trials without stimulations. */
+  public static VariabilityErrors of(SpikeTrains simulated, RecordedVariability recorded) {
+    List<int[]> sessions = recorded.neuronsOfSessions();
+    List<SpikeTrains> parts = sessions.size() == 1 ? List.of(simulated) : simulated.split(sessions);
+    VariabilityErrors errors = new VariabilityErrors(new double[recorded.neurons()], new double[sessions.size()][]);
+    Parallel.forEach(sessions.size(), session -> {
+      int[] neurons = sessions.get(session);
+      CountResiduals counts = recorded.count(parts.get(session));
+      for (int i = 0; i < neurons.length; i++) {
+        double ratio = counts.fano()[i] * recorded.means()[neurons[i]] / recorded.variances()[neurons[i]];
+        errors.fano[neurons[i]] = Double.isFinite(ratio) ? ratio : 1;
+      }
+      errors.factors[session] = IntStream.range(0, RecordedVariability.FACTORS).mapToDouble(factor -> {
+        double[] weights = Arrays.stream(neurons)
+            .mapToDouble(i -> recorded.readout(i, factor) * Math.sqrt(errors.fano[i] * recorded.variances()[i])).toArray();
+        return recorded.relativeToFactor(counts.residuals().sharedVariance(weights), neurons, factor);
+      }).toArray();
+    });
+    return errors;
+  }
+
+  public void addTo(Hdf5Writer writer) {
+    writer.doubles(FANO, fano).array(FACTORS, factors);
+  }
+
+  /** Inverse of {@link #addTo}; empty if the file has no such datasets. */
+  public static Optional<VariabilityErrors> read(Hdf5File file) {
+    return file.exists(FANO)
+        ? Optional.of(new VariabilityErrors(file.doubles(FANO), file.array(double[][].class, FACTORS, file.shape(FACTORS))))
+        : Optional.empty();
+  }
+}

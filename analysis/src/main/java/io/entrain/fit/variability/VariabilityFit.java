@@ -1,0 +1,194 @@
+package io.entrain.fit.variability;
+
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.TaskTables;
+import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TrialCurrents;
+import io.entrain.linalg.RealArray;
+import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
+import io.entrain.network.NeuronTable;
+import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Gives a network the trial currents that add the variability which its own spikes and synapses lack. A linear theory gives the first
+ * estimate, and each pilot run corrects it. The rate of a cell is convex in its input, so the targets are lowered to keep the mean rates.
+ */
+public final class VariabilityFit {
+  private static final int FACTORS = RecordedVariability.FACTORS;
+
+  /** About the Fano factor of a cell of a fitted network with a constant input. */
+  private static final double INTRINSIC_FANO = 0.9;
+
+  /** Fluctuations are followed through this number of synapses. */
+  private static final int MAX_PATH_LENGTH = 10;
+
+  private static final double MAX_STRENGTH = 2;
+  private static final double MAX_INPUT = 10;
+
+  private final RecordedVariability recorded;
+  private final RicciardiTransfer[] cells;
+  /** The mean current of each synapse within a session, for each Hz of its source. Only those that are not 0 are stored. */
+  private final SparseMatrix couplings;
+  private final double hzPerCount;
+
+  /** The input with which each cell has its mean rate. */
+  private final double[] inputs;
+
+  /** The fraction of the variance of each factor that the currents provide, {@code [session][factor]}. */
+  private final double[][] strengths;
+
+  /** The variance of the counts of each neuron that the currents provide. */
+  private final double[] variances;
+
+  /**
+   * Makes the first estimate.
+   *
+   * @param synapses the plastic synapses with their initial weights
+   * @param retained the fraction of these weights that is left after training
+   */
+  public VariabilityFit(RecordedVariability recorded, RicciardiTransfer[] cells, SynapseTable synapses, double retained) {
+    this.recorded = recorded;
+    this.cells = cells;
+    couplings = couplings(synapses, retained, recorded.sessions());
+    hzPerCount = 1000 / recorded.windowMs();
+    inputs = ofNeurons(i -> cells[i].meanInput(Math.min(recorded.means()[i] * hzPerCount, cells[i].rate(MAX_INPUT))));
+    double[] own = ofNeurons(i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
+    strengths = missingStrengths(own);
+    variances = ofNeurons(i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));
+  }
+
+  private static SparseMatrix couplings(SynapseTable synapses, double retained, int[] sessions) {
+    SparseMatrix couplings = new SparseMatrix(new int[sessions.length][], new double[sessions.length][]);
+    int[] sources = synapses.partners();
+    Parallel.forEach(sessions.length, target -> {
+      int[] kept = IntStream.range(synapses.begin(target), synapses.end(target))
+          .filter(i -> synapses.weights().get(i) != 0 && sources[i] < sessions.length && sessions[sources[i]] == sessions[target])
+          .toArray();
+      couplings.columns()[target] = Arrays.stream(kept).map(i -> sources[i]).toArray();
+      couplings.values()[target] = Arrays.stream(kept).mapToDouble(i -> retained * synapses.weights().get(i) / 1000).toArray();
+    });
+    return couplings;
+  }
+
+  /** Synapses spread the private variance of each neuron to others, which accounts for a part of each factor. */
+  private double[][] missingStrengths(double[] privateVariances) {
+    List<int[]> sessions = recorded.neuronsOfSessions();
+    double[] slopes = ofNeurons(i -> new AveragedTransfer(cells[i], 0).slope(inputs[i]));
+    double[][] missing = new double[sessions.size()][FACTORS];
+    Parallel.forEach(FACTORS, factor -> {
+      double[] readout = ofNeurons(i -> recorded.readout(i, factor));
+      double[] total = sensitivities(readout, slopes);
+      for (int session = 0; session < missing.length; session++) {
+        int[] neurons = sessions.get(session);
+        double spread =
+            Arrays.stream(neurons).mapToDouble(i -> privateVariances[i] * (total[i] * total[i] - readout[i] * readout[i])).sum();
+        missing[session][factor] = Math.clamp(1 - recorded.relativeToFactor(spread, neurons, factor), 0, 1);
+      }
+    });
+    return missing;
+  }
+
+  /** By how much a further spike of each neuron changes a weighted sum of the counts, with the spikes that it causes. */
+  private double[] sensitivities(double[] readout, double[] slopes) {
+    double[] total = readout;
+    for (int length = 0; length < MAX_PATH_LENGTH; length++) {
+      double[] next = readout.clone();
+      for (int target = 0; target < next.length; target++) {
+        double gain = total[target] * slopes[target];
+        int[] sources = couplings.columns()[target];
+        double[] weights = couplings.values()[target];
+        for (int i = 0; i < sources.length; i++) {
+          next[sources[i]] += gain * weights[i];
+        }
+      }
+      total = next;
+    }
+    return total;
+  }
+
+  /** Corrects the estimate for the errors that a pilot run has had with it. A deficit is added, and an excess is divided out. */
+  public void correct(VariabilityErrors errors) {
+    DoubleUnaryOperator step = ratio -> (1 - ratio) / Math.max(1, ratio);
+    for (int session = 0; session < strengths.length; session++) {
+      for (int factor = 0; factor < FACTORS; factor++) {
+        double corrected = strengths[session][factor] + step.applyAsDouble(errors.factors()[session][factor]);
+        strengths[session][factor] = Math.clamp(corrected, 0, MAX_STRENGTH);
+      }
+    }
+    Arrays.setAll(
+        variances, i -> Math.max(squares(loadings(i)), variances[i] + recorded.variances()[i] * step.applyAsDouble(errors.fano()[i])));
+  }
+
+  /** The same network with trial currents, and with targets that make up for them. */
+  public Experiment addTo(Experiment network) {
+    List<AveragedTransfer> transfers =
+        Parallel.map(cells.length, i -> AveragedTransfer.withVariance(cells[i], inputs[i], variances[i] * hzPerCount * hzPerCount));
+    TrialCurrents currents = currents(transfers);
+    double[] external = network.model().constants().synapses().externalInput();
+    List<List<double[]>> columns = Parallel.map(cells.length, i -> compensated(network.tasks(), i, transfers.get(i), external[i]));
+    return new Experiment(network.config(), network.model(), Parallel.map(network.tasks().size(), task -> {
+      TaskTables tables = network.tasks().get(task);
+      return tables.with(currents).withTargets(withColumns(tables.targets(), columns.stream().map(own -> own.get(task)).toList()));
+    }));
+  }
+
+  /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */
+  private TrialCurrents currents(List<AveragedTransfer> transfers) {
+    TrialCurrents currents = new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length]);
+    double[][] changesHz = new double[cells.length][FACTORS];
+    Parallel.forEach(cells.length, i -> {
+      double deviation = transfers.get(i).deviation();
+      if (deviation > 0) {
+        double slope = transfers.get(i).slope(inputs[i]);
+        double[] wanted = loadings(i);
+        double[] shared = currents.loadings()[i];
+        Vectors.addScaled(shared, wanted, Math.min(hzPerCount / slope, deviation / Math.sqrt(squares(wanted))));
+        Vectors.addScaled(changesHz[i], shared, slope);
+        currents.privateDeviations()[i] = Math.sqrt(Math.max(0, deviation * deviation - squares(shared)));
+      }
+    });
+    Parallel.forEach(cells.length, target -> {
+      for (int i = 0; i < couplings.columns()[target].length; i++) {
+        Vectors.addScaled(currents.loadings()[target], changesHz[couplings.columns()[target][i]], -couplings.values()[target][i]);
+      }
+    });
+    return currents;
+  }
+
+  /** The targets of a neuron in each task. All tasks are converted together, because they need the same points of the transfer function. */
+  private static List<double[]> compensated(List<TaskTables> tasks, int neuron, AveragedTransfer transfer, double external) {
+    int rows = tasks.getFirst().targets().rows().length;
+    double[] inputs = transfer.compensated(
+        IntStream.range(0, tasks.size() * rows).mapToDouble(i -> tasks.get(i / rows).targets().get(i % rows, neuron) + external).toArray());
+    Arrays.setAll(inputs, i -> inputs[i] - external);
+    return IntStream.range(0, tasks.size()).mapToObj(task -> Arrays.copyOfRange(inputs, task * rows, (task + 1) * rows)).toList();
+  }
+
+  private static NeuronTable withColumns(NeuronTable targets, List<double[]> columns) {
+    return new NeuronTable(targets.neurons(), IntStream.range(0, targets.rows().length).mapToObj(row -> {
+      double[] values = columns.stream().mapToDouble(column -> column[row]).toArray();
+      return RealArray.copyOf(targets.rows()[row].precision(), values, values.length);
+    }).toArray(RealArray[]::new));
+  }
+
+  /** The changes of the count of a neuron that the currents are to cause, for each factor. */
+  private double[] loadings(int neuron) {
+    double[] ofSession = strengths[recorded.sessions()[neuron]];
+    return IntStream.range(0, FACTORS).mapToDouble(factor -> Math.sqrt(ofSession[factor]) * recorded.loadings()[neuron][factor]).toArray();
+  }
+
+  private double[] ofNeurons(IntToDoubleFunction value) {
+    return IntStream.range(0, cells.length).mapToDouble(value).toArray();
+  }
+
+  private static double squares(double[] values) {
+    return Vectors.dot(values, values);
+  }
+}

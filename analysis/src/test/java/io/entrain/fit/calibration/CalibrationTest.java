@@ -1,0 +1,29 @@
+package io.entrain.fit.calibration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CalibrationTest {
+  /** Two rows of two neurons; only the first neuron has a bias. */
+  @Test
+  void shouldDoubleOnlyTheBiasOfEachNeuronForTheHalfStep() {
+    assertThat(
+        Calibration.withWholeBias(new float[] {3, 1, 1, -1}, new float[] {10, 30, 30, 30}, new double[] {0.1, 0}, i -> 0.1 * (1 - i)))
+        .containsExactly(4, 1, 4, -1);
+  }
+
+  /** Each case has the losses of all pilot runs that are worthwhile: until the loss is small, hardly falls, or four were made. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0.05", "NaN", "0.5 0.2 0.05", "0.5 0.4", "0.5 0.2 0.3", "8 4 2 1"})
+  void shouldRepeatPilotRunsWhileALargeLossFalls(String losses) {
+    List<Double> expected = Stream.of(losses.split(" ")).map(Double::valueOf).toList();
+    double[] none = {};
+    assertThat(Calibration.corrections(earlier -> new PilotErrors(List.of(), none, expected.get(earlier.size()), none, none, 1)))
+        .map(PilotErrors::scoreLoss).isEqualTo(expected);
+  }
+}

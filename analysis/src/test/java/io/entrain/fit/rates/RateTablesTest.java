@@ -1,0 +1,77 @@
+package io.entrain.fit.rates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSource.Activity;
+import io.entrain.recording.TargetSource.Rows;
+import io.entrain.recording.TargetSource.Sigma;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RateTablesTest {
+  private static final int ROWS = 50;
+  private static final int NEURONS = 30;
+
+  @TempDir
+  Path directory;
+
+  /** Neurons have different mean rates, which change slowly. */
+  private static double rate(int row, int neuron) {
+    return 2 + neuron * 7 % 11 + Math.sin(2 * Math.PI * row / ROWS + neuron);
+  }
+
+  private TargetSource source(boolean timeFirst) {
+    double[][] table = new double[timeFirst ? ROWS : NEURONS][timeFirst ? NEURONS : ROWS];
+    for (int row = 0; row < ROWS; row++) {
+      for (int neuron = 0; neuron < NEURONS; neuron++) {
+        table[timeFirst ? row : neuron][timeFirst ? neuron : row] = rate(row, neuron);
+      }
+    }
+    Path file = directory.resolve("rates.h5");
+    new Hdf5Writer(FileHeader.current("")).array("rates", table).write(file);
+    return new TargetSource(new Activity.Rates(new Sigma.Measured(), true), file, file);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldFindTheTimeAxis(boolean timeFirst) {
+    RateTables rates = RateTables.read(source(timeFirst), 20);
+    assertThat(rates.tasks()).isEqualTo(2);
+    assertThat(rates.rows()).isEqualTo(ROWS);
+    assertThat(rates.neurons()).isEqualTo(NEURONS);
+    assertThat(rates.tablesHz().get(1)[7 * NEURONS + 3]).isEqualTo((float) rate(7, 3));
+  }
+
+  @Test
+  void shouldReadTheChosenRows() {
+    TargetSource all = source(false);
+    TargetSource some =
+        new TargetSource(
+            all.activity(), all.files(), all.dataset(), all.timeAxis(), Optional.of(new Rows(10, 29)), all.neuronMap());
+    RateTables rates = RateTables.read(some, 20);
+    assertThat(rates.rows()).isEqualTo(20);
+    assertThat(rates.tablesHz().getFirst()[3]).isEqualTo((float) rate(10, 3));
+  }
+
+  @Test
+  void shouldGiveParametersForANetworkThatKnowsTheTimeAndTheTask() {
+    String parameters = RecordedNetwork.parameters(RateTables.read(source(true), 20), Inputs.TILED);
+    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + parameters, Path.of("")).experiment();
+    assertThat(config.population().neurons()).isEqualTo(NEURONS);
+    assertThat(config.time().trainDurationMs()).isEqualTo(1000);
+    assertThat(config.time().learnEveryMs()).isEqualTo(20);
+    assertThat(config.population().feedForward()).isPositive();
+    assertThat(config.generators().feedForwardRates().numbers("window_start")).containsExactly(0, 0);
+  }
+}
