@@ -2,8 +2,8 @@ package io.entrain;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.Conversion;
-import io.entrain.job.ConvertJob;
 import io.entrain.job.Warning;
+import io.entrain.job.convert.ConvertJob;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.entrain;
 
 import io.entrain.conversion.FoldRule;
-import io.entrain.job.ConvertJob;
-import io.entrain.job.ConvertSources;
 import io.entrain.job.JobContext;
-import io.entrain.job.ReadingHints;
+import io.entrain.job.convert.ConvertJob;
+import io.entrain.job.convert.ConvertSources;
+import io.entrain.job.convert.ReadingHints;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.entrain;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
-import io.entrain.job.CrossValidationJob;
-import io.entrain.job.PerturbFoldsJob;
-import io.entrain.job.ReportJob;
 import io.entrain.job.Warning;
+import io.entrain.job.fit.CrossValidationJob;
+import io.entrain.job.fit.PerturbFoldsJob;
+import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;

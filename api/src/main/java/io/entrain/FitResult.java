@@ -1,8 +1,8 @@
 package io.entrain;
 
-import io.entrain.job.FitJob;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.Warning;
+import io.entrain.job.fit.FitJob;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
-import io.entrain.job.SweepJob;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.sweep.SweptParameter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * one run at most. That folder also has the draft, from which these directories and the result are copied. The caller must hold the
  * lock of the data directory. An object reads the parameters once, so other parameters need a new one.
  */
-final class CalibrationStage {
-  static final String FOLDER = ".calibration";
+public final class CalibrationStage {
+  public static final String FOLDER = ".calibration";
   private static final String ERRORS = "pilot-errors.h5";
   private static final String HEADER = "# The parameters of a pilot run.\n";
 
@@ -60,7 +60,7 @@ final class CalibrationStage {
   private final StoredNetwork storedDraft;
 
   /** {@code settings}: parameters besides those in {@code entrain.conf}. */
-  CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
+  public CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
     this.directory = directory;
     this.settings = settings;
     this.reporter = reporter;
@@ -81,24 +81,24 @@ final class CalibrationStage {
   }
 
   /** The parameters of the network. */
-  ExperimentConfig config() {
+  public ExperimentConfig config() {
     return target.get().loaded().experiment();
   }
 
   /** Whether a draft with the present parameters is stored. */
-  boolean hasDraft() {
+  public boolean hasDraft() {
     return ExperimentDirectory.ifInitialised(draft()).filter(stored -> stored.loaded().experiment().digest().equals(config().digest()))
         .isPresent();
   }
 
   /** Whether the draft is that of a fit with variability. */
-  boolean needsVariability() {
+  public boolean needsVariability() {
     FitSpec fit = storedDraft.provenance().fit();
     return fit != null && fit.hasVariability();
   }
 
   /** Decides the design for a draft that has none in a plan, such as a variant in a sweep. It keeps the planned number of loops. */
-  FitDesign designOfDraft(DesignOverrides overrides) {
+  public FitDesign designOfDraft(DesignOverrides overrides) {
     Provenance provenance = storedDraft.provenance();
     NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed());
     int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
@@ -108,12 +108,12 @@ final class CalibrationStage {
   }
 
   /** Deletes the draft and the pilot runs. */
-  void discard() {
+  public void discard() {
     Directories.remove(directory.resolve(FOLDER));
   }
 
   /** Initialises the network without calibration. {@code provenance}: that of the data directory; it must have a pilot run. */
-  InitJob.Result writeDraft(InitOptions options, Provenance provenance) {
+  public InitJob.Result writeDraft(InitOptions options, Provenance provenance) {
     discard();
     try {
       return InitJob.initialise(draft(), options.with(copyParameters(draft())), provenance, reporter);
@@ -138,7 +138,7 @@ final class CalibrationStage {
    * @param variability what trial currents are to reproduce; empty: the network has none
    * @param decisions receives what each pilot run has tried and found
    */
-  void run(
+  public void run(
       FitDesign design, @Nullable CouplingFallback fallback, Optional<RecordedVariability> variability,
       Consumer<Map<String, Object>> decisions) {
     Provenance provenance = storedDraft.provenance();
@@ -167,7 +167,7 @@ final class CalibrationStage {
   }
 
   /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
-  double unexplained(FitDesign design) {
+  public double unexplained(FitDesign design) {
     Provenance.Refinement planned = Objects.requireNonNull(storedDraft.provenance().pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration calibration = new Calibration(draft, design, planned.afterMs());
@@ -209,7 +209,7 @@ final class CalibrationStage {
   }
 
   /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */
-  record PilotListener(Reporter reporter) implements JobListener {
+  public record PilotListener(Reporter reporter) implements JobListener {
     /** The exception is the loss of GPUs that the user insists on. */
     @Override
     public void warn(Warning warning) {

@@ -24,7 +24,7 @@ public final class Checkpoints {
     return chosen(directory, requested).orElseGet(RestorePoint.Latest::new);
   }
 
-  static CheckpointStore store(ExperimentDirectory directory) {
+  public static CheckpointStore store(ExperimentDirectory directory) {
     return new CheckpointStore(directory.path(), directory.loaded().experiment().digest());
   }
 }

@@ -136,7 +136,7 @@ public final class CompareJob {
   }
 
   /** Runs as a step of a job that has opened the files of the request. {@code estimates}: those for a held-out fold. */
-  static Result run(
+  public static Result run(
       Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
     return context.run(reporter -> {
       CompareJob job = new CompareJob(request, network, recording, reporter);
@@ -336,7 +336,7 @@ public final class CompareJob {
   }
 
   /** Names the neurons whose mean rate is far off. */
-  static Optional<Warning> wrongRates(MeanRates rates, UnitNames units) {
+  public static Optional<Warning> wrongRates(MeanRates rates, UnitNames units) {
     List<Integer> neurons = rates.farOff();
     String names = SafeText.list(
         neurons, MAX_NAMES,
@@ -347,7 +347,7 @@ public final class CompareJob {
   }
 
   /** Warns if trials of the network vary much less than recorded ones, or much more. */
-  static Optional<Warning> variability(Comparison comparison) {
+  public static Optional<Warning> variability(Comparison comparison) {
     double model = Quantiles.of(comparison.model().fano()).median();
     double recorded = Quantiles.of(comparison.recorded().fano()).median();
     if (model > MAX_FANO_RATIO * Math.max(1, recorded)) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param scores those of the checkpoints that were compared, one for each loop
  * @param reason why the last comparison has given no score: a clause; empty if it has, or if the network was not compared
  */
-record Identifiability(List<CheckpointScore> scores, String reason) {
+public record Identifiability(List<CheckpointScore> scores, String reason) {
   static final String FILE = "single-trials.json";
 
   private static final String POOR_FIT = "poor_fit";
@@ -72,7 +72,7 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
   }
 
   /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */
-  static Identifiability read(StoredNetwork network) {
+  public static Identifiability read(StoredNetwork network) {
     Path directory = network.path();
     try {
       return ChecksummedJson.read(directory.resolve(FILE)).filter(json -> json.text("experiment").equals(identity(directory)))
@@ -124,7 +124,7 @@ record Identifiability(List<CheckpointScore> scores, String reason) {
   }
 
   /** Whether the recording is known to determine the weights of a checkpoint. */
-  boolean isDetermined(int loop) {
+  public boolean isDetermined(int loop) {
     return scoreOf(loop).filter(SingleTrialScore::isDetermined).isPresent();
   }
 

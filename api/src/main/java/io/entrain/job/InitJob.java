@@ -187,7 +187,7 @@ public final class InitJob {
   }
 
   /** The last step of every initialisation, also in fits and sweeps. */
-  static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
+  public static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
     Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
     InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, reporter, writer));
     report.notes().stream().filter(InitReport::isWarning)

@@ -55,17 +55,17 @@ public record JobContext(
   }
 
   /** Whether a number of GPUs was given, so that processors must not be chosen instead. */
-  boolean insistsOnGpus() {
+  public boolean insistsOnGpus() {
     return gpus != null && gpus > 0;
   }
 
   /** The same with one thread. */
-  JobContext onOneThread() {
+  public JobContext onOneThread() {
     return new JobContext(1, gpus, trainer, listener, jobs, devices, otherNodes);
   }
 
   /** The context of each of this number of jobs that run side by side. */
-  JobContext sharedBy(int number) {
+  public JobContext sharedBy(int number) {
     return new JobContext(threads, gpus, trainer, listener, jobs * number, devices, otherNodes);
   }
 
@@ -75,17 +75,17 @@ public record JobContext(
   }
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */
-  <T> T run(Function<Reporter, T> job) {
+  public <T> T run(Function<Reporter, T> job) {
     return Parallel.withThreads(parallelism(), () -> job.apply(new Reporter(this)));
   }
 
   /** Number of threads for independent pieces of work. */
-  int parallelism() {
+  public int parallelism() {
     return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
   }
 
   /** Number of threads that simulate a network in lockstep. Warns if they will be very slow. */
-  int threadsFor(ExperimentConfig config) {
+  public int threadsFor(ExperimentConfig config) {
     SlowProcessor.warning().ifPresent(warning -> listener.warn(new Warning(Warning.Kind.RUN, warning)));
     return threads != null && jobs == 1 ? threads : Math.clamp(parallelism() / jobs, 1, NetworkTrainer.usefulThreads(config));
   }

@@ -25,11 +25,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out from its provenance which recording a network has learned, and which of its trials were held out. */
-final class LearnedRecording {
+public final class LearnedRecording {
   private LearnedRecording() {}
 
   /** The file with the rates that a fit has estimated; empty if the network has learned something else. */
-  static Optional<Path> estimatedRates(Provenance provenance) {
+  public static Optional<Path> estimatedRates(Provenance provenance) {
     return targetFiles(provenance).stream().filter(file -> file.endsWith(ProvenanceFile.ESTIMATED_RATES) && Files.exists(file)).findFirst();
   }
 
@@ -51,7 +51,7 @@ final class LearnedRecording {
   }
 
   /** Whether a network has learned this recording, perhaps converted again. If the provenance names none, any recorded rates count. */
-  static boolean isSame(StoredNetwork network, RecordingFile recording) {
+  public static boolean isSame(StoredNetwork network, RecordingFile recording) {
     Provenance provenance = network.provenance();
     if (isIdentical(provenance, recording)) {
       return true;
@@ -63,7 +63,7 @@ final class LearnedRecording {
   }
 
   /** Whether the rates that a fit has estimated are those of this recording. The fit need not be initialised yet. */
-  static boolean wasEstimatedFrom(Path directory, Session session) {
+  public static boolean wasEstimatedFrom(Path directory, Session session) {
     return ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES))
         .filter(learned -> haveSameOrigin(learned.provenance(), session.provenance())).isPresent();
   }
@@ -73,7 +73,7 @@ final class LearnedRecording {
    *
    * @throws ConfigException if the network has learned something else, or the recording converted from other files or with other settings
    */
-  static void requireSame(StoredNetwork network, RecordingFile recording) {
+  public static void requireSame(StoredNetwork network, RecordingFile recording) {
     if (!isSame(network, recording)) {
       Path directory = network.path();
       Provenance.Recording learned = network.provenance().recording();
@@ -91,7 +91,7 @@ final class LearnedRecording {
    * @param given where it is now; null: where the provenance says
    * @throws ConfigException if the given file is another recording
    */
-  static Optional<RecordingFile> find(StoredNetwork network, @Nullable RecordingFile given) {
+  public static Optional<RecordingFile> find(StoredNetwork network, @Nullable RecordingFile given) {
     if (given != null) {
       var _ = given.session(); // refuses a file that is not converted
       requireSame(network, given);
@@ -112,7 +112,7 @@ final class LearnedRecording {
   }
 
   /** Number of folds of a recording; 0 if it is not divided. */
-  static int folds(Session session) {
+  public static int folds(Session session) {
     return session.trials().has("fold") && !isUndivided(session)
         ? (int) Arrays.stream(session.trials().numbers("fold")).filter(Double::isFinite).max().orElse(0)
         : 0;
@@ -142,7 +142,7 @@ final class LearnedRecording {
    * The fold that a network has not learned, from 1; 0: none; empty if it cannot be known. Earlier releases did not record the fold of a
    * fit. It is known all the same if the rates that were estimated without it can be computed again, bit for bit.
    */
-  static OptionalInt heldOutFold(StoredNetwork network, RecordingFile recording, Reporter reporter) {
+  public static OptionalInt heldOutFold(StoredNetwork network, RecordingFile recording, Reporter reporter) {
     Provenance provenance = network.provenance();
     Optional<Path> estimated = estimatedRates(provenance);
     Integer recorded = provenance.heldOutFold();
@@ -163,7 +163,7 @@ final class LearnedRecording {
   }
 
   /** Refuses a fold that is not the one that was held out. */
-  static void requireFold(Path directory, OptionalInt heldOut, @Nullable Integer requested) {
+  public static void requireFold(Path directory, OptionalInt heldOut, @Nullable Integer requested) {
     if (requested != null && heldOut.isPresent() && heldOut.getAsInt() != requested) {
       throw new ConfigException(
           "`fold` %d: the network in %s %s; leave this option out, or use a new directory".formatted(

@@ -44,7 +44,7 @@ public final class NewParameterFile {
   }
 
   /** To catch mistyped paths, a directory without a parameter file may have only the expected files. */
-  static void requireEmpty(Path directory, Predicate<Path> expected) {
+  public static void requireEmpty(Path directory, Predicate<Path> expected) {
     if (Files.isDirectory(directory) && !hasOnly(directory, expected)) {
       throw new ConfigException(
           "%s: contains other files, but no %s; give a new directory, or create this file (it can be empty)"
@@ -53,7 +53,7 @@ public final class NewParameterFile {
   }
 
   /** What a new directory has if a cluster has created it for a job: hidden files, the events, and the files that the job reads. */
-  static Predicate<Path> filesOfNewJob(List<Path> inputs) {
+  public static Predicate<Path> filesOfNewJob(List<Path> inputs) {
     return file -> String.valueOf(file.getFileName()).startsWith(".") || file.endsWith("events.jsonl")
         || inputs.stream().anyMatch(input -> input.toAbsolutePath().normalize().equals(file.toAbsolutePath().normalize()));
   }

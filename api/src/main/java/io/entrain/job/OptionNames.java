@@ -30,7 +30,7 @@ public final class OptionNames {
   }
 
   /** Readers of files name options as the command line does. This changes such names to those of jobs. */
-  static String neutral(String message) {
+  public static String neutral(String message) {
     return OF_READERS.matcher(message).replaceAll(name -> "`" + name.group(1).replace('-', '_') + "`");
   }
 }

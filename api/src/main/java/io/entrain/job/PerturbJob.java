@@ -90,7 +90,7 @@ public final class PerturbJob {
   }
 
   /** Runs as a step of a job that has opened the recording, which takes the place of that of the request. */
-  static Result run(Request request, @Nullable RecordingFile recording, JobContext context) {
+  public static Result run(Request request, @Nullable RecordingFile recording, JobContext context) {
     return context.run(reporter -> run(request, recording, reporter));
   }
 

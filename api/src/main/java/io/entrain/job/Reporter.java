@@ -8,11 +8,11 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 
 /** The listener of one running job. It passes everything on, collects the warnings for the result, and cancels the job. Thread-safe. */
-final class Reporter implements JobListener {
+public final class Reporter implements JobListener {
   /** The phases that are not cancelled by an exception, because they must end with a checkpoint. */
-  static final String TRAINING = "training";
-  static final String PILOT_RUN = "pilot run";
-  static final String CROSS_VALIDATION = "cross-validation";
+  public static final String TRAINING = "training";
+  public static final String PILOT_RUN = "pilot run";
+  public static final String CROSS_VALIDATION = "cross-validation";
 
   private final JobContext context;
   private final JobListener listener;
@@ -24,22 +24,22 @@ final class Reporter implements JobListener {
   }
 
   /** The context for another job that is a step of this one, and whose warnings are those of this one too. */
-  JobContext context() {
+  public JobContext context() {
     return context.with(this);
   }
 
   /** The warnings so far, each once. */
-  List<Warning> warnings() {
+  public List<Warning> warnings() {
     return List.copyOf(warnings);
   }
 
   /** Takes a step that cannot tell its progress. */
-  <T> T during(String phase, Supplier<T> step) {
+  public <T> T during(String phase, Supplier<T> step) {
     advanced(phase, 0, 1);
     return step.get();
   }
 
-  void warn(Warning.Kind kind, String message) {
+  public void warn(Warning.Kind kind, String message) {
     warn(new Warning(kind, message));
   }
 

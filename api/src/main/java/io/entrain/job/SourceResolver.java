@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the sources of an initialisation, and converts them to the options of the engine. */
-final class SourceResolver {
+public final class SourceResolver {
   private final InitSources sources;
 
   private SourceResolver(InitSources sources) {
@@ -37,7 +37,7 @@ final class SourceResolver {
    *
    * @throws ConfigException if a value is invalid, or values contradict each other
    */
-  static InitOptions resolve(InitSources sources) {
+  public static InitOptions resolve(InitSources sources) {
     SourceResolver resolver = new SourceResolver(sources);
     if (sources.embed()) {
       resolver.requireEmbeddable();

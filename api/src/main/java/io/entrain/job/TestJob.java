@@ -46,7 +46,7 @@ public final class TestJob {
   }
 
   /** Runs as a step of a job that has opened the directory of the request. */
-  static Result run(Request request, ExperimentDirectory directory, JobContext context) {
+  public static Result run(Request request, ExperimentDirectory directory, JobContext context) {
     return context.run(reporter -> run(request, directory, reporter));
   }
 

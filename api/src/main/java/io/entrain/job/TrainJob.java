@@ -45,7 +45,7 @@ public final class TrainJob implements TrainingListener {
   }
 
   /** Runs as a step of a job that has opened the directory of the request. */
-  static Result run(Request request, ExperimentDirectory directory, JobContext context) {
+  public static Result run(Request request, ExperimentDirectory directory, JobContext context) {
     return context.run(reporter -> new TrainJob(request, reporter).run(directory, context));
   }
 

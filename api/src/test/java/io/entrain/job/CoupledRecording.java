@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /** A small converted recording whose single trials determine couplings: each unit responds to a cue, and excites the next one. */
-final class CoupledRecording {
-  static final int FOLDS = 3;
+public final class CoupledRecording {
+  public static final int FOLDS = 3;
 
   private static final int UNITS = 10;
   private static final int TRIALS = 90;
@@ -21,7 +21,7 @@ final class CoupledRecording {
 
   private CoupledRecording() {}
 
-  static Path write(Path folder) throws IOException {
+  public static Path write(Path folder) throws IOException {
     StringBuilder spikes = new StringBuilder("unit,time\n");
     StringBuilder trials = new StringBuilder("start_time,stop_time,cue\n");
     SplittableRandom random = new SplittableRandom(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.fit.FitSpec;
+import io.entrain.job.fit.FitJob;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.provenance.InitSources;
 import io.entrain.training.LoopSummary;

@@ -13,7 +13,7 @@ import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
-import io.entrain.job.SweepJob;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.sweep.NetworkResult.State;

@@ -1,9 +1,9 @@
 package io.entrain.cli;
 
 import io.entrain.conversion.FoldRule;
-import io.entrain.job.ConvertJob;
-import io.entrain.job.ConvertSources;
-import io.entrain.job.ReadingHints;
+import io.entrain.job.convert.ConvertJob;
+import io.entrain.job.convert.ConvertSources;
+import io.entrain.job.convert.ReadingHints;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,11 +2,11 @@ package io.entrain.cli;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.SafeText;
-import io.entrain.job.CrossValidationJob;
-import io.entrain.job.FitJob;
 import io.entrain.job.JobEvent;
-import io.entrain.job.PerturbFoldsJob;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.fit.CrossValidationJob;
+import io.entrain.job.fit.FitJob;
+import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;

@@ -2,7 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.cluster.run.Job;
 import io.entrain.fit.FitSpec;
-import io.entrain.job.FitJob;
+import io.entrain.job.fit.FitJob;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

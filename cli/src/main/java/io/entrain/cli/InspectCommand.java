@@ -1,7 +1,7 @@
 package io.entrain.cli;
 
-import io.entrain.job.InspectJob;
-import io.entrain.job.ReadingHints;
+import io.entrain.job.convert.InspectJob;
+import io.entrain.job.convert.ReadingHints;
 import java.nio.file.Path;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;

@@ -7,7 +7,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.files.Json;
 import io.entrain.hdf5.FileContent;
-import io.entrain.job.InspectJob;
+import io.entrain.job.convert.InspectJob;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;
 import io.entrain.session.BinnedRecording;

@@ -5,7 +5,7 @@ import io.entrain.config.expression.Condition;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.files.SafeText;
 import io.entrain.hdf5.FileContent;
-import io.entrain.job.InspectJob;
+import io.entrain.job.convert.InspectJob;
 import io.entrain.migration.OriginalDirectory;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;

@@ -2,8 +2,8 @@ package io.entrain.cli;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
-import io.entrain.job.ConvertJob;
 import io.entrain.job.NeuronList;
+import io.entrain.job.convert.ConvertJob;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.entrain.cli;
 
-import io.entrain.job.ReadingHints;
+import io.entrain.job.convert.ReadingHints;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

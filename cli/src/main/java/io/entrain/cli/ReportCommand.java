@@ -1,6 +1,6 @@
 package io.entrain.cli;
 
-import io.entrain.job.ReportJob;
+import io.entrain.job.fit.ReportJob;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.files.SafeText;
-import io.entrain.job.ResultsJob;
+import io.entrain.job.fit.ResultsJob;
 import io.entrain.provenance.StoredResult;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.cluster.run.Job;
-import io.entrain.job.SweepJob;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.plot.Format;
 import io.entrain.sweep.SweptParameter;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
-import io.entrain.job.SweepJob;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.plot.Format;
 import io.entrain.plot.SweepFigure;
 import io.entrain.sweep.Combination;

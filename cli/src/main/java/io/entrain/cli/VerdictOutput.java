@@ -2,10 +2,10 @@ package io.entrain.cli;
 
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
-import io.entrain.job.DirectoryIdentity;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
+import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.PerturbationResults;

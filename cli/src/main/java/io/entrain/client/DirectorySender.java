@@ -17,7 +17,7 @@ import io.entrain.files.Json;
 import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
-import io.entrain.job.DirectoryIdentity;
+import io.entrain.job.fit.DirectoryIdentity;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.config.ConfigException;
-import io.entrain.job.DirectoryIdentity;
+import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.ProvenanceFile;
 import java.nio.file.Files;

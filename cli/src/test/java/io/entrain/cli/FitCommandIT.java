@@ -11,7 +11,7 @@ import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.ExampleSession;
 import io.entrain.fit.FitSpec;
-import io.entrain.job.FitJob;
+import io.entrain.job.fit.FitJob;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.plot.Format;
 import io.entrain.verdict.EffectVerdict;

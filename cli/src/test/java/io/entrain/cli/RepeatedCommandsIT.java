@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.fit.FitSpec;
-import io.entrain.job.CrossValidationJob;
-import io.entrain.job.FitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
-import io.entrain.job.SweepJob;
+import io.entrain.job.fit.CrossValidationJob;
+import io.entrain.job.fit.FitJob;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.sweep.SweptParameter;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -142,7 +142,7 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldNotLetJobsPrint =
-      noClasses().that().resideInAnyPackage(BELOW_JOBS).or().resideInAnyPackage("io.entrain.job")
+      noClasses().that().resideInAnyPackage(BELOW_JOBS).or().resideInAnyPackage("io.entrain.job..")
           .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
           .orShould().dependOnClassesThat().belongToAnyOf(PrintWriter.class, PrintStream.class, Console.class, IO.class);
 
@@ -155,7 +155,7 @@ final class ArchitectureTest {
   /** Parallel loops use the job's thread pool. Only a network's shards have dedicated threads, because they wait for each other. */
   @ArchTest
   static final ArchRule shouldRunParallelWorkOnTheExecutorOfTheJob =
-      noClasses().that(resideInAnyPackage(BELOW_JOBS).or(resideInAnyPackage("io.entrain.job", "io.entrain.plot", "io.entrain.gpu..")))
+      noClasses().that(resideInAnyPackage(BELOW_JOBS).or(resideInAnyPackage("io.entrain.job..", "io.entrain.plot", "io.entrain.gpu..")))
           .and().doNotBelongToAnyOf(PageServer.class)
           .should().dependOnClassesThat().belongToAnyOf(Executors.class, ForkJoinPool.class, ThreadPoolExecutor.class);
 

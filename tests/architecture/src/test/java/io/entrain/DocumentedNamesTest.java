@@ -81,7 +81,7 @@ class DocumentedNamesTest {
   void shouldNameOptionsOfJobsWithoutFlags() throws IOException {
     Set<String> quoted = new TreeSet<>();
     for (Path file : sources("src/main/java")) {
-      if (packageOf(file).equals("io.entrain.job")) {
+      if (packageOf(file).startsWith("io.entrain.job") || file.endsWith("RecordedCouplings.java")) {
         String text = Files.readString(file);
         assertThat(text).as(file.toString()).doesNotContainPattern("--[a-z]");
         Pattern.compile("`([a-z_]+)`").matcher(text).results().forEach(name -> quoted.add(name.group(1)));

@@ -8,7 +8,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
-import io.entrain.job.DirectoryIdentity;
+import io.entrain.job.fit.DirectoryIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;

@@ -1,0 +1,182 @@
+package io.entrain.job.convert;
+
+import io.entrain.config.ConfigException;
+import io.entrain.conversion.Conversion;
+import io.entrain.conversion.ConversionSettings;
+import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.conversion.FoldRule;
+import io.entrain.conversion.Readings;
+import io.entrain.conversion.RecordingNotes;
+import io.entrain.conversion.RecordingSource;
+import io.entrain.conversion.SessionPool;
+import io.entrain.conversion.SessionSource;
+import io.entrain.conversion.StimulatedTrials;
+import io.entrain.experiment.ProgressListener;
+import io.entrain.files.SpillFile;
+import io.entrain.job.JobContext;
+import io.entrain.job.Reporter;
+import io.entrain.job.Warning;
+import io.entrain.metrics.SmoothingKernel;
+import io.entrain.metrics.SmoothingKernel.Shape;
+import io.entrain.provenance.Release;
+import io.entrain.session.format.ReadingOptions;
+import io.entrain.session.format.RecordingFormat;
+import io.entrain.session.format.SessionFiles;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts recordings into trials, and writes their spikes and mean rates to a file that networks can learn. */
+public final class ConvertJob {
+  public static final String DEFAULT_ALIGNMENT = "start_time";
+  public static final int DEFAULT_BIN_MS = 20;
+  public static final String DEFAULT_SMOOTHING = "gauss:50ms";
+
+  private static final Pattern TIME = Pattern.compile("([+-]?(?:\\d+\\.?\\d*|\\.\\d+))\\s*(ms|s)");
+
+  /**
+   * What to convert.
+   *
+   * @param target null: nothing is written
+   * @param trials a file with the trials, perhaps followed by a table in it, as in {@code a.nwb:/intervals/b}; null: those of the recording
+   * @param align the column of the trials with the event that is time 0
+   * @param window such as {@code -1s:2s}; null: from the event to the end of the shortest trial
+   * @param by columns of the trials; trials with equal values are averaged to one task
+   * @param keepTrials a condition on the trials to use; null: all
+   * @param keepUnits a condition on the units to use; null: all that fire
+   * @param stimulations a CSV file that says in which trials which units were stimulated; null: none
+   * @param folds how the trials are divided for cross-validation
+   * @param bin time between two rates, s
+   * @param smooth the kernel: {@code gauss:SD} or only the SD, {@code box:WIDTH}, {@code exp:TAU} or {@code none}
+   */
+  public record Request(
+      ConvertSources sources,
+      @Nullable Path target,
+      ReadingHints reading,
+      @Nullable String trials,
+      String align,
+      @Nullable String window,
+      List<String> by,
+      @Nullable String keepTrials,
+      @Nullable String keepUnits,
+      @Nullable Path stimulations,
+      FoldRule folds,
+      double bin,
+      String smooth) {
+    public Request {
+      by = List.copyOf(by);
+      ReadingHints.requirePositive("`bin`", bin);
+    }
+  }
+
+  /**
+   * What was kept and dropped.
+   *
+   * @param format name of the format of the first source
+   * @param file the file that was written
+   */
+  public record Result(String format, Conversion conversion, Optional<Path> file, List<Warning> warnings) {}
+
+  private ConvertJob() {}
+
+  public static Result run(Request request, JobContext context) {
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
+    ConversionSettings settings = new ConversionSettings(
+        request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
+        Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
+        request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence(),
+        request.reading().dropSilence());
+    List<SessionSource> sessions = request.sources().sessions(request.trials(), request.target());
+    if (sessions.size() > 1) {
+      List<SessionPool.Input> inputs =
+          sessions.stream().map(session -> new SessionPool.Input(session.name(), () -> read(request, session, (_, _, _) -> {}))).toList();
+      return pool(request, new SessionFiles(sessions.getFirst().sources()).name(), inputs, settings, reporter);
+    }
+    RecordingSource recording = read(request, sessions.getFirst(), reporter);
+    return recording.hasSessions()
+        ? pool(request, recording.format(), List.of(new SessionPool.Input("", () -> recording)), settings, reporter)
+        : write(request, recording.format(), recording.convert(Release.signature(), settings, reporter), recording.notes(), reporter);
+  }
+
+  private static Result pool(
+      Request request, String format, List<SessionPool.Input> inputs, ConversionSettings settings, Reporter reporter) {
+    Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
+    try (SpillFile spill = new SpillFile(beside)) {
+      return write(request, format, new SessionPool(Release.signature(), settings, spill, reporter).convert(inputs), List.of(), reporter);
+    }
+  }
+
+  private static Result write(Request request, String format, Conversion conversion, List<String> readingNotes, Reporter reporter) {
+    Consumer<String> note = text -> reporter.warn(warning(text));
+    conversion.omissions().forEach(note);
+    readingNotes.forEach(note);
+    conversion.notes().forEach(note);
+    Path target = request.target();
+    if (target != null) {
+      reporter.advanced("writing", 0, 1);
+      conversion.result().write(target);
+      RecordingNotes.of(conversion.result(), target).forEach(note);
+    }
+    return new Result(format, conversion, Optional.ofNullable(target), reporter.warnings());
+  }
+
+  /** A note on a recording as a warning. */
+  static Warning warning(String note) {
+    return new Warning(note.startsWith(Readings.IN_DOUBT) ? Warning.Kind.AMBIGUOUS_RECORDING : Warning.Kind.RECORDING, note);
+  }
+
+  private static RecordingSource read(Request request, SessionSource session, ProgressListener progress) {
+    String trials = Objects.requireNonNullElse(session.trials(), "");
+    int colon = new File(trials).exists() ? -1 : trials.lastIndexOf(":/");
+    boolean namesTable = colon > 1; // not that of C:/data
+    Optional<Path> file = Optional.of(namesTable ? trials.substring(0, colon) : trials).filter(name -> !name.isEmpty()).map(Path::of);
+    ReadingHints hints = request.reading();
+    ReadingOptions options = hints.resolve(namesTable ? Optional.of(trials.substring(colon + 1)) : Optional.empty());
+    Path first = session.sources().getFirst().path();
+    RecordingFormat format = request.sources().isSingle() ? RecordingFormat.of(first) : new SessionFiles(session.sources());
+    return RecordingSource.read(format, first, file, options, hints.givesUnit(), progress);
+  }
+
+  private static Window window(String text) {
+    String[] ends = text.split(":", -1);
+    if (ends.length != 2) {
+      throw new ConfigException("`window` " + text + ": must be beginning and end, such as -1s:2s");
+    }
+    return new Window(seconds("`window`: ", ends[0]), seconds("`window`: ", ends[1]));
+  }
+
+  private static SmoothingKernel kernel(String text) {
+    if (text.equals("none")) {
+      return SmoothingKernel.NONE;
+    }
+    String[] parts = (text.matches("[0-9.].*") ? "gauss:" + text : text).split(":", -1);
+    for (Shape shape : Shape.values()) {
+      if (parts.length == 2 && parts[0].equals(shape.name().toLowerCase(Locale.ROOT))) {
+        double width = seconds("`smooth`: ", parts[1]);
+        ReadingHints.requirePositive("`smooth` " + text, width);
+        return new SmoothingKernel(shape, width);
+      }
+    }
+    throw new ConfigException("`smooth` " + text + ": must be none, or gauss, box or exp with a time, such as gauss:50ms");
+  }
+
+  /** Reads a time that is written with its unit, such as {@code 20ms} or {@code -1.5s}. {@code place} begins the message of an error. */
+  public static double seconds(String place, String text) {
+    Matcher matcher = TIME.matcher(text.strip());
+    if (!matcher.matches()) {
+      throw new ConfigException(place + "'" + text + "' must be a time such as 20ms or 1.5s");
+    }
+    double value = Double.parseDouble(matcher.group(1));
+    return matcher.group(2).equals("ms") ? value / 1000 : value;
+  }
+}

@@ -1,0 +1,144 @@
+package io.entrain.job.convert;
+
+import io.entrain.attributes.AttributeCsv;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.RecordingSource;
+import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
+import io.entrain.hdf5.FileContent;
+import io.entrain.job.JobContext;
+import io.entrain.job.Reporter;
+import io.entrain.job.Warning;
+import io.entrain.migration.OriginalDirectory;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.session.SpikeRecording;
+import io.entrain.session.Trials;
+import io.entrain.session.format.ReadingOptions;
+import io.entrain.session.format.RecordingFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds out what a file or folder is, and what it contains. */
+public final class InspectJob {
+  /** What to inspect. */
+  public record Request(Path path, ReadingHints reading) {}
+
+  /** What was found. */
+  public record Result(Content content, List<Warning> warnings) {}
+
+  /** What a file or folder is. */
+  public sealed interface Content {}
+
+  /** A data directory, with the size of each file in bytes. */
+  public record DataDirectory(SortedMap<String, Long> files) implements Content {}
+
+  /** A directory of TrainSpikingNet.jl. */
+  public record Importable(Path directory, OriginalDirectory original) implements Content {}
+
+  /** A file that Entrain wrote. {@code session}: its description, if it is a converted recording. */
+  public record EntrainFile(FileContent datasets, Optional<Session> session) implements Content {}
+
+  /** A recording. {@code ratesHz}: the mean rate of each unit, ascending; none if the activity is binned. */
+  public record RecordedSession(RecordingSource source, double[] ratesHz) implements Content {}
+
+  /** A table that is no recording, for the reason {@code problem}. {@code trials}: whether it is a table of trials. */
+  public record Table(AttributeTable table, boolean trials, RuntimeException problem) implements Content {}
+
+  /** An HDF5 file that is no complete recording, for the reason {@code problem}. */
+  public record OtherFile(FileContent datasets, RuntimeException problem) implements Content {}
+
+  /** A recording that cannot be read without the hint that {@code problem} names. {@code arrays}: those of its file, if any. */
+  public record HintNeeded(String format, List<FileContent.Dataset> arrays, RuntimeException problem) implements Content {}
+
+  private InspectJob() {}
+
+  public static Result run(Request request, JobContext context) {
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(Request request, Reporter reporter) {
+    Content content = content(request.path(), request.reading(), reporter);
+    return new Result(content, reporter.warnings());
+  }
+
+  private static Content content(Path path, ReadingHints hints, Reporter reporter) {
+    if (Files.exists(path.resolve(ConfigLoader.FILE_NAME))) {
+      return directory(path);
+    }
+    if (OriginalDirectory.isAt(path)) {
+      return new Importable(OriginalDirectory.of(path), OriginalDirectory.read(path));
+    }
+    Optional<FileContent> datasets = FileContent.ofEntrain(path);
+    if (datasets.isPresent()) {
+      return new EntrainFile(datasets.get(), ConvertedRecording.session(path));
+    }
+    ReadingOptions options = hints.resolve(Optional.empty());
+    Consumer<String> note = text -> reporter.warn(ConvertJob.warning(text));
+    try {
+      RecordingSource source = RecordingSource.inspect(path, options, hints.givesUnit(), reporter);
+      source.notes().forEach(note);
+      return new RecordedSession(source, source.recording() instanceof SpikeRecording spikes ? ratesHz(spikes) : new double[0]);
+    } catch (ConfigException | DataFileException e) {
+      if (RecordingFormat.isTable(path)) {
+        AttributeTable table = tableOr(e, path, note);
+        return Trials.areIn(table) ? new Table(Trials.of(table, 1).table(), true, e) : new Table(table, false, e);
+      }
+      Optional<FileContent> other = FileContent.of(path);
+      if (other.isEmpty() && e instanceof DataFileException) {
+        throw e;
+      }
+      return other.isPresent()
+          ? new OtherFile(other.get(), e)
+          : new HintNeeded(RecordingFormat.of(path).name(), RecordingFormat.arrays(path), e);
+    }
+  }
+
+  /** If a table cannot be read as one of attributes either, the first problem is the one that counts. */
+  private static AttributeTable tableOr(RuntimeException problem, Path path, Consumer<String> notes) {
+    try {
+      return AttributeCsv.read(path, notes);
+    } catch (DataFileException _) {
+      throw problem;
+    }
+  }
+
+  private static DataDirectory directory(Path path) {
+    SortedMap<String, Long> sizes = new TreeMap<>();
+    try (Stream<Path> files = Files.list(path)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        sizes.put(file.getFileName().toString(), Files.size(file));
+      }
+    } catch (IOException e) {
+      throw IoFailures.reading(path, e);
+    }
+    sizes.keySet().removeIf(name -> name.startsWith("."));
+    return new DataDirectory(sizes);
+  }
+
+  private static double[] ratesHz(SpikeRecording spikes) {
+    Trials trials = spikes.trials();
+    double firstS = spikes.firstS();
+    double lastS = spikes.lastS();
+    IntToDoubleFunction durationS = unit -> spikes.hasOneClock() ? spikes.observed().durationS(unit, firstS, lastS) : durationS(trials);
+    return IntStream.range(0, spikes.units().rows())
+        .mapToDouble(unit -> spikes.spikes(unit) == 0 ? 0 : spikes.spikes(unit) / durationS.applyAsDouble(unit)).sorted().toArray();
+  }
+
+  private static double durationS(Trials trials) {
+    double[] starts = trials.event(Trials.START);
+    double[] stops = trials.event(Trials.STOP);
+    return IntStream.range(0, starts.length).mapToDouble(trial -> stops[trial] - starts[trial]).sum();
+  }
+}

@@ -1,0 +1,108 @@
+package io.entrain.job.convert;
+
+import io.entrain.config.ConfigException;
+import io.entrain.session.Spelling;
+import io.entrain.session.format.ReadingOptions;
+import io.entrain.session.format.ReadingOptions.Values;
+import io.entrain.session.format.TrialOptions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the files of a recording do not say. What is null is found in the files.
+ *
+ * @param timeUnit unit of the times of spikes and trials: {@code s}, {@code ms} or {@code us}
+ * @param samplingRate spike times are numbers of samples at this rate, Hz
+ * @param sourceBin length of the bins of activity that is already binned, s
+ * @param values what the bins contain: {@code counts}, {@code rates} or {@code deconvolved}
+ * @param meanRate mean firing rate to which each deconvolved trace is scaled, Hz
+ * @param dataset array with the activity, group with one of several recordings, or table of units in an NWB file
+ * @param axes axes of binned activity in order, such as {@code unit,time}
+ * @param firstNumber whether the numbers of units and trials count from 0 or from 1
+ * @param eventTimeUnit unit of the times of trials, if it is not that of the spikes: {@code s}, {@code ms}, or a sampling rate such as
+ *        {@code 30000Hz}
+ * @param clockOffset time that is added to the times of the activity to put them on the clock of the trials, s
+ * @param keepSilence whether long silences count as real, not as time in which units were not observed
+ * @param dropSilence whether they count as such time even if they could be real
+ * @param unitId the columns that together name the unit of a spike; empty: found in the files
+ */
+public record ReadingHints(
+    @Nullable String timeUnit,
+    @Nullable Double samplingRate,
+    @Nullable Double sourceBin,
+    @Nullable String values,
+    @Nullable Double meanRate,
+    @Nullable String dataset,
+    @Nullable String axes,
+    @Nullable Integer firstNumber,
+    @Nullable String eventTimeUnit,
+    @Nullable Double clockOffset,
+    boolean keepSilence,
+    boolean dropSilence,
+    List<String> unitId) {
+  private static final Pattern SAMPLING_RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(k?)Hz");
+
+  /**
+   * The options of the readers.
+   *
+   * @param trialTable table with the trials in their file; empty: found by its name
+   * @throws ConfigException if a value is invalid
+   */
+  ReadingOptions resolve(Optional<String> trialTable) {
+    double unit = switch (timeUnit) {
+      case null -> 1;
+      case "s" -> 1;
+      case "ms" -> 0.001;
+      case "us" -> 1e-6;
+      default -> throw new ConfigException("`time_unit` " + timeUnit + ": must be s or ms, or us for microseconds");
+    };
+    if (samplingRate != null && !(samplingRate > 0 && samplingRate < 1e9)) {
+      throw new ConfigException("`sampling_rate` " + samplingRate + ": must be a number above 0, in Hz");
+    }
+    requirePositive("`source_bin`", sourceBin);
+    requirePositive("`mean_rate`", meanRate);
+    if (firstNumber != null && firstNumber != 0 && firstNumber != 1) {
+      throw new ConfigException("`first_number` " + firstNumber + ": must be 0 or 1");
+    }
+    return new ReadingOptions(
+        Optional.ofNullable(samplingRate), unit, Optional.ofNullable(sourceBin), Optional.ofNullable(values).map(ReadingHints::parseValues),
+        Optional.ofNullable(meanRate), Optional.ofNullable(dataset), Optional.ofNullable(axes),
+        new TrialOptions(
+            trialTable, Optional.ofNullable(eventTimeUnit).map(ReadingHints::parseEventUnit), Objects.requireNonNullElse(clockOffset, 0.0),
+            List.of()),
+        Optional.ofNullable(firstNumber), unitId);
+  }
+
+  /** Whether the unit of the spike times is given, so that it is not questioned. */
+  boolean givesUnit() {
+    return timeUnit != null || samplingRate != null;
+  }
+
+  private static double parseEventUnit(String text) {
+    Matcher rate = SAMPLING_RATE.matcher(text);
+    if (rate.matches() && Double.parseDouble(rate.group(1)) > 0) {
+      return (rate.group(2).isEmpty() ? 1 : 1e-3) / Double.parseDouble(rate.group(1));
+    }
+    return Spelling.unitOfTime(text).orElseThrow(
+        () -> new ConfigException("`event_time_unit` " + text + ": must be s, ms, or the rate of samples, such as 30000Hz"));
+  }
+
+  private static Values parseValues(String text) {
+    return switch (text) {
+      case "counts" -> Values.COUNTS;
+      case "rates" -> Values.RATES;
+      case "deconvolved" -> Values.DECONVOLVED;
+      default -> throw new ConfigException("`values` " + text + ": must be counts, rates or deconvolved");
+    };
+  }
+
+  static void requirePositive(String option, @Nullable Double value) {
+    if (value != null && !(value > 0)) {
+      throw new ConfigException(option + ": must be above 0");
+    }
+  }
+}

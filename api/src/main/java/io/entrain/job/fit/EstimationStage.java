@@ -1,0 +1,154 @@
+package io.entrain.job.fit;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Directories;
+import io.entrain.files.SafeText;
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.Estimates;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.FitSpec;
+import io.entrain.fit.LongSteps;
+import io.entrain.fit.NetworkTraits;
+import io.entrain.fit.RecordedCouplings;
+import io.entrain.fit.ShortLeadIn;
+import io.entrain.fit.calibration.CandidateNetwork;
+import io.entrain.fit.rates.EstimatedRates;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.job.CalibrationStage;
+import io.entrain.job.InitJob;
+import io.entrain.job.OptionNames;
+import io.entrain.job.Reporter;
+import io.entrain.job.SourceResolver;
+import io.entrain.job.Warning;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.recording.TrialEvents;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
+ * and stores the network that follows from them as the draft of the calibration.
+ */
+record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Reporter reporter) {
+  /** The decision that says for which parameters the estimates were made. */
+  static final String PARAMETERS = "parameters_digest";
+
+  private static final String NOTE = "note: ";
+
+  /** Runs the stage, and records it in the plan. */
+  void run() {
+    FitSpec spec = plan.spec();
+    EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
+    String denoising = rates.denoise(reporter).orElse("none");
+    Set<CouplingOutcome> outcomes = EnumSet.noneOf(CouplingOutcome.class);
+    CouplingOutcome.Listener listener = (outcome, message) -> {
+      outcomes.add(outcome);
+      reporter.warn(Warning.Kind.COUPLINGS, message);
+    };
+    RecordedCouplings couplings =
+        new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter, listener);
+    if (!Files.exists(parameterFile())) {
+      chooseParameters(rates, couplings, listener);
+      reportParameters(rates);
+    }
+    CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), reporter);
+    Draft draft = writeDraft(calibration, rates, couplings, listener);
+    Map<String, Object> decisions = Map.of(
+        PARAMETERS, calibration.config().digest(), "couplings", draft.design.start().couplings(), "denoising", denoising, "events",
+        rates.events().stream().map(TrialEvents.Event::column).toList());
+    plan.setDesign(draft.design);
+    plan.addOutcomes(outcomes);
+    plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
+    reporter.report(draft.result);
+  }
+
+  private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
+    GivenSettings settings = plan.spec().settings();
+    List<String> candidates =
+        couplings.candidates(rates, Objects.requireNonNull(plan.spec().inputs()), settings, directory, plan.overrides()).stream()
+            .map(text -> LongSteps.addTo(text, rates, settings, directory))
+            .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides())).toList();
+    writeParameters(candidates.getFirst());
+    if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
+      List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings)).toList();
+      writeParameters(CandidateNetwork.choose(validated, message -> outcomes.occurred(CouplingOutcome.ALL_REMOVED, message)).parameters());
+    }
+  }
+
+  private FitDesign design(ExperimentConfig config, boolean coupled, EstimatedRates rates) {
+    Integer loops = plan.spec().loops();
+    int conditions = estimates.recording().session().undisturbedTasks();
+    OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
+    return FitDesign.of(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
+  }
+
+  private record Draft(InitJob.Result result, FitDesign design) {}
+
+  /** Decides the design for the present parameter file, and stores its network. */
+  private Draft writeDraft(
+      CalibrationStage calibration, EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
+    FitSpec spec = plan.spec();
+    int fold = Objects.requireNonNull(spec.fold());
+    ExperimentConfig config = calibration.config();
+    Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
+    InitSources sources = rates.write(estimated)
+        ? InitSources.ofRates(estimated, null, spec.excitatory())
+        : InitSources.ofRates(estimates.recording().path(), fold == 0 ? null : fold, spec.excitatory());
+    InitOptions options = SourceResolver.resolve(sources).with(reporter.context().threadsFor(config));
+    FitDesign design = design(config, couplings.estimateFor(config), rates);
+    Provenance provenance = new Provenance(
+        null, null, sources, new Provenance.Recording(estimates.recording().path(), plan.recording()), fold, spec,
+        new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null);
+    return new Draft(calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance), design);
+  }
+
+  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings) {
+    writeParameters(parameters);
+    return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
+      CalibrationStage calibration = new CalibrationStage(directory, plan.spec().settings(), quiet);
+      FitDesign design = writeDraft(calibration, rates, couplings, CouplingOutcome.Listener.NONE).design;
+      return new CandidateNetwork(parameters, design.start().couplings(), calibration.unexplained(design));
+    });
+  }
+
+  /** The earlier file goes first, so that one that is left by an interruption is never taken for that of the user. */
+  private void writeParameters(String text) {
+    Directories.remove(parameterFile());
+    AtomicFile.writeText(parameterFile(), plan.withParameterFile(text));
+  }
+
+  private Path parameterFile() {
+    return directory.resolve(ConfigLoader.FILE_NAME);
+  }
+
+  private ExperimentConfig config() {
+    return ConfigLoader.loadForInitialisation(directory, plan.spec().settings()).experiment();
+  }
+
+  /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */
+  private EstimatedRates rates() {
+    List<String> events = plan.spec().events();
+    EstimatedRates rates = events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events);
+    return Files.exists(parameterFile()) ? rates.withRowsOf(config().time().learnEveryMs()).orElse(rates) : rates.resolved();
+  }
+
+  private void reportParameters(EstimatedRates rates) {
+    List<String> lines = rates.describeEvents().stream().map(SafeText::printableWords).toList();
+    lines.stream().filter(line -> line.startsWith(NOTE)).forEach(line -> reporter.warn(Warning.Kind.EVENTS, line.substring(NOTE.length())));
+    reporter.report(
+        new InitJob.ParametersCreated(
+            parameterFile(), "for the recording",
+            lines.stream().filter(line -> !line.startsWith(NOTE)).map(OptionNames::neutral).toList()));
+  }
+}

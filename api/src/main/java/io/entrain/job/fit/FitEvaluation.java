@@ -1,0 +1,142 @@
+package io.entrain.job.fit;
+
+import io.entrain.checkpoint.Checkpoint;
+import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.checkpoint.WeightsId;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.coupling.SingleTrialScore;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
+import io.entrain.files.SafeText;
+import io.entrain.fit.Estimates;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.ScoringTrials;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.job.Checkpoints;
+import io.entrain.job.CompareJob;
+import io.entrain.job.FitVerdict;
+import io.entrain.job.Identifiability;
+import io.entrain.job.LearnedRecording;
+import io.entrain.job.Reporter;
+import io.entrain.job.TestJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.metrics.TestResultsFile;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredNetwork;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.TrialEvents;
+import io.entrain.training.TestOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
+record FitEvaluation(
+    ExperimentDirectory directory, FitDesign design, RecordingFile recording, IntFunction<Estimates> estimates, RecordedTrials trials,
+    Reporter reporter) {
+  /** The files of the simulated trials, and the decision that has their checksums. A later test may replace them. */
+  private static final List<String> TRIAL_FILES = List.of(TestResultsFile.NAME, SpikeFormat.SONATA.fileName());
+
+  private static final String TRIAL_CHECKSUMS = "trials_sha256";
+
+  /** What the other files of a fit do not say, for programs that open the directory later. */
+  private record Summary(
+      int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
+      List<Warning> warnings, ResultInputs inputs) {}
+
+  /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
+  FitJob.Evaluation run(FitPreparation.Prepared prepared) {
+    FitJob.Evaluation scored = evaluate(prepared);
+    Summary summary = new Summary(
+        1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
+        reporter.warnings(), inputs(scored));
+    AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
+    prepared.plan()
+        .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
+    return scored;
+  }
+
+  private List<String> trialChecksums() {
+    return TRIAL_FILES.stream().map(directory.path()::resolve).filter(Files::exists).map(file -> Provenance.Recording.of(file).sha256())
+        .toList();
+  }
+
+  private TestJob.Result test(FitPreparation.Prepared prepared) {
+    if (prepared.plan().decisions(FitPlan.Stage.EVALUATION).stream().anyMatch(made -> trialChecksums().equals(made.get(TRIAL_CHECKSUMS)))) {
+      List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
+      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
+    }
+    TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
+    int simulated = ScoringTrials.of(recording.session(), prepared.scoredFold(), design.testTrials());
+    return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
+  }
+
+  /** A fit that was not compared has only its test. */
+  private ResultInputs inputs(FitJob.Evaluation scored) {
+    return scored.comparison().flatMap(_ -> ResultInputs.ofComparison(directory.path())).orElseGet(() -> {
+      try (Hdf5File test = Hdf5File.open(directory.path().resolve(TestResultsFile.NAME))) {
+        return ResultInputs.of(test, recording, 0);
+      }
+    });
+  }
+
+  private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared) {
+    Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
+    TestJob.Result test = test(prepared);
+    reporter.report(test);
+    StoredNetwork network = StoredNetwork.in(directory);
+    Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold());
+    Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
+        .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
+        .map(SafeText::printableWords);
+    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
+        compared -> VerdictRules.of(
+            compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
+            design.inputs(), design.start().couplings(), alignment));
+    List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
+    int loop = test.results().checkpointLoop();
+    boolean determined = Identifiability.read(network).isDetermined(loop);
+    return new FitJob.Evaluation(loop, comparison, verdict, trials, determined, alignment.isPresent(), files);
+  }
+
+  /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
+  private Provenance selectCheckpoint(OptionalInt heldOutFold, @Nullable Integer maxLoops) {
+    CheckpointStore store = Checkpoints.store(directory);
+    Checkpoint newest = store.list().getFirst();
+    Provenance before = ProvenanceFile.read(directory.path());
+    Checkpoint selected = design.training().toLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
+    Provenance.Selection selection = new Provenance.Selection(selected.loop(), newest.loop(), WeightsId.of(newest).digest(), maxLoops);
+    Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
+    ProvenanceFile.replace(provenance, directory.path());
+    return provenance;
+  }
+
+  private Optional<CompareJob.Result> compare(StoredNetwork network, int fold) {
+    if (!recording.hasTrials()) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
+      return Optional.empty();
+    }
+    CompareJob.Request request = new CompareJob.Request(directory.path(), recording.path(), CompareJob.DEFAULT_BIN_MS, fold, null);
+    CompareJob.Result comparison = CompareJob.run(request, network, recording, estimates, reporter.context());
+    reporter.report(comparison);
+    if (comparison.results().score().isPoor()) {
+      reporter.warn(
+          Warning.Kind.FAILED_FIT,
+          "This fit has failed: the network explains much less than the baseline. Do not rely on effects of perturbations in it.");
+    }
+    return Optional.of(comparison);
+  }
+}

@@ -1,0 +1,160 @@
+package io.entrain.job.fit;
+
+import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.RunLock;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.Estimates;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.CompareJob;
+import io.entrain.job.FitVerdict;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobEvent;
+import io.entrain.job.Reporter;
+import io.entrain.job.TrainJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
+import io.entrain.recording.TrialEvents;
+import io.entrain.simulation.Backend;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Trains a network on a recording and scores it in held-out trials. Its stages are estimation, calibration, training and evaluation; a fit
+ * that was interrupted continues with the stage that its {@link FitPlan} lacks. Their results are reported to the listener. A
+ * complete fit is neither trained nor simulated again: its stored trials give the same scores.
+ */
+public final class FitJob {
+  /**
+   * What to fit. In a directory with a trained network, an option that contradicts the recorded one is refused.
+   *
+   * @param recording a converted recording
+   * @param design how the method differs from the default; none: as the directory has recorded it
+   */
+  public record Request(Path directory, Path recording, FitSpec spec, DesignOverrides design) {
+    /** A request with the design of this process, which is the default one except in tests and ablations. */
+    public Request(Path directory, Path recording, FitSpec spec) {
+      this(directory, recording, spec, DesignOverrides.ofThisProcess());
+    }
+  }
+
+  /**
+   * The outcome of a fit.
+   *
+   * @param evaluation empty if training was stopped; the same request continues it
+   */
+  public record Result(Optional<Evaluation> evaluation, List<Warning> warnings) {}
+
+  /**
+   * How good the fitted network is.
+   *
+   * @param loop the checkpoint that was scored, and that later jobs use by default
+   * @param comparison empty if the recording has mean rates only
+   * @param verdict empty if there is no comparison, or if the noise of the recorded trials is not known
+   * @param trials what is known of the recorded trials
+   * @param determined whether the weights predict single trials as well as the recording allows
+   * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
+   * @param files all results that were written, besides those of the initialisation and the checkpoints
+   */
+  public record Evaluation(
+      int loop,
+      Optional<CompareJob.Result> comparison,
+      Optional<FitVerdict> verdict,
+      RecordedTrials trials,
+      boolean determined,
+      boolean misaligned,
+      List<Path> files) {}
+
+  /** The fit begins, with this recording. */
+  public record Started(Session session, RecordedTrials trials) implements JobEvent {
+    /** The number of sessions that the recording pools. */
+    public int sessions() {
+      return SessionPart.of(session).size();
+    }
+  }
+
+  /** The targets are calibrated, and the directory is initialised. */
+  public record Calibrated() implements JobEvent {}
+
+  private final Request request;
+  private final Reporter reporter;
+  private final RecordingFile recording;
+  private final Session session;
+  private final RecordedTrials trials;
+
+  private FitJob(Request request, RecordingFile recording, Reporter reporter) {
+    this.request = request;
+    this.reporter = reporter;
+    this.recording = recording;
+    session = recording.session();
+    trials = TrialEvents.describe(request.recording(), session);
+  }
+
+  public static Result run(Request request, JobContext context) {
+    Map<Integer, Estimates> estimates = new HashMap<>();
+    RecordingFile recording = new RecordingFile(request.recording());
+    return run(request, recording, fold -> estimates.computeIfAbsent(fold, _ -> new Estimates(recording, fold)), context);
+  }
+
+  /** {@code estimates}: those for a held-out fold. Other fits may share them, and the recording. */
+  static Result run(Request request, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
+    requireOrder(request.directory(), request.recording());
+    return context.run(reporter -> new FitJob(request, recording, reporter).run(estimates));
+  }
+
+  static void requireOrder(Path directory, Path recording) {
+    if (Files.isRegularFile(directory) && !Files.isRegularFile(recording)) {
+      throw new ConfigException(
+          "%s: is a file; the data directory comes first, and the recording second: %s %1$s".formatted(directory, recording));
+    }
+  }
+
+  private Result run(IntFunction<Estimates> estimates) {
+    reporter.report(new Started(session, trials));
+    FitPreparation.Prepared prepared = new FitPreparation(request, recording, estimates, reporter).prepare();
+    FitPlan plan = prepared.plan();
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
+    FitDesign design = plan.design().orElseGet(() -> StoredDesign.of(StoredNetwork.in(directory)).design());
+    boolean trainedBefore = plan.isComplete(FitPlan.Stage.TRAINING);
+    if (!trainedBefore) {
+      plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
+    }
+    TrainJob.Result training = train(directory, plan, design);
+    try (RunLock _ = RunLock.forCommand(directory.path(), reporter::warn)) {
+      if (trainedBefore && training.loops().isEmpty()) {
+        plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
+      } else {
+        if (trainedBefore) {
+          plan.restart(FitPlan.Stage.TRAINING, plan.spec()); // its warnings were about other weights
+        }
+        plan.record(FitPlan.Stage.TRAINING, training.complete(), Map.of(), training.warnings());
+      }
+      reporter.report(training);
+      Optional<Evaluation> evaluation = training.complete()
+          ? Optional.of(new FitEvaluation(directory, design, recording.reopenIfModified(), estimates, trials, reporter).run(prepared))
+          : Optional.empty();
+      return new Result(evaluation, reporter.warnings());
+    }
+  }
+
+  private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan, FitDesign design) {
+    int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
+    TrainJob.Request training = new TrainJob.Request(directory.path(), design.trainOptions(tasks, plan.spec().loops()), true);
+    if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
+      return TrainJob.run(training, directory, reporter.context());
+    }
+    reporter.report(new TrainJob.Started(training));
+    return new TrainJob.Result(List.of(), true, Backend.processors(), List.of());
+  }
+}

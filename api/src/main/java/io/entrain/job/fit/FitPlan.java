@@ -1,0 +1,232 @@
+package io.entrain.job.fit;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.ChecksummedJson;
+import io.entrain.files.DataFileException;
+import io.entrain.files.Json;
+import io.entrain.files.Sha256;
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.Reporter;
+import io.entrain.job.Warning;
+import io.entrain.provenance.EarlierDesigns;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The specification and the design of a fit, and the decisions, outcomes and warnings of the stages that it has completed. Each stage is
+ * stored at once in the data directory, so that an interrupted fit continues as if it had not been interrupted. Not thread-safe.
+ */
+final class FitPlan {
+  static final String FILE = StoredDesign.PLAN_FILE;
+
+  /** The warnings that only the estimation and the calibration give. */
+  private static final Set<Warning.Kind> OF_PREPARATION =
+      Set.of(Warning.Kind.COUPLINGS, Warning.Kind.EVENTS, Warning.Kind.SILENT_NETWORK, Warning.Kind.SYNCHRONY);
+
+  /** The part of the summary of a fit that is read here. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Summary(List<Warning> warnings) {}
+
+  /** The stages of a fit, in their order. */
+  enum Stage {
+    ESTIMATION, CALIBRATION, TRAINING, EVALUATION
+  }
+
+  /**
+   * What a stage has done so far.
+   *
+   * @param decisions one entry, or one for each round
+   */
+  private record Progress(boolean complete, List<Map<String, Object>> decisions, List<Warning> warnings) {
+    static final Progress NONE = new Progress(false, List.of(), List.of());
+  }
+
+  /**
+   * The content of the file.
+   *
+   * @param recording checksum of the recording
+   * @param parameterFile checksum of the parameter file that the fit has written; null if the user has written it
+   * @param design null until the estimation is complete. Releases before 0.7.0 stored neither this field nor the next two
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Content(
+      FitSpec spec, String recording, @Nullable String parameterFile, Map<Stage, Progress> stages, @Nullable FitDesign design,
+      @Nullable DesignOverrides designOverrides, @Nullable Set<CouplingOutcome> outcomes) {}
+
+  private final Path directory;
+  private final String recording;
+  private final Map<Stage, Progress> stages = new EnumMap<>(Stage.class);
+  private final DesignOverrides overrides;
+  private final Set<CouplingOutcome> outcomes = EnumSet.noneOf(CouplingOutcome.class);
+  private FitSpec spec;
+  private @Nullable FitDesign design;
+  private @Nullable String parameterFile;
+
+  private FitPlan(Path directory, Content content) {
+    this.directory = directory;
+    spec = content.spec;
+    recording = content.recording;
+    parameterFile = content.parameterFile;
+    stages.putAll(content.stages);
+    design = content.design;
+    overrides = Objects.requireNonNullElse(content.designOverrides, DesignOverrides.NONE);
+    outcomes.addAll(Objects.requireNonNullElseGet(content.outcomes, () -> earlierOutcomes(content)));
+  }
+
+  private static Set<CouplingOutcome> earlierOutcomes(Content content) {
+    return EarlierDesigns
+        .outcomes(content.stages.values().stream().flatMap(stage -> stage.warnings.stream()).map(Warning::message).toList());
+  }
+
+  /** Stores the plan of a fit that begins anew. {@code recording}: its checksum. */
+  static FitPlan begin(Path directory, FitSpec spec, DesignOverrides overrides, String recording) {
+    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of(), null, overrides, Set.of()));
+    plan.save();
+    return plan;
+  }
+
+  /** Stores a plan for a trained network that has none, because an earlier release or another command has made it. */
+  static FitPlan adopt(Path directory, FitSpec spec, String recording) {
+    FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of(), null, DesignOverrides.NONE, Set.of()));
+    plan.record(Stage.CALIBRATION, true, Map.of(), earlierWarnings(directory));
+    return plan;
+  }
+
+  /** Release 0.4.0 has kept warnings in the summary only, which may be missing or damaged. */
+  private static List<Warning> earlierWarnings(Path directory) {
+    try {
+      JsonNode json = new ObjectMapper().readTree(directory.resolve(ProvenanceFile.FIT_SUMMARY).toFile());
+      return ProvenanceFile.read(directory).fit() == null
+          ? List.of()
+          : Json.read(json, Summary.class).warnings.stream().filter(warning -> OF_PREPARATION.contains(warning.kind())).toList();
+    } catch (IOException | IllegalArgumentException _) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Reads the plan in a directory, if it has one.
+   *
+   * @throws DataFileException if the file is damaged
+   */
+  static Optional<FitPlan> read(Path directory) {
+    return read(directory.resolve(FILE), Content.class).map(content -> new FitPlan(directory, content));
+  }
+
+  /** Reads a file with the options of fits, if it exists. */
+  static <T> Optional<T> read(Path file, Class<T> type) {
+    return StoredDesign.readPlan(file, json -> Optional.of(Json.read(json, type)));
+  }
+
+  FitSpec spec() {
+    return spec;
+  }
+
+  DesignOverrides overrides() {
+    return overrides;
+  }
+
+  /** The design; empty before the estimation, and if an earlier release or another command has made the network. */
+  Optional<FitDesign> design() {
+    return Optional.ofNullable(design);
+  }
+
+  /** Sets the design, which the next {@link #record} stores. */
+  void setDesign(FitDesign decided) {
+    design = decided;
+  }
+
+  /** Adds outcomes, which the next {@link #record} stores. */
+  void addOutcomes(Set<CouplingOutcome> more) {
+    outcomes.addAll(more);
+  }
+
+  /** The checksum of the recording. */
+  String recording() {
+    return recording;
+  }
+
+  boolean isComplete(Stage stage) {
+    return progress(stage).complete;
+  }
+
+  /** Whether the fit is complete, with this limit of loops, and its network was not trained since. */
+  boolean hasResultFor(@Nullable Integer loops) {
+    return isComplete(Stage.EVALUATION) && Objects.equals(loops, spec.loops()) && DirectoryIdentity.of(directory).isTrained()
+        && StoredResults.in(directory).fit().filter(result -> result.state() == StoredResult.State.CURRENT).isPresent();
+  }
+
+  /** The decisions of a stage, or of each of its rounds. */
+  List<Map<String, Object>> decisions(Stage stage) {
+    return progress(stage).decisions;
+  }
+
+  /** Whether the directory has the parameter file that this fit has written, and nobody has changed it. */
+  boolean ownsParameterFile() {
+    Path file = directory.resolve(ConfigLoader.FILE_NAME);
+    return Files.isRegularFile(file) && Provenance.Recording.of(file).sha256().equals(parameterFile);
+  }
+
+  /** Records the text of the parameter file before it is written, and returns it. */
+  String withParameterFile(String text) {
+    parameterFile = Sha256.fingerprint(text);
+    save();
+    return text;
+  }
+
+  /** Replaces the specification, and forgets what was done from this stage on. */
+  void restart(Stage first, FitSpec other) {
+    spec = other;
+    stages.keySet().removeIf(stage -> stage.compareTo(first) >= 0);
+    save();
+  }
+
+  /** Repeats the warnings that a stage has given so far. */
+  void repeatWarnings(Stage stage, Reporter reporter) {
+    progress(stage).warnings.forEach(reporter::warn);
+  }
+
+  /** Adds to what a stage has done. {@code decision}: empty if there is none. */
+  void record(Stage stage, boolean complete, Map<String, Object> decision, List<Warning> warnings) {
+    Progress before = progress(stage);
+    Stream<Map<String, Object>> added = decision.isEmpty() ? Stream.empty() : Stream.of(new TreeMap<>(decision));
+    stages.put(
+        stage,
+        new Progress(
+            complete, Stream.concat(before.decisions.stream(), added).distinct().toList(),
+            Stream.concat(before.warnings.stream(), warnings.stream()).distinct().toList()));
+    save();
+  }
+
+  private Progress progress(Stage stage) {
+    return stages.getOrDefault(stage, Progress.NONE);
+  }
+
+  private void save() {
+    Content content = new Content(spec, recording, parameterFile, stages, design, overrides, outcomes);
+    AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(Json.of(content)));
+  }
+}

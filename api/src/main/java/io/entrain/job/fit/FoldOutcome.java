@@ -1,0 +1,71 @@
+package io.entrain.job.fit;
+
+import io.entrain.checkpoint.WeightsId;
+import io.entrain.comparison.FoldScore;
+import io.entrain.comparison.VarianceShare;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
+import io.entrain.job.Warning;
+import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredResult;
+import io.entrain.provenance.StoredResults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cross-validation keeps of a complete fit. It is stored in the directory of the fit, so that neither a repeated job nor another
+ * node scores the fit again.
+ */
+record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
+  private static final String FILE = "fold-score.json";
+  private static final int FORMAT_VERSION = 1;
+
+  /** Stores the outcome of a fit that is complete. */
+  static FoldOutcome store(Fit fit, FitJob.Result result) {
+    FoldOutcome outcome = new FoldOutcome(FORMAT_VERSION, score(fit, result), result.warnings());
+    AtomicFile.writeText(fit.directory().resolve(FILE), Json.exactText(outcome.in(Path.of("."))) + "\n");
+    return outcome;
+  }
+
+  /** The stored outcome, if the fit is complete with this limit of loops, and still has the weights that were scored. */
+  static Optional<FoldOutcome> stored(Fit fit, @Nullable Integer loops) {
+    Path directory = fit.directory();
+    FoldOutcome outcome;
+    try {
+      outcome = Json.readExact(Files.readString(directory.resolve(FILE)), FoldOutcome.class);
+    } catch (IOException | IllegalArgumentException _) {
+      return Optional.empty(); // the fit is scored again
+    }
+    boolean valid = outcome.formatVersion == FORMAT_VERSION && FitPlan.read(directory).filter(plan -> plan.hasResultFor(loops)).isPresent()
+        && StoredResults.in(directory).stateOf(outcome.weights()) == StoredResult.State.CURRENT;
+    return valid ? Optional.of(outcome.in(directory)) : Optional.empty();
+  }
+
+  private WeightsId weights() {
+    return new WeightsId(score.checkpointLoop(), score.weightsDigest());
+  }
+
+  private FoldOutcome in(Path directory) {
+    FoldScore moved = new FoldScore(
+        score.fold(), score.seed(), directory, score.checkpointLoop(), score.weightsDigest(), score.trials(), score.explained(),
+        score.error(), score.baseline(), score.determined(), score.denoisedBaseline());
+    return new FoldOutcome(formatVersion, moved, warnings);
+  }
+
+  private static FoldScore score(Fit fit, FitJob.Result result) {
+    FitJob.Evaluation evaluation = result.evaluation().orElseThrow();
+    VarianceShare share = evaluation.comparison().orElseThrow().results().score();
+    boolean known = share.hasSignal() && (share.explained().isKnown() || share.isPoor());
+    String digest = ResultInputs.ofComparison(fit.directory()).orElseThrow().weightsDigest();
+    return new FoldScore(
+        fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),
+        known ? share.explained().value() : Double.NaN, known ? share.explained().error() : Double.NaN,
+        known ? share.explainedByMean().value() : Double.NaN, evaluation.determined(),
+        known ? share.explainedByDenoised().value() : Double.NaN);
+  }
+}

@@ -1,0 +1,92 @@
+package io.entrain.job.fit;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.entrain.checkpoint.WeightsId;
+import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.experiment.UnitNames;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.LearnedRecording;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.Reporter;
+import io.entrain.job.Warning;
+import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.provenance.StoredNetwork;
+import io.entrain.table.FoldTables;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.FoldEffects;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
+public final class PerturbFoldsJob {
+  /**
+   * The effects.
+   *
+   * @param effects for each perturbation in the order of the request, those on each group of neurons
+   * @param files a table for each perturbation; the other results are in the directories of the fits
+   */
+  public record Result(List<FoldEffects> effects, List<Path> files, List<Warning> warnings, @JsonIgnore UnitNames units) {}
+
+  private PerturbFoldsJob() {}
+
+  /** {@code request}: its directory is that of a complete cross-validation. */
+  public static Result run(PerturbJob.Request request, JobContext context) {
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(PerturbJob.Request request, Reporter reporter) {
+    Path directory = request.directory();
+    List<Fit> fits = CrossValidationPlan.read(directory).map(plan -> plan.fits(directory)).orElse(List.of());
+    if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
+      throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
+    }
+    // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
+    RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
+        .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
+        .orElse(null);
+    List<PerturbJob.Result> results = new ArrayList<>();
+    for (Fit fit : fits) {
+      JobListener progress = new JobListener() {
+        @Override
+        public void advanced(String phase, long done, long total) {
+          reporter.advanced("perturbing the fits", results.size(), fits.size());
+        }
+      };
+      results.add(PerturbJob.run(in(fit.directory(), request), recording, reporter.context().with(progress)));
+    }
+    CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
+    List<FoldEffects> effects = new ArrayList<>();
+    List<Path> files = new ArrayList<>();
+    for (int index = 0; index < results.getFirst().effects().size(); index++) {
+      List<FoldEffects.InFit> inFits = new ArrayList<>();
+      for (int i = 0; i < fits.size(); i++) {
+        Fit fit = fits.get(i);
+        PerturbJob.Effect effect = results.get(i).effects().get(index);
+        WeightsId weights = effect.results().weights();
+        for (EffectVerdict each : effect.verdicts()) {
+          inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), fit.directory(), weights.loop(), weights.digest(), each));
+        }
+      }
+      PerturbationChoice choice = results.getFirst().effects().get(index).results().choice();
+      List<FoldEffects> groups = FoldEffects.byGroup(choice.change().text(), inFits);
+      effects.addAll(groups);
+      files.add(FoldTables.writeEffects(groups, choice, directory));
+    }
+    return new Result(effects, files, reporter.warnings(), UnitNames.in(fits.getFirst().directory()));
+  }
+
+  private static boolean isComplete(Fit fit) {
+    return FitPlan.read(fit.directory()).filter(plan -> plan.isComplete(FitPlan.Stage.EVALUATION)).isPresent();
+  }
+
+  private static PerturbJob.Request in(Path directory, PerturbJob.Request request) {
+    return new PerturbJob.Request(
+        directory, request.change(), request.from(), request.to(), request.origin(), request.file(), request.trials(), request.controls(),
+        request.checkpoint(), request.spikes(), request.recording());
+  }
+}

@@ -1,0 +1,186 @@
+package io.entrain.job.sweep;
+
+import io.entrain.config.ConfigException;
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.InitialCouplings;
+import io.entrain.initialisation.WiringOptions;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobEvent;
+import io.entrain.job.JobTasks;
+import io.entrain.job.LearnedRecording;
+import io.entrain.job.OtherNodes;
+import io.entrain.job.Reporter;
+import io.entrain.job.SourceResolver;
+import io.entrain.job.Warning;
+import io.entrain.job.fit.FitDirectory;
+import io.entrain.provenance.InitSources;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
+import io.entrain.sweep.Combination;
+import io.entrain.sweep.NetworkResult;
+import io.entrain.sweep.Sweep;
+import io.entrain.sweep.SweepFolder;
+import io.entrain.sweep.SweepListener;
+import io.entrain.sweep.SweepSteps;
+import io.entrain.sweep.SweepTable;
+import io.entrain.sweep.SweptParameter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
+public final class SweepJob implements SweepListener {
+  public static final int DEFAULT_LOOPS = 100;
+  public static final int DEFAULT_TRIALS = 40;
+
+  /**
+   * What to sweep.
+   *
+   * @param parameters each value of each is combined with each value of the others
+   * @param loops last loop of each network
+   * @param trials number of test trials of each task
+   * @param sources null: those that the directory was made from
+   * @param initialiseOnly whether the networks are left untrained, for a cluster to train
+   */
+  public record Request(
+      Path directory, List<SweptParameter> parameters, int loops, int trials, @Nullable InitSources sources, boolean initialiseOnly) {
+    public Request {
+      parameters = List.copyOf(parameters);
+    }
+  }
+
+  /** What became of each network, and the tables that say so. */
+  public record Result(Path folder, List<NetworkResult> networks, List<Path> files, List<Warning> warnings) {}
+
+  /** The sweep begins. {@code reused}: the networks that an earlier sweep has completed. */
+  public record Started(Path folder, int networks, List<Combination> reused) implements JobEvent {}
+
+  /** A network is complete, has failed, or was stopped. {@code networks}: the number in the sweep. */
+  public record NetworkEnded(NetworkResult result, int networks) implements JobEvent {}
+
+  private final Reporter reporter;
+  private final int networks;
+  private final long totalLoops;
+  private final AtomicLong trainedLoops = new AtomicLong();
+
+  private SweepJob(Reporter reporter, int networks, int loops) {
+    this.reporter = reporter;
+    this.networks = networks;
+    totalLoops = (long) networks * loops;
+  }
+
+  public static Result run(Request request, JobContext context) {
+    List<Combination> combinations = Combination.of(request.parameters());
+    JobContext limited = context.insistsOnGpus() ? context.onOneThread() : context; // they take one network after the other
+    return limited.run(
+        reporter -> new SweepJob(reporter, combinations.size(), request.loops()).run(request, combinations, limited.parallelism()));
+  }
+
+  private Sweep plan(Request request, StoredNetwork network, List<Combination> combinations, int threads) {
+    Path directory = request.directory();
+    Provenance original = network.provenance();
+    InitSources sources = request.sources();
+    boolean ownSources = sources == null || isSame(sources, original, directory);
+    Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
+    InitOptions options = options(network.directory(), provenance, ownSources);
+    SweepFolder folder = SweepFolder.open(directory, provenance);
+    Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
+    SweepSteps steps = new SweepStages(
+        reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network));
+    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
+  }
+
+  /** On a cluster, the process that has begun the sweep holds its lock. */
+  private Result run(Request request, List<Combination> combinations, int threads) {
+    StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory()));
+    Supplier<Result> work = () -> run(request, plan(request, network, combinations, threads), combinations, threads);
+    return reporter.context().otherNodes().haveBegunJob() ? work.get() : FitDirectory.locked(network.path(), reporter, _ -> work.get());
+  }
+
+  private Result run(Request request, Sweep sweep, List<Combination> combinations, int threads) {
+    SweepFolder folder = sweep.folder();
+    OtherNodes others = reporter.context().otherNodes();
+    if (!others.haveBegunJob()) {
+      reporter.report(new Started(folder.path(), networks, sweep.complete()));
+    }
+    if (request.initialiseOnly()) {
+      return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
+    }
+    trainedLoops.set(sweep.loopsDone());
+    reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
+    others.distribute(new Networks(sweep, combinations.stream().map(Combination::name).toList(), threads));
+    List<NetworkResult> results = sweep.run();
+    return new Result(folder.path(), results, SweepTable.write(folder, results), reporter.warnings());
+  }
+
+  /** The networks as tasks for a cluster. */
+  private record Networks(Sweep sweep, List<String> names, int slots) implements JobTasks {
+    @Override
+    public boolean isComplete(int task) {
+      return sweep.isComplete(task);
+    }
+
+    @Override
+    public void run(int task, int concurrency) {
+      sweep.runOne(task);
+    }
+  }
+
+  private static boolean isSame(InitSources sources, Provenance original, Path directory) {
+    InitSources given = ProvenanceFile.relativeTo(directory, Provenance.of(sources, null, null)).sources();
+    return Objects.equals(given, ProvenanceFile.relativeTo(directory, original).sources());
+  }
+
+  /** Variants begin with the couplings of the original, as its calibration has left them. */
+  private InitOptions options(ExperimentDirectory original, Provenance provenance, boolean ownSources) {
+    Path directory = original.path();
+    InitSources sources = provenance.sources();
+    if (sources == null) {
+      throw new ConfigException(
+          "%s: is missing, so it is not known what %s was initialised with; write the options of the initialisation to it, one a line"
+              .formatted(directory.resolve(ExperimentFiles.OPTIONS), directory));
+    }
+    InitOptions options = SourceResolver.resolve(sources);
+    if (ownSources && original.files().hasCouplings()) {
+      options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
+    }
+    Provenance.Refinement pilotRun = provenance.pilotRun();
+    if (pilotRun != null && (pilotRun.rounds() == null || provenance.predatesDenoising())) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          ("an earlier release fitted %s, and calibrated its targets by another method. New networks of the sweep learn slightly different "
+              + "targets: compare them with each other only, or fit again in a new directory").formatted(directory));
+    } else if (pilotRun == null && LearnedRecording.estimatedRates(provenance).isPresent()) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          ("an earlier release fitted %s, and did not record how it refined the targets. The networks of the sweep learn unrefined "
+              + "targets: compare them with each other only, or fit again in a new directory").formatted(directory));
+    }
+    return options;
+  }
+
+  @Override
+  public void loopCompleted() {
+    reporter.advanced(Reporter.TRAINING, Math.min(trainedLoops.incrementAndGet(), totalLoops), totalLoops);
+  }
+
+  @Override
+  public void ended(NetworkResult result) {
+    reporter.report(new NetworkEnded(result, networks));
+  }
+
+  @Override
+  public boolean stopRequested() {
+    return reporter.stopRequested();
+  }
+}

@@ -1,0 +1,189 @@
+package io.entrain.job.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.entrain.ConversionResult;
+import io.entrain.ConvertOptions;
+import io.entrain.Entrain;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.job.SyntheticSessions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Recordings as laboratories store them, which must give the right units and rates, or a refusal that names the remedy. */
+class AmbiguousRecordingsTest {
+  private static final int TRIALS = 60;
+
+  /** Six units that fire at 15 Hz. */
+  private static final List<String> SPIKES = SyntheticSessions.spikes(1, 6, TRIALS, (_, _, _) -> 15, "left");
+
+  private final Path folder;
+  private final SyntheticSessions data;
+  private final ConvertOptions options;
+
+  AmbiguousRecordingsTest(@TempDir Path folder) {
+    this.folder = folder;
+    data = new SyntheticSessions(folder);
+    options = ConvertOptions.defaults().trials(data.table("trials", "start_time,stop_time,side", SyntheticSessions.trials(TRIALS, "left")));
+  }
+
+  private static int unit(String spike) {
+    return spike.charAt(0) - '0';
+  }
+
+  private static double time(String spike) {
+    return Double.parseDouble(spike.substring(2));
+  }
+
+  private Path spikes(String header, UnaryOperator<String> row) {
+    return data.table("spikes", header, SPIKES.stream().map(row).toList());
+  }
+
+  private ConversionResult convert(Path source) {
+    return Entrain.convert(source, folder.resolve("converted.h5"), options);
+  }
+
+  private AttributeTable assertSixUnits(Path source) {
+    AttributeTable units = convert(source).neurons();
+    assertThat(units.numbers("rate")).containsExactly(new double[] {15, 15, 15, 15, 15, 15}, within(2.5));
+    return units;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"probe", "Tetrode", "shank_id"})
+  void shouldTellApartTheUnitsThatAreNumberedInEachGroup(String group) {
+    AttributeTable units = assertSixUnits(spikes(group + ",cluster_id,spike_time", s -> unit(s) / 2 + "," + unit(s) % 2 + "," + time(s)));
+    assertThat(units.text("id", 5)).isEqualTo("2-1");
+    assertThat(units.numbers(group)).containsExactly(0, 0, 1, 1, 2, 2);
+  }
+
+  @Test
+  void shouldDoTheSameWithArrays() {
+    Path file = folder.resolve("spikes.h5");
+    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", SPIKES.stream().mapToDouble(AmbiguousRecordingsTest::time).toArray())
+        .ints("spike_clusters", SPIKES.stream().mapToInt(spike -> unit(spike) % 2).toArray())
+        .ints("spike_tetrodes", SPIKES.stream().mapToInt(spike -> unit(spike) / 2).toArray()).write(file);
+    assertSixUnits(file);
+  }
+
+  @Test
+  void shouldListTheReadingsIfUnitsMayBeNumberedOnEachChannel() {
+    Path file = spikes("Channel,Unit,Timestamp", spike -> unit(spike) / 2 + "," + unit(spike) % 2 + "," + time(spike));
+    assertThatThrownBy(() -> convert(file)).hasMessageContainingAll(" Channel,Unit gives 6 units", " Unit gives 2 units");
+    options.unitId("channel", "unit");
+    assertSixUnits(file);
+    options.unitId("wire", "unit");
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("wire: must be a column with a value for each spike; these are Channel");
+  }
+
+  @Test
+  void shouldNotSplitAUnitWhosePeakChannelVariesAlongAProbe() {
+    SplittableRandom random = new SplittableRandom(1);
+    assertSixUnits(spikes("channel,unit,time", spike -> unit(spike) + random.nextInt(3) + "," + spike));
+  }
+
+  /** All units occur on all channels, so only their refractory periods tell. */
+  @Test
+  void shouldNotSplitAUnitWhosePeakChannelVariesWithinATetrode() {
+    SplittableRandom random = new SplittableRandom(1);
+    assertSixUnits(
+        spikes("channel,unit,time", spike -> random.nextInt(4) + "," + unit(spike) + "," + Math.floor(1000 * time(spike)) * 0.00101));
+  }
+
+  @Test
+  void shouldTellApartTheUnitsOfSessionsWithTheirOwnClocks() {
+    List<String> trials = Stream.of("a", "b").flatMap(session -> SyntheticSessions.trials(TRIALS, session).stream()).toList();
+    options.trials(data.table("trials", "start_time,stop_time,session", trials));
+    AttributeTable units = assertSixUnits(spikes("Session,unit,time", s -> (unit(s) < 3 ? "a," : "b,") + unit(s) % 3 + "," + time(s)));
+    assertThat(units.groups("session").get("b")).containsExactly(3, 4, 5);
+  }
+
+  @Test
+  void shouldKeepUnitsThatMayBeTrackedAcrossSessionsButListTheReadings() {
+    Path tracked = spikes("session,unit,time", spike -> (time(spike) < 30 ? "a," : "b,") + spike);
+    assertSixUnits(tracked);
+    assertThat(convert(tracked).warnings()).anyMatch(each -> each.message().contains(" session,unit gives 12 units"));
+    Path both = spikes("session,channel,unit,time", s -> (time(s) < 30 ? "a," : "b,") + unit(s) / 2 + "," + unit(s) % 2 + "," + time(s));
+    assertThatThrownBy(() -> convert(both)).hasMessageContainingAll(" session,channel,unit gives 12 units", " channel,unit gives 6 units");
+  }
+
+  @Test
+  void shouldOfferMicroseconds() {
+    Path file = spikes("cell,timestamp", spike -> unit(spike) + "," + (5_000_000_000L + Math.round(1e6 * time(spike))));
+    options.trials(
+        data.table("trials", "start_time,stop_time", IntStream.range(5000, 5060).mapToObj(s -> s + "000000," + s + "500000").toList()));
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining(" us gives 6 units, 60 trials, 60 s");
+    options.timeUnit("us");
+    assertSixUnits(file);
+  }
+
+  @Test
+  void shouldTakeAnEmptyCellAsAValueIfTheConditionsExcludeEachOther() {
+    List<String> trials = SyntheticSessions.trials(TRIALS, "0,", "1,", ",0", ",1", ",");
+    options.trials(data.table("trials", "start_time,stop_time,left,right", trials)).by("left", "right");
+    assertThat(convert(spikes("unit,time", spike -> spike)).tasks())
+        .containsExactly("left=0, right=NaN", "left=1, right=NaN", "left=NaN, right=0", "left=NaN, right=1");
+  }
+
+  @Test
+  void shouldFindTheAxesWithWhichTheActivityCoversTheTrials() {
+    float[][] counts = new float[6][TRIALS * 250];
+    SPIKES.forEach(spike -> counts[unit(spike)][(int) (250 * time(spike))]++);
+    Path file = folder.resolve("counts.h5");
+    new Hdf5Writer(FileHeader.current("")).array("spk", counts).doubles("bin_size", new double[] {0.004}).write(file);
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("bin_size = 0.004");
+    options.sourceBin(0.004);
+    assertSixUnits(file);
+  }
+
+  @Test
+  void shouldJoinARasterOfEachUnit() {
+    float[][][] rasters = new float[6][TRIALS][100];
+    SPIKES.forEach(spike -> rasters[unit(spike)][(int) time(spike)][(int) (time(spike) % 1 * 100)]++);
+    List<Path> files = IntStream.range(0, 6).mapToObj(unit -> folder.resolve("cell" + unit + ".h5")).toList();
+    IntStream.range(0, 6).forEach(unit -> new Hdf5Writer(FileHeader.current("")).array("raster", rasters[unit]).write(files.get(unit)));
+    assertThatThrownBy(() -> convert(folder)).hasMessageContainingAll("/*.h5", "simultaneous").hasMessageNotContaining("cell5");
+    double[] expectedHz = assertSixUnits(spikes("unit,time", spike -> spike)).numbers("rate");
+    options.simultaneous().axes("trial,time").sourceBin(0.01).window(0, 0.5);
+    assertThat(Entrain.convert(files, folder.resolve("converted.h5"), options).neurons().numbers("rate")).containsExactly(expectedHz);
+  }
+
+  @Test
+  void shouldReadTheBeginningsAndEndsOfManipulations() {
+    Path file = folder.resolve("stim.h5");
+    new Hdf5Writer(FileHeader.current("")).doubles("stim/timestamps", IntStream.range(0, 120).mapToDouble(i -> i / 2.0).toArray(), 60, 2)
+        .ints("stim/eventID", IntStream.range(0, 60).map(i -> i % 2).toArray()).write(file);
+    options.trials(file).by("eventID");
+    assertSixUnits(spikes("unit,time", spike -> spike));
+  }
+
+  @Test
+  void shouldNameARemedyForWhatItCannotConvert() throws IOException {
+    Path file = spikes("unit,time", spike -> spike);
+    assertThatThrownBy(() -> convert(folder)).hasMessageContainingAll("/*.csv", "simultaneous");
+    assertThatThrownBy(() -> Entrain.convert(file, folder.resolve("converted.h5"), ConvertOptions.defaults().folds(5)))
+        .hasMessageContaining("list segments of equal length");
+    Files.writeString(folder.resolve("s.res.1"), "100\n");
+    assertThatThrownBy(() -> convert(folder)).hasMessageContainingAll("Klusters", "spike_time,unit");
+  }
+
+  @Test
+  void shouldNotTakeTheResolutionOfSpikeTimesForSilence() {
+    List<String> centred = IntStream.range(0, 2 * 1000 * TRIALS).mapToObj(i -> i % 51 + "," + (Math.floorDiv(i, 2) + 0.5) / 1000).toList();
+    assertThat(convert(data.table("spikes", "unit,time", centred)).warnings()).noneMatch(each -> each.message().contains("no unit fires"));
+  }
+}

@@ -1,0 +1,98 @@
+package io.entrain.job.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.CoupledRecording;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.sweep.SweepJob;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.ResultInputs;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
+import io.entrain.sweep.SweptParameter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An ablation stays the same method in a fit that is continued, in its sweeps and its report, and in a cross-validation. */
+class FitDesignIT {
+  private static final FitSpec SPEC = FitSpec.DEFAULT.withLoops(2).withSeed(7L);
+  private static final DesignOverrides ABLATION = DesignOverrides.parse("calibration=false,max_test_trials=12");
+  private static final JobContext CONTEXT = JobContext.local(1, JobListener.NONE);
+
+  @TempDir
+  static Path folder;
+
+  private static Path recording;
+  private static Path network;
+
+  /** The fit is cancelled before it has estimated anything, and continued without its options. */
+  @BeforeAll
+  static void fit() throws IOException {
+    recording = CoupledRecording.write(folder);
+    network = folder.resolve("network");
+    JobContext cancelled = CONTEXT.with(new JobListener() {
+      @Override
+      public boolean cancelRequested() {
+        return true;
+      }
+    });
+    assertThatThrownBy(() -> FitJob.run(new FitJob.Request(network, recording, SPEC, ABLATION), cancelled))
+        .isInstanceOf(CancellationException.class);
+    FitJob.run(new FitJob.Request(network, recording, FitSpec.DEFAULT), CONTEXT);
+  }
+
+  private void assertSameNetwork(Path other) {
+    assertThat(List.of("utarg.h5", "wpWeightIn.h5", "X_trial.h5"))
+        .allSatisfy(file -> assertThat(other.resolve(file)).hasSameBinaryContentAs(network.resolve(file)));
+  }
+
+  @Test
+  void shouldFollowTheStoredDesignAndStoreItsOutcomes() {
+    assertThat(ProvenanceFile.read(network).pilotRun().rounds()).isZero();
+    assertThat(ResultInputs.ofComparison(network).orElseThrow().simulatedTrials()).isEqualTo(12);
+    assertThat(StoredDesign.of(StoredNetwork.in(network)).outcomes()).containsExactly(CouplingOutcome.WEAKENED);
+  }
+
+  @Test
+  void shouldReportTheMethodWithoutReadingTheWarnings() throws IOException {
+    Path summary = network.resolve(ProvenanceFile.FIT_SUMMARY);
+    Files.writeString(summary, Files.readString(summary).replace("weakened", "scaled"));
+    assertThat(ReportJob.run(new ReportJob.Request(network, null, null), CONTEXT).file()).content(StandardCharsets.UTF_8)
+        .contains("changed by these settings: " + ABLATION, "feedback loops were weakened", "-Dentrain.fit.design=" + ABLATION)
+        .doesNotContain("errors of pilot runs");
+  }
+
+  @Test
+  void shouldRefuseAnotherDesignForATrainedNetwork() {
+    FitJob.Request other = new FitJob.Request(network, recording, SPEC, DesignOverrides.parse("surplus=false"));
+    assertThatThrownBy(() -> FitJob.run(other, CONTEXT)).hasMessageContainingAll("surplus=false", "was fitted with " + ABLATION);
+  }
+
+  @Test
+  void shouldSweepWithTheDesignOfTheFit() {
+    SweepJob.run(new SweepJob.Request(network, List.of(SweptParameter.parse("seed = 7", "test")), 1, 2, null, true), CONTEXT);
+    assertSameNetwork(network.resolve("sweep/seed=7"));
+  }
+
+  @Test
+  void shouldKeepTheDesignOfACrossValidationForFurtherSeeds() {
+    Path study = folder.resolve("study");
+    CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC.withSeed(6L), 1, ABLATION), CONTEXT);
+    CrossValidationJob.run(new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 2), CONTEXT);
+    assertSameNetwork(study.resolve("fold1-seed7"));
+    CrossValidationJob.Request other = new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 3, DesignOverrides.parse("loops=9"));
+    assertThatThrownBy(() -> CrossValidationJob.run(other, CONTEXT)).hasMessageContaining("was fitted with " + ABLATION);
+  }
+}

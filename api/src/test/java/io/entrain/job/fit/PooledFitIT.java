@@ -1,0 +1,92 @@
+package io.entrain.job.fit;
+
+import static io.entrain.job.SyntheticSessions.TUNED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.entrain.ConversionResult;
+import io.entrain.ConvertOptions;
+import io.entrain.Entrain;
+import io.entrain.Perturbation;
+import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.StimulationEffect;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.CompareJob;
+import io.entrain.job.CoupledRecording;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.SyntheticSessions;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The outcome of fits to several sessions. */
+class PooledFitIT {
+  private final Path folder;
+  private final SyntheticSessions data;
+
+  PooledFitIT(@TempDir Path folder) {
+    this.folder = folder;
+    data = new SyntheticSessions(folder);
+  }
+
+  private CompareJob.Result fit(String name, ConversionResult recording, int loops, int threads) {
+    FitJob.Request request = new FitJob.Request(folder.resolve(name), recording.file(), FitSpec.DEFAULT.withSeed(1L).withLoops(loops));
+    return FitJob.run(request, JobContext.local(threads, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow();
+  }
+
+  private static ConvertOptions bySide() {
+    return ConvertOptions.defaults().by("side").folds(4);
+  }
+
+  @Test
+  void shouldScoreEachSessionAboutAsItsOwnFitDoes() {
+    ConversionResult study = data.pooled(
+        bySide(), data.session("a", 12, 80, TUNED, "left", "right"), data.session("b", 8, 48, TUNED, "right"),
+        data.session("c", 1, 120, TUNED, "right", "left"));
+    ComparisonResults pooled = fit("pooled", study, 20, 2).results();
+    ComparisonResults alone = fit("alone", data.alone("a", bySide()), 20, 2).results();
+    assertThat(pooled.sessions()).extracting(share -> share.neurons() + " " + share.neuronCount() + " " + share.trialCount())
+        .containsExactly("a 12 20", "b 8 12", "c 1 30");
+    assertThat(pooled.sessions()).allMatch(share -> share.explained().value() > 0.85 && share.baseline().value() > 0.85);
+    assertThat(pooled.sessions().getFirst().explainable()).isEqualTo(alone.score().explainable());
+    assertThat(pooled.sessions().getFirst().explained().value()).isCloseTo(alone.score().explained().value(), within(0.03));
+    assertThat(pooled.comparison().recorded().ratesHz()).containsExactly(study.neurons().numbers("rate"), within(0.001));
+    assertThat(fit("pooled", study, 20, 2).results().sessions()).as("repeated").isEqualTo(pooled.sessions());
+    assertThat(fit("one-thread", study, 20, 1).results().sessions()).isEqualTo(pooled.sessions());
+  }
+
+  @Test
+  void shouldCoupleNeuronsOnlyWithinTheirSession() throws IOException {
+    for (String name : List.of("a", "b")) {
+      CoupledRecording.write(Files.createDirectory(folder.resolve(name)));
+    }
+    Path table = data.table("sessions", "source,trials,area", List.of("a/spikes.csv,a/trials.csv,A", "b/spikes.csv,b/trials.csv,B"));
+    ConversionResult study = Entrain.convertSessions(table, folder.resolve("study.h5"), ConvertOptions.defaults().folds(3));
+    assertThat(fit("network", study, 10, 2).singleTrials().orElseThrow().isDetermined()).isTrue();
+    List<EffectVerdict> effects = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3").during(100, 300)).verdicts();
+    assertThat(effects).extracting(EffectVerdict::reason).containsExactly(Reason.POOLED_SESSIONS, Reason.NOT_RECORDED_TOGETHER);
+    assertThat(effects.getFirst().changeHz()).isLessThan(-1);
+    assertThat(effects.getLast().changeHz()).isZero();
+  }
+
+  @Test
+  void shouldCompareAStimulationInTheSessionsThatHaveIt() {
+    SyntheticSessions.Rates rates =
+        (unit, light, ms) -> TUNED.hz(unit, "", ms) + (light.equals("on") && ms > 200 && ms < 400 && unit < 2 ? 60 : 0);
+    Path stimulations = data.table("light", "name,trials,units,from,to", List.of("light,side == 'on',id == 0,200ms,400ms"));
+    ConversionResult study = data.pooled(
+        ConvertOptions.defaults().folds(4).stimulations(stimulations), data.session("a", 4, 40, rates, "off"),
+        data.session("b", 4, 80, rates, "off", "on"));
+    assertThat(ConvertedRecording.stimulations(study.file()).getFirst().neurons().stream()).containsExactly(4);
+    List<StimulationEffect.Change> changes = fit("network", study, 10, 2).results().stimulations().getFirst().changes();
+    assertThat(changes).extracting(StimulationEffect.Change::neuron).containsExactly(5, 6, 7);
+    assertThat(changes.getFirst().recordedHz()).isCloseTo(60, within(20.0));
+  }
+}

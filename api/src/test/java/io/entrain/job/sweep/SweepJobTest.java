@@ -1,0 +1,64 @@
+package io.entrain.job.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.entrain.job.JobContext;
+import io.entrain.job.JobEvent;
+import io.entrain.job.JobListener;
+import io.entrain.job.Warning;
+import io.entrain.sweep.NetworkResult;
+import io.entrain.sweep.SweptParameter;
+import io.entrain.training.SmallExperiment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SweepJobTest {
+  @TempDir
+  Path directory;
+
+  private SweepJob.Result sweep(JobListener listener) {
+    return SweepJob.run(new SweepJob.Request(directory, List.of(SweptParameter.seeds(1)), 1, 2, null, false), JobContext.local(1, listener));
+  }
+
+  @Test
+  void shouldRefuseASecondSweepWhileItRuns() throws IOException {
+    new SmallExperiment(directory, "");
+    List<Throwable> refusals = new ArrayList<>();
+    sweep(new JobListener() {
+      @Override
+      public void report(JobEvent event) {
+        refusals.add(catchThrowable(() -> sweep(JobListener.NONE)));
+      }
+    });
+    assertThat(refusals).hasSize(2).allSatisfy(refusal -> assertThat(refusal).hasMessageContaining("is in use by"));
+    assertThat(sweep(JobListener.NONE).networks()).extracting(NetworkResult::state).containsExactly(NetworkResult.State.COMPLETE);
+  }
+
+  @Test
+  void shouldAcceptOtherParametersOnlyUntilANetworkIsInitialised() throws IOException {
+    new SmallExperiment(directory, "");
+    sweep(new JobListener() {
+      @Override
+      public boolean stopRequested() {
+        return true;
+      }
+    });
+    new SmallExperiment(directory, "wid = 60 ms");
+    assertThat(sweep(JobListener.NONE).networks()).extracting(NetworkResult::state).containsExactly(NetworkResult.State.COMPLETE);
+    new SmallExperiment(directory, "");
+    assertThatThrownBy(() -> sweep(JobListener.NONE)).hasMessageContaining("wid was 60 ms and is now 50 ms");
+  }
+
+  @Test
+  void shouldPassOnTheWarningsOfAnInitialisation() throws IOException {
+    new SmallExperiment(directory, "K = 0, train_duration = 2 s, X_bale = -5, X_bali = -5");
+    assertThat(sweep(JobListener.NONE).warnings())
+        .anyMatch(warning -> warning.kind() == Warning.Kind.SILENT_NETWORK && warning.message().startsWith("seed=1: "));
+  }
+}
