@@ -29,9 +29,15 @@ public final class ParameterFile {
   private static final Pattern NON_BREAKING_SPACE = Pattern.compile("[\\u00A0\\u202F](?=(?:[^\"\n]*\"[^\"\n]*\")*+[^\"\n]*+(?:\n|\\z))");
   private static final Pattern PLACE = Pattern.compile("^(?:.*?: )?\\d+: ");
 
+  private static final Config PARSED_DEFAULTS = parseDefaults();
+
   private ParameterFile() {}
 
   static Config defaults() {
+    return PARSED_DEFAULTS;
+  }
+
+  private static Config parseDefaults() {
     ConfigParseOptions options = ConfigParseOptions.defaults().setOriginDescription(Provenance.DEFAULT);
     try (Reader reader = new InputStreamReader(ParameterFile.class.getResourceAsStream(DEFAULTS), StandardCharsets.UTF_8)) {
       return ConfigFactory.parseReader(reader, options).resolve(ConfigResolveOptions.noSystem());
