@@ -18,7 +18,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 60 || 240 }}
     container:
       image: debian:12 # has the versions of the tools that .ci/install names
       options: --init # collects the processes of nodes that have ended
@@ -53,6 +53,7 @@ jobs:
           name: test-reports
           path: |
             **/target/*-reports
+            target/check
             tests/failure/target/nodes/**/*.log
 
   unit-tests:
