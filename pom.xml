@@ -26,6 +26,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <build.output>target</build.output>
+    <!-- The Java that build steps run. The toolchain provides it if Maven itself runs on an older JDK. -->
+    <build.java>java</build.java>
     <!-- Not "release": that hides the incubating vector module. -->
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
@@ -444,6 +446,16 @@
   </build>
 
   <profiles>
+    <!-- On a suitable JDK, as with ./mvnw, no toolchain is selected, and all modules are compiled in the JVM of Maven. -->
+    <profile>
+      <id>without-toolchain</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <build.java>${java.home}/bin/java</build.java>
+      </properties>
+    </profile>
     <!-- The check of each change. Without this profile, "mvn verify" runs all tests. -->
     <profile>
       <id>without-slow-tests</id>
@@ -489,23 +501,11 @@
           <plugins>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-toolchains-plugin</artifactId>
-              <configuration>
-                <!-- Selects a toolchain even if Maven runs on a suitable JDK. Without one, "exec" would run the java of the PATH. -->
-                <useJdk>Never</useJdk>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <fork>true</fork>
                 <proc>none</proc>
                 <compilerArgs>
                   <arg>-Xlint:all,-incubating,-options,-path,-processing,-try</arg>
-                  <!-- A module is compiled before the second compiler of the JVM has paid for itself. -->
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseParallelGC</arg>
                 </compilerArgs>
               </configuration>
             </plugin>
@@ -514,8 +514,8 @@
       </build>
     </profile>
     <!--
-      The linters: "mvn -Plint test-compile", as in .ci/lint. Error Prone compiles three times as slowly as javac alone. The profile has a
-      separate folder, so that it can run beside the tests.
+      The linters: "./mvnw -Plint test-compile", as in .ci/lint. Error Prone needs the options in .mvn/jvm.config, and compiles three times
+      as slowly as javac alone. The profile has a separate folder, so that it can run beside the tests.
     -->
     <profile>
       <id>lint</id>
@@ -531,16 +531,6 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -69,7 +69,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${build.java}</executable>
                   <commandlineArgs>-cp %classpath ${benchmark.main} ${jmh.arguments}</commandlineArgs>
                 </configuration>
               </execution>

@@ -87,6 +87,8 @@
             <!-- Hides the warning about sun.misc.Signal. There is no other API to handle Ctrl-C. -->
             <arg>-XDignore.symbol.file</arg>
           </compilerArgs>
+          <!-- Inside Maven, the compiler ignores that option unless it is called through its main method. -->
+          <forceLegacyJavacApi>true</forceLegacyJavacApi>
         </configuration>
         <executions>
           <!-- The published classes of picocli are in the format of Java 5, which the AOT cache does not take. -->
@@ -185,4 +187,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The quick build has no tests, so there is nothing to depend on. -->
+      <id>test-networks</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.entrain</groupId>
+          <artifactId>entrain-training</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -55,6 +55,13 @@
       <version>${kubernetes-model.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.entrain</groupId>
+      <artifactId>entrain-training</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -108,7 +115,7 @@
             </goals>
             <configuration>
               <toolchain>jdk</toolchain>
-              <executable>java</executable>
+              <executable>${build.java}</executable>
               <arguments>
                 <argument>src/main/assembly/LinkRuntime.java</argument>
                 <argument>${project.build.directory}/runtime</argument>

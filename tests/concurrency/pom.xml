@@ -61,7 +61,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${build.java}</executable>
               <workingDirectory>${project.build.directory}</workingDirectory>
               <commandlineArgs>-cp %classpath org.openjdk.jcstress.Main -r jcstress ${jcstress.arguments}</commandlineArgs>
             </configuration>
