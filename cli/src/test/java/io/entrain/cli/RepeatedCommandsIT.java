@@ -11,6 +11,7 @@ import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.sweep.SweptParameter;
+import io.entrain.training.FewTrials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * refused without a change of any file.
  */
 @DisabledOnOs(OS.WINDOWS)
+@ExtendWith(FewTrials.class)
 class RepeatedCommandsIT {
   private static final int LOOPS = 4;
   private static final FitSpec SPEC = new FitSpec(null, null, List.of(), List.of(), null, true, LOOPS, 7L, List.of("penlambda=5"));

@@ -3,6 +3,7 @@ package io.entrain.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cli.CommandServer;
+import io.entrain.training.FewTrials;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -185,7 +186,7 @@ class DocumentedCommandsIT {
   private Map<String, String> environment(String moreOptions) {
     String options =
         "-XX:AOTMode=off -XX:+UseSerialGC -Xmx500m -Dentrain.node.links.spin=0s -Dentrain.node.rebalance-after=1s"
-            + " -Dentrain.node.recovery.first-wait=1s";
+            + " -Dentrain.node.recovery.first-wait=1s " + FewTrials.JVM_OPTION;
     return Map.of(
         "HOME", folder.toString(), "JAVA_HOME", System.getProperty("java.home"), "ENTRAIN_ADDRESS", "http://127.0.0.1:" + ports + "80",
         "ENTRAIN_JAVA_OPTS", FULL_SIZE ? "-XX:AOTMode=off" : options + moreOptions);

@@ -23,6 +23,7 @@ import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.ptx.PtxDriver;
 import io.entrain.ptx.Work;
+import io.entrain.training.FewTrials;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
@@ -36,11 +37,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fits that ask for GPUs as {@code entrain fit --gpu} does. */
+@ExtendWith(FewTrials.class)
 class FitOnGpuIT {
   private static final int UNITS = 6;
   private static final int TRIALS = 300;

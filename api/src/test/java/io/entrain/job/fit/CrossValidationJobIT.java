@@ -22,6 +22,7 @@ import io.entrain.job.Warning;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.table.FoldTables;
+import io.entrain.training.FewTrials;
 import io.entrain.verdict.FoldEffects;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,10 +34,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@ExtendWith(FewTrials.class)
 class CrossValidationJobIT {
   private static final FitSpec SPEC = FitSpec.DEFAULT.withLoops(6).withSeed(7L);
 

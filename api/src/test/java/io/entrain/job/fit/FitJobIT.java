@@ -27,6 +27,7 @@ import io.entrain.provenance.Recipe;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.sweep.SweptParameter;
+import io.entrain.training.FewTrials;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrialBatch;
 import java.io.IOException;
@@ -48,11 +49,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A fit with couplings gives the same results however it is interrupted. */
+@ExtendWith(FewTrials.class)
 class FitJobIT {
   private static final FitSpec SPEC = new FitSpec(2, null, List.of(), List.of(), null, false, 12, 7L, List.of());
 

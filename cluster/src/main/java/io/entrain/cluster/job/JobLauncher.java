@@ -2,6 +2,7 @@ package io.entrain.cluster.job;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
+import io.entrain.fit.DesignOverrides;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -85,6 +86,10 @@ final class JobLauncher {
     File cache = new File(System.getProperty(CACHE_PROPERTY, ""));
     if (cache.isFile() && cache.length() > 0) {
       command.addAll(List.of("-Xlog:aot*=off", "-XX:AOTCache=" + cache));
+    }
+    String design = System.getProperty(DesignOverrides.PROPERTY); // a program that embeds the node may have set it after the start
+    if (design != null) {
+      command.add("-D" + DesignOverrides.PROPERTY + "=" + design);
     }
     if (order.hardware().heapBytes() > 0) {
       command.add("-Xmx" + order.hardware().heapBytes());

@@ -1,5 +1,6 @@
 package io.entrain.failure;
 
+import io.entrain.training.FewTrials;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ final class JavaCommand {
     List<String> command = new ArrayList<>(List.of(JAVA.toString()));
     command.addAll(SMALL_JVM);
     command.addAll(LIBRARY_OPTIONS);
+    command.add(FewTrials.JVM_OPTION);
     command.addAll(flags);
     command.addAll(List.of("-cp", StartupCache.CLASS_PATH, "io.entrain.cli.Main"));
     command.addAll(arguments);

@@ -33,13 +33,13 @@ final class Laptop {
 
   private final Path folder;
   private final ProcessCluster cluster;
-  private List<String> jvm = List.of();
+  private List<String> jvm = StartupCache.flags();
   private Path token = ProcessCluster.TOKEN;
 
   Laptop(Path folder, ProcessCluster cluster) throws IOException {
     this.folder = Files.createDirectories(folder);
     this.cluster = cluster;
-    String java = JavaCommand.of(List.of(), List.of()).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+    String java = JavaCommand.of(jvm, List.of()).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     Path forPython = Files.writeString(folder.resolve("entrain"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
     assertThat(forPython.toFile().setExecutable(true)).isTrue();
     record();
@@ -111,7 +111,7 @@ final class Laptop {
 
   /** Gives later commands a heap of this size. */
   void useHeap(String size) {
-    jvm = List.of("-Xmx" + size);
+    jvm = Stream.concat(StartupCache.flags().stream(), Stream.of("-Xmx" + size)).toList();
   }
 
   /** Runs a Python program that must succeed, and returns its output. */

@@ -36,8 +36,6 @@ class LargeJobsIT {
       u0_skip_time = 50 ms
       sig = 0.3
       """;
-  /** Nodes exchange spikes once per delay. With the default of one step, the 400 trials of a pilot run take minutes. */
-  private static final String FIT_DELAY = "synaptic_delay=5ms";
   private static final List<String> HEAP = List.of("-Xmx192m");
   private static final List<String> INIT = List.of("init", "--rates", "recorded.h5");
   private static final List<String> TEST = List.of("test", "-n", "8", "--no-plot", "--spikes", "all");
@@ -95,11 +93,11 @@ class LargeJobsIT {
       if (pooled) {
         laptop.poolSessions();
       }
-      String run = Laptop.idOf(laptop.run(Laptop.FIT, "two", "--set", FIT_DELAY, "--submit", "--nodes", "2"));
+      String run = Laptop.idOf(laptop.run(Laptop.FIT, "two", "--submit", "--nodes", "2"));
       cluster.awaitLoop(run, 12);
       killAndAwait(cluster, run, event, 3);
       laptop.entrain("fetch", "two");
-      laptop.run(Laptop.FIT, "local", "--set", FIT_DELAY);
+      laptop.run(Laptop.FIT, "local");
       laptop.assertSameResults("two", "local");
     }
   }
