@@ -4,7 +4,9 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -33,8 +35,12 @@ final class PoissonNetwork {
   /** Trials of these tasks. The response differs between tasks, but not between trials of a task. */
   SpikeTrains trials(int... tasks) {
     List<Trial> trials = new ArrayList<>();
+    int[][] sources =
+        Arrays.stream(couplings).map(row -> IntStream.range(0, row.length).filter(from -> row[from] != 0).toArray()).toArray(int[][]::new);
+    Map<Integer, double[][]> responses = new HashMap<>();
     for (int trial = 0; trial < tasks.length; trial++) {
-      trials.add(trial(new SplittableRandom(trial), tasks[trial], (double) trial / tasks.length - 0.5));
+      double[][] response = responses.computeIfAbsent(tasks[trial], this::responses);
+      trials.add(trial(new SplittableRandom(trial), tasks[trial], (double) trial / tasks.length - 0.5, sources, response));
     }
     return new SpikeTrains(ratesHz.length, PERIOD_MS, trials);
   }
@@ -44,17 +50,26 @@ final class PoissonNetwork {
     return trials(IntStream.range(0, count).map(trial -> trial % 2).toArray());
   }
 
-  private Trial trial(SplittableRandom random, int task, double time) {
+  /** The factor of each rate in each time step of a task. */
+  private double[][] responses(int task) {
+    double[][] factors = new double[(int) (PERIOD_MS / STEP_MS)][ratesHz.length];
+    for (int step = 0; step < factors.length; step++) {
+      double ms = step * STEP_MS;
+      Arrays.setAll(factors[step], i -> 1 + 0.5 * Math.sin(ms / 100 + i + 2 * task));
+    }
+    return factors;
+  }
+
+  private Trial trial(SplittableRandom random, int task, double time, int[][] sources, double[][] responses) {
     int neurons = ratesHz.length;
     double[] traces = new double[neurons];
     List<Double> times = new ArrayList<>();
     List<Integer> spikes = new ArrayList<>();
-    int[][] sources =
-        Arrays.stream(couplings).map(row -> IntStream.range(0, neurons).filter(from -> row[from] != 0).toArray()).toArray(int[][]::new);
+    double[] decays = Arrays.stream(tausMs).map(tauMs -> Math.exp(-STEP_MS / tauMs)).toArray();
     for (double ms = 0; ms < PERIOD_MS; ms += STEP_MS) {
       boolean[] fired = new boolean[neurons];
       for (int i = 0; i < neurons; i++) {
-        double response = 1 + 0.5 * Math.sin(ms / 100 + i + 2 * task);
+        double response = responses[(int) (ms / STEP_MS)][i];
         double rate = ratesHz[i] / 1000 * response * (1 + drift[i] * time);
         for (int from : sources[i]) {
           rate += couplings[i][from] * traces[from];
@@ -66,7 +81,7 @@ final class PoissonNetwork {
         }
       }
       for (int i = 0; i < neurons; i++) {
-        traces[i] = traces[i] * Math.exp(-STEP_MS / tausMs[i]) + (fired[i] ? 1 / tausMs[i] : 0);
+        traces[i] = traces[i] * decays[i] + (fired[i] ? 1 / tausMs[i] : 0);
       }
     }
     int fold = random.nextInt(5);
