@@ -12,10 +12,12 @@ import io.entrain.FitOptions;
 import io.entrain.FitResult;
 import io.entrain.Weights;
 import io.entrain.files.Json;
+import io.entrain.training.FewTrials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,11 +48,25 @@ class PythonClientIT {
   @TempDir
   static Path folder;
   private static String python = "";
+  private static SharedEngine engine;
 
   @BeforeAll
   static void unpack() throws IOException, InterruptedException {
     python = Interpreter.with("h5py", "ipykernel", "matplotlib", "nbclient", "pandas");
     Archives.unpack(Archives.withoutJava(), folder);
+    engine = new SharedEngine(folder, FewTrials.JVM_OPTION);
+  }
+
+  @AfterAll
+  static void stopEngine() {
+    engine.close();
+  }
+
+  /** The environment in which Python runs its commands in one JVM. */
+  private static Map<String, String> on(SharedEngine shared) {
+    Map<String, String> environment = new HashMap<>(QUICK_START);
+    environment.put("ENTRAIN_HOME", shared.home());
+    return environment;
   }
 
   private String run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
@@ -68,12 +85,12 @@ class PythonClientIT {
 
   @Test
   void shouldTrainAndReadResults() throws IOException, InterruptedException {
-    assertThat(run(QUICK_START, python, TESTS.resolve("test_client.py").toString())).endsWith("OK\n");
+    assertThat(run(on(engine), python, TESTS.resolve("test_client.py").toString())).endsWith("OK\n");
   }
 
   @Test
   void shouldOpenOnlyResultsAndRecordingsOfTheNetwork() throws IOException, InterruptedException {
-    assertThat(run(QUICK_START, python, TESTS.resolve("test_stored.py").toString())).endsWith("OK\n");
+    assertThat(run(on(engine), python, TESTS.resolve("test_stored.py").toString())).endsWith("OK\n");
   }
 
   @Test
@@ -83,7 +100,7 @@ class PythonClientIT {
 
   @Test
   void shouldRunTheProgramsOfEachRelease() throws IOException, InterruptedException {
-    assertThat(run(QUICK_START, python, TESTS.resolve("test_releases.py").toString())).endsWith("OK\n");
+    assertThat(run(on(engine), python, TESTS.resolve("test_releases.py").toString())).endsWith("OK\n");
   }
 
   @Test
@@ -94,7 +111,9 @@ class PythonClientIT {
   @Test
   @Tag("slow")
   void shouldGoFromARecordingToANetwork() throws IOException, InterruptedException {
-    assertThat(run(QUICK_START, python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
+    try (SharedEngine withDefaultDesign = new SharedEngine(folder)) {
+      assertThat(run(on(withDefaultDesign), python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
+    }
   }
 
   /** An interpreter with pandas and mypy. */
@@ -105,7 +124,9 @@ class PythonClientIT {
   @Test
   @Tag("slow")
   void shouldKnowUnitsByTheirIds() throws IOException, InterruptedException {
-    assertThat(run(QUICK_START, withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
+    try (SharedEngine withDefaultDesign = new SharedEngine(folder)) {
+      assertThat(run(on(withDefaultDesign), withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
+    }
   }
 
   @Test
