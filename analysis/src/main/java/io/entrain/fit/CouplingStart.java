@@ -88,7 +88,8 @@ public final class CouplingStart {
       List<BitSet> held = groups.stream().map(group -> BitSets.of(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i]))))
           .filter(group -> !group.isEmpty()).toList();
       RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
-      return part.couplings().map(found -> block(found, own, config, design, tasks, held)).orElseGet(() -> uncoupled(neurons.length, design));
+      return part.couplings().map(found -> block(found, own, config, design, tasks, held))
+          .orElseGet(() -> uncoupled(neurons.length, design));
     });
     SparseMatrix weights = SparseMatrix.zeros(new int[transfers.length][0]);
     SparseMatrix penalty = SparseMatrix.zeros(new int[transfers.length][0]);
@@ -130,7 +131,8 @@ public final class CouplingStart {
     Map<BitSet, int[]> shared = new HashMap<>();
     SparseMatrix initial =
         weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new));
-    Parallel.forEach(initial.size(), neuron -> addSurplus(initial.values()[neuron], initial.columns()[neuron], held, design.surplusFraction()));
+    Parallel
+        .forEach(initial.size(), neuron -> addSurplus(initial.values()[neuron], initial.columns()[neuron], held, design.surplusFraction()));
     double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
     SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
     return new Block(initial, penalty(covariance, held, design.penalties().fluctuation() * updates), warnings);

@@ -62,7 +62,8 @@ class CouplingStartTest {
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
-    SparseMatrix weights = CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {});
+    SparseMatrix weights =
+        CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {});
     assertThat(end).isCloseTo(weights.get(0, 1), within(1e-12)).isPositive();
   }
 
@@ -93,7 +94,8 @@ class CouplingStartTest {
     assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
     BitSet two =
         CouplingStart.of(
-            oneSession(COUPLINGS), config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), DESIGN, 1, List.of(), _ -> {})
+            oneSession(COUPLINGS), config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), DESIGN, 1, List.of(),
+            _ -> {})
             .excitatory();
     assertThat(two.stream().toArray()).containsExactly(1, 3);
   }
@@ -112,7 +114,8 @@ class CouplingStartTest {
   void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
     ExperimentConfig config = config(ALL_INPUTS);
     InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), _ -> {});
-    InitialCouplings held = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+    InitialCouplings held =
+        CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
     double[] estimated =
         CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {}).row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));

@@ -88,7 +88,8 @@ class RecordedNetworkTest {
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
     Optional<SessionCouplings> couplings =
         Optional.of(couplings(1, -1));
-    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty(), LONG_TRAINING)).contains("penlambda = 0.0003 ");
+    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty(), LONG_TRAINING))
+        .contains("penlambda = 0.0003 ");
     assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty(), LONG_TRAINING)).contains("penlambda = 0.2 ");
   }
 
@@ -98,7 +99,8 @@ class RecordedNetworkTest {
     IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
     SessionCouplings couplings = couplings(1, -1);
     RateTables rates = new RateTables(2, 100, 20, List.of(table));
-    return "seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty(), LONG_TRAINING);
+    return "seed = 1\n"
+        + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty(), LONG_TRAINING);
   }
 
   @Test

@@ -22,8 +22,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Initialises, trains and tests a network of a sweep on one thread, with the trainer and the hardware of the job. It reports the loops of its
- * training, and all warnings under the name of the network.
+ * Initialises, trains and tests a network of a sweep on one thread, with the trainer and the hardware of the job. It reports the loops
+ * of its training, and all warnings under the name of the network.
  *
  * @param options what the networks are initialised with, besides their settings
  * @param variability what trial currents are to reproduce; empty: the networks have none

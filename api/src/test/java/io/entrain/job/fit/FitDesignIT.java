@@ -92,7 +92,8 @@ class FitDesignIT {
     CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC.withSeed(6L), 1, ABLATION), CONTEXT);
     CrossValidationJob.run(new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 2), CONTEXT);
     assertSameNetwork(study.resolve("fold1-seed7"));
-    CrossValidationJob.Request other = new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 3, DesignOverrides.parse("loops=9"));
+    CrossValidationJob.Request other =
+        new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 3, DesignOverrides.parse("loops=9"));
     assertThatThrownBy(() -> CrossValidationJob.run(other, CONTEXT)).hasMessageContaining("was fitted with " + ABLATION);
   }
 }

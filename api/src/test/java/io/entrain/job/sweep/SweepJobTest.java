@@ -23,7 +23,8 @@ class SweepJobTest {
   Path directory;
 
   private SweepJob.Result sweep(JobListener listener) {
-    return SweepJob.run(new SweepJob.Request(directory, List.of(SweptParameter.seeds(1)), 1, 2, null, false), JobContext.local(1, listener));
+    return SweepJob
+        .run(new SweepJob.Request(directory, List.of(SweptParameter.seeds(1)), 1, 2, null, false), JobContext.local(1, listener));
   }
 
   @Test
