@@ -100,11 +100,12 @@ public final class SweepJob implements SweepListener {
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
   }
 
-  /** On a cluster, the process that has begun the sweep holds its lock. */
+  /** Locks only the folder of the sweep, because the original may train meanwhile. On a cluster, the first process holds the lock. */
   private Result run(Request request, List<Combination> combinations, int threads) {
     StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory()));
     Supplier<Result> work = () -> run(request, plan(request, network, combinations, threads), combinations, threads);
-    return reporter.context().otherNodes().haveBegunJob() ? work.get() : FitDirectory.locked(network.path(), reporter, _ -> work.get());
+    Path folder = network.path().resolve(SweepFolder.NAME);
+    return reporter.context().otherNodes().haveBegunJob() ? work.get() : FitDirectory.locked(folder, reporter, _ -> work.get());
   }
 
   private Result run(Request request, Sweep sweep, List<Combination> combinations, int threads) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.entrain.files.RunLock;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
@@ -39,6 +40,14 @@ class SweepJobTest {
     });
     assertThat(refusals).hasSize(2).allSatisfy(refusal -> assertThat(refusal).hasMessageContaining("is in use by"));
     assertThat(sweep(JobListener.NONE).networks()).extracting(NetworkResult::state).containsExactly(NetworkResult.State.COMPLETE);
+  }
+
+  @Test
+  void shouldRunWhileTheOriginalIsInUse() throws IOException {
+    new SmallExperiment(directory, "");
+    try (RunLock _ = RunLock.forCommand(directory, _ -> {})) {
+      assertThat(sweep(JobListener.NONE).networks()).extracting(NetworkResult::state).containsExactly(NetworkResult.State.COMPLETE);
+    }
   }
 
   @Test
