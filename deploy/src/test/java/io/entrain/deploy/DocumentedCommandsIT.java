@@ -114,6 +114,7 @@ class DocumentedCommandsIT {
       runtime/bin/java --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true \\
         -Duser.home="$HOME" @lib/compute.options $ENTRAIN_JAVA_OPTS -XX:ActiveProcessorCount=1 \\
         -cp 'lib/*:%s' %s <.requests >.answers &
+      trap "kill $!" EXIT
       exec 8>.requests 7<.answers
       export COMMAND_SERVER=yes
       """.formatted(Path.of("target/test-classes").toAbsolutePath(), CommandServer.class.getName());
