@@ -1,6 +1,7 @@
 package io.entrain.fit;
 
 import io.entrain.config.ExperimentConfig;
+import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -42,8 +43,8 @@ public record NetworkTraits(
         config.dynamics().learning().bounds().exist(), config.population().feedForward(), coupled, embedded, stimulations);
   }
 
-  /** Whether tasks with a stimulation are trained. Couplings already contain what a stimulation has shown. */
+  /** Whether tasks with a stimulation are trained. */
   boolean trainsStimulations() {
-    return !coupled && stimulations.stream().anyMatch(Stimulation::learned);
+    return stimulations.stream().anyMatch(stimulation -> Experiment.isTrained(stimulation, coupled));
   }
 }

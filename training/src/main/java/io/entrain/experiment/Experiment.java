@@ -194,7 +194,8 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
         .toList();
   }
 
-  static boolean isTrained(Stimulation stimulation, boolean coupled) {
+  /** Whether the task of a stimulation is among the {@link #trainedTasks}. */
+  public static boolean isTrained(Stimulation stimulation, boolean coupled) {
     return stimulation.learned() && !coupled;
   }
 
