@@ -29,12 +29,10 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.TrialEvents;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.Set;
 
 /**
  * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
@@ -51,9 +49,8 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     FitSpec spec = plan.spec();
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
     String denoising = rates.denoise(reporter).orElse("none");
-    Set<CouplingOutcome> outcomes = EnumSet.noneOf(CouplingOutcome.class);
     CouplingOutcome.Listener listener = (outcome, message) -> {
-      outcomes.add(outcome);
+      plan.addOutcome(outcome);
       reporter.warn(Warning.Kind.COUPLINGS, message);
     };
     RecordedCouplings couplings =
@@ -68,7 +65,6 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
         PARAMETERS, calibration.config().digest(), "couplings", draft.design.start().couplings(), "denoising", denoising, "events",
         rates.events().stream().map(TrialEvents.Event::column).toList());
     plan.setDesign(draft.design);
-    plan.addOutcomes(outcomes);
     plan.record(FitPlan.Stage.ESTIMATION, true, decisions, reporter.warnings());
     reporter.report(draft.result);
   }

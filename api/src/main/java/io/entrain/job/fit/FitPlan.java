@@ -159,9 +159,9 @@ final class FitPlan {
     design = decided;
   }
 
-  /** Adds outcomes, which the next {@link #record} stores. */
-  void addOutcomes(Set<CouplingOutcome> more) {
-    outcomes.addAll(more);
+  /** Adds an outcome, which the next {@link #record} stores. */
+  void addOutcome(CouplingOutcome outcome) {
+    outcomes.add(outcome);
   }
 
   /** The checksum of the recording. */

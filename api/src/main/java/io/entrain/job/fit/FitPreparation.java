@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -178,7 +177,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
                 "`variability` has no effect: it needs about a dozen single training trials, and a network without static synapses"));
       }
       CouplingFallback fallback = new CouplingFallback((outcome, message) -> {
-        plan.addOutcomes(Set.of(outcome));
+        plan.addOutcome(outcome);
         warnings.add(new Warning(Warning.Kind.COUPLINGS, message));
       });
       stage.run(design, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
