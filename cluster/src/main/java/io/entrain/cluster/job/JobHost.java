@@ -4,13 +4,17 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
+import io.entrain.cluster.delivery.ReliableDelivery;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.protocol.ShardProtocol;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs a job in a child process, and passes messages between it and its supervisor, which may be on another node. The job is stopped on
  * request, or when the supervisor has stopped. The actor stops when the process has ended, so that the node does one thing at a time.
+ * It always reports its end: a death watch on it could overtake a report that has to be sent again.
  */
 public final class JobHost {
   /** Time for the process to end if nobody waits for its checkpoint, as after a cancellation. */
@@ -41,6 +45,7 @@ public final class JobHost {
       JobProcess process = new JobProcess(report -> self.tell(new Reported(report)));
       Runnable started = () -> self.tell(new Reported(new JobProtocol.Started(order.attempt(), commands)));
       Thread.ofPlatform().daemon().name("entrain-job").start(() -> self.tell(new Reported(jobs.run(order, node, process, started))));
+      AtomicBoolean ended = new AtomicBoolean();
       return Behaviors.receive(Command.class)
           .onMessage(End.class, end -> {
             context.getLog().info("{} in {} is stopped: {}", order.job().command(), order.directory(), end.reason());
@@ -57,11 +62,16 @@ public final class JobHost {
             return Behaviors.same();
           })
           .onMessage(Reported.class, reported -> {
-            order.supervisor().tell(jobs.forUsers(reported.report()));
-            return reported.report() instanceof JobProtocol.Ended ? Behaviors.stopped() : Behaviors.same();
+            ReliableDelivery.send(context.getSystem(), order.supervisor(), jobs.forUsers(reported.report()));
+            ended.set(reported.report() instanceof JobProtocol.Ended);
+            return ended.get() ? Behaviors.stopped() : Behaviors.same();
           })
           .onSignal(PostStop.class, _ -> {
             process.stop("the node ends", SHORT_GRACE);
+            if (!ended.get()) {
+              Failure loss = Failure.loss("node " + node + " was lost");
+              ReliableDelivery.send(context.getSystem(), order.supervisor(), new JobProtocol.Ended(order.attempt(), false, loss));
+            }
             return Behaviors.same();
           })
           .build();

@@ -25,6 +25,7 @@ import akka.cluster.typed.Join;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.SingletonActor;
 import akka.cluster.typed.Subscribe;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
@@ -45,7 +46,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
   private final NodeComponents components;
-  private final ActorRef<WireMessage> scheduler;
+  private final ActorRef<ControlProtocol.Request> scheduler;
   private final ActorRef<CurrentClusterState> states;
   private final DownedNodes downed = new DownedNodes();
   private @Nullable ActorRef<ShardProtocol.Order> manager;
@@ -57,6 +58,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private NodeGuardian(ActorContext<Command> context, NodeComponents components) {
     super(context);
     this.components = components;
+    context.watch(ReliableDelivery.start(context.getSystem()));
     states = context.messageAdapter(CurrentClusterState.class, MembersReceived::new);
     Cluster cluster = Cluster.get(context.getSystem());
     cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(SelfUp.class, _ -> CheckMembers.CHECK_MEMBERS), SelfUp.class));
@@ -68,14 +70,15 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
       context.spawn(
           ClusterFounder.create(components.settings()), "founder", DispatcherSelector.fromConfig(NodeManager.FILE_DISPATCHER));
     }
-    scheduler =
+    ActorRef<WireMessage> singleton =
         ClusterSingleton.get(context.getSystem())
             .init(
                 SingletonActor.of(SchedulerSingleton.create(components.scheduling(cluster.selfMember(), downed)), "scheduler")
                     .withStopMessage(ControlProtocol.HandOver.HAND_OVER)
                     .withSettings(ClusterSingletonSettings.create(context.getSystem()).withRole(NodeFacts.CONTROLLER)));
+    scheduler = context.spawn(SchedulerProxy.create(singleton), "scheduler-proxy");
     context.pipeToSelf(
-        components.server().apply(context.getSystem(), scheduler.narrow()),
+        components.server().apply(context.getSystem(), scheduler),
         (address, thrown) -> thrown == null ? new ServerOpened(address) : new ServerFailed(thrown));
   }
 

@@ -11,11 +11,13 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.cluster.ClusterEvent;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.protocol.ShardProtocol;
+import io.entrain.cluster.protocol.WireMessage;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import io.entrain.cluster.shard.NodeManager;
@@ -134,11 +136,11 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
       }
       case NodeProtocol.Waited(String run, LoopWaits waits) -> perform(allocation.waited(run, waits));
       case ListNodes(Map<String, List<NodeShare>> shares, ActorRef<ControlProtocol.Reply> replyTo) ->
-          replyTo.tell(new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
+          send(replyTo, new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
       case Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) when allocation.nodes().get(node) == null ->
-          replyTo.tell(new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(node)));
+          send(replyTo, new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(node)));
       case Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) -> {
-        replyTo.tell(new ControlProtocol.Draining(node));
+        send(replyTo, new ControlProtocol.Draining(node));
         perform(allocation.drain(node));
       }
       case Listed(Receptionist.Listing listing) -> perform(allocation.register(listing.getServiceInstances(NodeManager.KEY)));
@@ -204,11 +206,11 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
 
   private void perform(Effect<ActorRef<ShardProtocol.Order>> effect) {
     switch (effect) {
-      case Effect.Describe(var managers) -> managers.forEach(manager -> manager.tell(new ShardProtocol.Describe(descriptions)));
+      case Effect.Describe(var managers) -> managers.forEach(manager -> send(manager, new ShardProtocol.Describe(descriptions)));
       case Effect.Ask(String run, MembershipProbe probe, var managers) -> {
         for (var manager : managers) {
-          manager.tell(new ShardProtocol.Describe(descriptions));
-          manager.tell(new ShardProtocol.Probe(probe.directory(), probe.nonce(), readings));
+          send(manager, new ShardProtocol.Describe(descriptions));
+          send(manager, new ShardProtocol.Probe(probe.directory(), probe.nonce(), readings));
         }
         timers.startSingleTimer(new Timer(Due.PROBE_TIMEOUT, run), ANSWER_TIMEOUT);
       }
@@ -230,7 +232,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
         tell(run, answer);
       }
       case Effect.TestWriting(String run, String directory, var managers) -> {
-        managers.forEach(manager -> manager.tell(new ShardProtocol.TestWriting(directory, writingTests)));
+        managers.forEach(manager -> send(manager, new ShardProtocol.TestWriting(directory, writingTests)));
         timers.startSingleTimer(new Timer(Due.WRITING_TIMEOUT, run), ANSWER_TIMEOUT);
       }
       case Effect.HandOver(String reason) -> {
@@ -238,7 +240,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
         CoordinatedShutdown.get(getContext().getSystem()).runAll(LeadLost.LEAD_LOST);
       }
       case Effect.RebalanceLater(String run) -> timers.startSingleTimer(new Timer(Due.REBALANCE, run), settings.rebalanceAfter());
-      case Effect.Dismiss(var managers) -> managers.forEach(manager -> manager.tell(new ShardProtocol.Leave("drained")));
+      case Effect.Dismiss(var managers) -> managers.forEach(manager -> send(manager, new ShardProtocol.Leave("drained")));
       case Effect.Report(Schedule schedule) -> scheduler.tell(schedule);
     }
   }
@@ -250,5 +252,9 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   private String unknown(String node) {
     return "there is no node " + node + "; there are "
         + allocation.nodes().known().stream().map(known -> known.facts().name()).sorted().collect(Collectors.joining(", "));
+  }
+
+  private <T extends WireMessage> void send(ActorRef<T> recipient, T message) {
+    ReliableDelivery.send(getContext().getSystem(), recipient, message);
   }
 }

@@ -25,13 +25,15 @@ final class EventFeed {
 
   private final TimerScheduler<RunScheduler.Command> timers;
   private final EventLog log;
+  private final ReplySender replies;
   private final BiConsumer<RunEntry, RunEvent> observer;
   private final List<Waiter> waiters = new ArrayList<>();
 
   /** {@code begin}: the first event gets the next higher number; {@code observer}: gets each event after it was stored. */
-  EventFeed(TimerScheduler<RunScheduler.Command> timers, long begin, BiConsumer<RunEntry, RunEvent> observer) {
+  EventFeed(TimerScheduler<RunScheduler.Command> timers, long begin, BiConsumer<RunEntry, RunEvent> observer, ReplySender replies) {
     this.timers = timers;
     this.observer = observer;
+    this.replies = replies;
     log = new EventLog(begin);
   }
 
@@ -66,7 +68,7 @@ final class EventFeed {
     served.forEach(
         waiter -> {
           timers.cancel(waiter);
-          waiter.request.replyTo().tell(new ControlProtocol.Events(List.of(event), false));
+          replies.send(waiter.request.replyTo(), new ControlProtocol.Events(List.of(event), false));
         });
     return event;
   }
@@ -90,7 +92,7 @@ final class EventFeed {
     if (!events.isEmpty() || request.waitMs() <= 0) {
       Iterator<List<RunEvent>> parts = MessageParts.of(events).iterator();
       while (parts.hasNext()) {
-        replyTo.tell(new ControlProtocol.Events(parts.next(), parts.hasNext()));
+        replies.send(replyTo, new ControlProtocol.Events(parts.next(), parts.hasNext()));
       }
       return;
     }
@@ -102,7 +104,7 @@ final class EventFeed {
 
   void endWait(Waiter waiter) {
     if (waiters.remove(waiter)) {
-      waiter.request.replyTo().tell(new ControlProtocol.Events(List.of(), false));
+      replies.send(waiter.request.replyTo(), new ControlProtocol.Events(List.of(), false));
     }
   }
 }

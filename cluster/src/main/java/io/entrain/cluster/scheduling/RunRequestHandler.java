@@ -48,11 +48,13 @@ final class RunRequestHandler {
   private final RunQueue queue;
   private final EventFeed events;
   private final OperationLog operations;
+  private final ReplySender replies;
 
-  RunRequestHandler(RunQueue queue, EventFeed events, OperationLog operations) {
+  RunRequestHandler(RunQueue queue, EventFeed events, OperationLog operations, ReplySender replies) {
     this.queue = queue;
     this.events = events;
     this.operations = operations;
+    this.replies = replies;
   }
 
   /** Answers a request. {@code active}: the runs that have a supervisor. */
@@ -61,21 +63,21 @@ final class RunRequestHandler {
       switch (request) {
         case ControlProtocol.GetEvents get -> events.answer(get, get.run() == null ? null : queue.directory(known(get.run())));
         case ControlProtocol.ListRuns list -> sendRuns(list);
-        default -> request.replyTo().tell(reply(request, active));
+        default -> replies.send(request.replyTo(), reply(request, active));
       }
     } catch (NotFoundException e) {
-      request.replyTo().tell(new Refused(Reason.NOT_FOUND, String.valueOf(e.getMessage())));
+      replies.send(request.replyTo(), new Refused(Reason.NOT_FOUND, String.valueOf(e.getMessage())));
     } catch (ForbiddenException e) {
-      request.replyTo().tell(new Refused(Reason.FORBIDDEN, String.valueOf(e.getMessage())));
+      replies.send(request.replyTo(), new Refused(Reason.FORBIDDEN, String.valueOf(e.getMessage())));
     } catch (SubmitConflictException | RunStateException | OperationConflictException | RunLockedException | ClaimLostException e) {
-      request.replyTo().tell(new Refused(Reason.CONFLICT, String.valueOf(e.getMessage())));
+      replies.send(request.replyTo(), new Refused(Reason.CONFLICT, String.valueOf(e.getMessage())));
     } catch (ConfigException | PathRefusedException e) {
-      request.replyTo().tell(new Refused(Reason.INVALID, String.valueOf(e.getMessage())));
+      replies.send(request.replyTo(), new Refused(Reason.INVALID, String.valueOf(e.getMessage())));
     } catch (DataFileException e) {
-      request.replyTo().tell(new Refused(Reason.UNAVAILABLE, String.valueOf(e.getMessage())));
+      replies.send(request.replyTo(), new Refused(Reason.UNAVAILABLE, String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
       LOG.warn("{} could not be answered", request.getClass().getSimpleName(), e);
-      request.replyTo().tell(new Refused(Reason.UNAVAILABLE, "the request failed: " + e));
+      replies.send(request.replyTo(), new Refused(Reason.UNAVAILABLE, "the request failed: " + e));
     }
   }
 
@@ -105,7 +107,7 @@ final class RunRequestHandler {
     List<String> problems = overview.problems().stream().limit(MAX_PROBLEMS).toList();
     Iterator<List<RunView>> parts = MessageParts.of(newest(runs, list.limit()).stream().map(queue::view).toList()).iterator();
     while (parts.hasNext()) {
-      list.replyTo().tell(new ControlProtocol.Runs(parts.next(), counts, problems, events.last(), parts.hasNext()));
+      replies.send(list.replyTo(), new ControlProtocol.Runs(parts.next(), counts, problems, events.last(), parts.hasNext()));
     }
   }
 

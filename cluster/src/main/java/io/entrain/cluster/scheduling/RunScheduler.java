@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.NodeDirectory;
 import io.entrain.cluster.placement.Schedule;
@@ -75,12 +76,14 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     context.watch(directory);
     queue = new RunQueue(settings);
     demands = new Demands(queue::footprint);
+    ReplySender replies = (recipient, reply) -> ReliableDelivery.send(context.getSystem(), recipient, reply);
     events = new EventFeed(
-        timers, EventLog.begin(InstantSource.system(), queue.directories()), new Notifier(settings.notification(), settings.root())::on);
+        timers, EventLog.begin(InstantSource.system(), queue.directories()), new Notifier(settings.notification(), settings.root())::on,
+        replies);
     OperationFile file = new OperationFile(settings.queue());
     operations =
         new OperationLog(Long.toString(System.currentTimeMillis(), Character.MAX_RADIX), OPERATIONS, file.load(OPERATIONS), file::append);
-    requests = new RunRequestHandler(queue, events, operations);
+    requests = new RunRequestHandler(queue, events, operations, replies);
     timers.startTimerWithFixedDelay(Tick.CHECK, Duration.ZERO, CHECK_INTERVAL);
   }
 

@@ -9,10 +9,12 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.ServiceKey;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.job.JobHost;
 import io.entrain.cluster.job.NodeJobs;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
+import io.entrain.cluster.protocol.WireMessage;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,13 +111,14 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
               () -> spawnHost(
                   JobHost.create(start, Objects.requireNonNull(jobs), facts.name()), Path.of(start.directory()), JobHost.End::new)));
       case ShardProtocol.Describe(ActorRef<ShardProtocol.Described> replyTo) ->
-          replyTo.tell(new ShardProtocol.Described(facts.with(hardware.capacity()), getContext().getSelf()));
+          send(replyTo, new ShardProtocol.Described(facts.with(hardware.capacity()), getContext().getSelf()));
       case ShardProtocol.Probe(String root, String nonce, ActorRef<ShardProtocol.Probed> replyTo) ->
           onFileDispatcher(
-              () -> replyTo.tell(new ShardProtocol.Probed(facts.name(), nonce, SharedDirectoryProbe.read(Path.of(root), nonce))));
+              () -> send(replyTo, new ShardProtocol.Probed(facts.name(), nonce, SharedDirectoryProbe.read(Path.of(root), nonce))));
       case ShardProtocol.TestWriting(String directory, ActorRef<ShardProtocol.WritingTested> replyTo) ->
           onFileDispatcher(
-              () -> replyTo.tell(
+              () -> send(
+                  replyTo,
                   new ShardProtocol.WritingTested(facts.name(), directory, SharedDirectoryProbe.writingProblem(Path.of(directory)))));
       case ShardProtocol.AwaitIdle(ActorRef<ShardProtocol.Idle> replyTo) -> {
         idleWaiters.add(replyTo);
@@ -171,5 +174,9 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
   /** Accesses files on the dispatcher for blocking I/O, because a network file system may be slow. */
   private void onFileDispatcher(Runnable access) {
     getContext().getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(FILE_DISPATCHER)).execute(access);
+  }
+
+  private <T extends WireMessage> void send(ActorRef<T> recipient, T message) {
+    ReliableDelivery.send(getContext().getSystem(), recipient, message);
   }
 }

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.entrain.checkpoint.CheckpointId;
 import io.entrain.checkpoint.CheckpointPart;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.ShardProtocol;
@@ -124,7 +125,7 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
           onFileDispatcher(Objects.requireNonNull(shards)::prepareSave, copy -> new SavePrepared(id, copy));
       case SavePrepared(CheckpointId id, StateCopy copy) -> {
         if (copy.copied()) {
-          epoch.tell(new ShardProtocol.StateCopied(order.node()));
+          ReliableDelivery.send(getContext().getSystem(), epoch, new ShardProtocol.StateCopied(order.node()));
         }
         yield onFileDispatcher(() -> copy.write(id), PartWritten::new);
       }
@@ -175,7 +176,7 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
 
   /** Stops after the report of a failure. */
   private Behavior<Command> report(ShardProtocol.Report report) {
-    epoch.tell(report);
+    ReliableDelivery.send(getContext().getSystem(), epoch, report);
     return switch (report) {
       case ShardProtocol.HostFailed(int _, Failure failure) -> {
         hardware.failed(NodeHardware.Part.of(order), failure);

@@ -9,10 +9,12 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.entrain.checkpoint.CheckpointId;
 import io.entrain.checkpoint.CheckpointPart;
 import io.entrain.checkpoint.ExperimentDigest;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.ShardProtocol;
+import io.entrain.cluster.protocol.WireMessage;
 import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.ShardTime;
@@ -48,7 +50,7 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
     ActorRef<ShardProtocol.Report> replyTo = context.messageAdapter(ShardProtocol.Report.class, Reported::new);
     for (int node = 0; node < members.size(); node++) {
       context.watchWith(members.get(node).manager(), new NodeLost(node));
-      members.get(node).manager().tell(new ShardProtocol.OpenShards(order.of(node), replyTo));
+      send(members.get(node).manager(), new ShardProtocol.OpenShards(order.of(node), replyTo));
     }
     timers.startSingleTimer(Timeout.OPENING, OPENING);
   }
@@ -142,7 +144,7 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
       case Reported(ShardProtocol.Report report) -> {
         if (report instanceof ShardProtocol.ShardsOpened opened) {
           hosts.add(opened.host());
-          reports.closeReason().ifPresent(reason -> opened.host().tell(new ShardProtocol.Close(reason)));
+          reports.closeReason().ifPresent(reason -> send(opened.host(), new ShardProtocol.Close(reason)));
         }
         yield publish(reports.on(report));
       }
@@ -172,7 +174,11 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
   }
 
   private Behavior<Command> tellAll(ShardProtocol.Task task) {
-    hosts.forEach(host -> host.tell(task));
+    hosts.forEach(host -> send(host, task));
     return this;
+  }
+
+  private <T extends WireMessage> void send(ActorRef<T> recipient, T message) {
+    ReliableDelivery.send(getContext().getSystem(), recipient, message);
   }
 }

@@ -50,7 +50,6 @@ final class JobProcesses {
   void started(JobProtocol.Started started) {
     Child process = Objects.requireNonNull(processes.get(started.attempt()));
     process.host = started.host();
-    effects.accept(new Effect.Watch(started.attempt(), started.host()));
     process.early.forEach(command -> tell(process, command));
   }
 

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
@@ -19,7 +20,6 @@ import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RetryPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +45,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private final SupervisedRun run;
   private final JobLeader leader;
 
-  /** The managers of the nodes and the hosts of the current processes, by the numbers of these. */
-  private final Map<Integer, List<ActorRef<?>>> watched = new HashMap<>();
+  /** The managers of the nodes of the current processes, by the numbers of these. */
+  private final Map<Integer, ActorRef<?>> watched = new HashMap<>();
   private final ActorRef<NodeProtocol.Request> shardRequests;
   /** The call that shards serve; null: none. */
   private @Nullable Served served;
@@ -96,7 +96,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
   record FromHost(JobProtocol.Report report) implements Command {}
 
-  /** The node of an attempt was lost, or its host has stopped. */
+  /** The node of an attempt was lost. */
   record Lost(int attempt) implements Command {}
 
   /** An event of the shards that serve the call with this number. */
@@ -120,9 +120,6 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
     /** {@code joining}: whether another process has begun the job. */
     record Start(int attempt, Member node, boolean joining) implements Effect {}
-
-    /** Sends {@link Lost} when the host stops. */
-    record Watch(int attempt, ActorRef<JobProtocol.Command> host) implements Effect {}
 
     /** Sends no {@link Lost} for this process any more. */
     record Unwatch(int attempt) implements Effect {}
@@ -184,13 +181,15 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     switch (effect) {
       case Effect.Report(TrainingEvent event) -> observer.accept(event);
       case Effect.Start(int attempt, Member node, boolean joining) -> {
-        watch(node.manager(), attempt);
-        node.manager()
-            .tell(new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, joining, reports));
+        getContext().watchWith(node.manager(), new Lost(attempt));
+        watched.put(attempt, node.manager());
+        ReliableDelivery.send(
+            getContext().getSystem(), node.manager(),
+            new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, joining, reports));
       }
-      case Effect.Watch(int attempt, ActorRef<JobProtocol.Command> host) -> watch(host, attempt);
-      case Effect.Unwatch(int attempt) -> Objects.requireNonNull(watched.remove(attempt)).forEach(getContext()::unwatch);
-      case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> host.tell(command);
+      case Effect.Unwatch(int attempt) -> getContext().unwatch(Objects.requireNonNull(watched.remove(attempt)));
+      case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) ->
+          ReliableDelivery.send(getContext().getSystem(), host, command);
       case Effect.Wait(Timer timer, Duration time) -> timers.startSingleTimer(timer, time);
       case Effect.Reserve(Demand.Work work) -> {
         served = null;
@@ -238,10 +237,5 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       case NodeProtocol.Waited waited -> nodes.tell(new NodeProtocol.Waited(setup.run, waited.waits()));
       case NodeProtocol.Release _, NodeProtocol.Resize _ -> {}
     }
-  }
-
-  private void watch(ActorRef<?> actor, int attempt) {
-    getContext().watchWith(actor, new Lost(attempt));
-    watched.computeIfAbsent(attempt, _ -> new ArrayList<>()).add(actor);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.RunView;
@@ -43,7 +44,8 @@ class ActiveRunTest {
   void shouldFailOperationsThatTheSupervisorDidNotAnswer() {
     RunEntry entry = QueuedRuns.submit(root, "1");
     TestProbe<TrainingSupervisor.Command> supervisor = kit.createTestProbe();
-    ActiveRun run = new ActiveRun(entry, root, supervisor.ref(), QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}), operations);
+    ActiveRun run = new ActiveRun(
+        entry, root, supervisor.ref(), QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}, ActorRef::tell), operations);
     String answered = begin(entry, OperationKind.PAUSE);
     String tooLate = begin(entry, OperationKind.CHECKPOINT);
     run.request(OperationKind.PAUSE, answered);
@@ -61,7 +63,8 @@ class ActiveRunTest {
     RunQueue queue = QueuedRuns.queue(root);
     ActiveRun run =
         new ActiveRun(
-            entry, root.resolve("1"), kit.<TrainingSupervisor.Command>createTestProbe().ref(), queue, new EventFeed(null, 0, (_, _) -> {}),
+            entry, root.resolve("1"), kit.<TrainingSupervisor.Command>createTestProbe().ref(), queue,
+            new EventFeed(null, 0, (_, _) -> {}, ActorRef::tell),
             operations);
     queue.change(entry, RunCommand.START, "");
     run.onEvent(new TrainingEvent.Failed(new Failure(FailureKind.STORAGE_FULL, "no space left", null)));
@@ -78,7 +81,7 @@ class ActiveRunTest {
     RunEntry entry = QueuedRuns.submit(root, "1");
     Path directory = root.resolve("1");
     RunQueue queue = QueuedRuns.queue(root);
-    EventFeed events = new EventFeed(null, 0, (_, _) -> {});
+    EventFeed events = new EventFeed(null, 0, (_, _) -> {}, ActorRef::tell);
     ActiveRun run = new ActiveRun(entry, directory, kit.<TrainingSupervisor.Command>createTestProbe().ref(), queue, events, operations);
     ExperimentIdentity.create(directory);
     run.onEvent(new TrainingEvent.Failed(new Failure(FailureKind.CLAIM_LOST, "fenced", null)));

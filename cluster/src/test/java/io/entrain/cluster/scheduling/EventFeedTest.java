@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.Effect;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunEvent;
@@ -36,7 +37,7 @@ class EventFeedTest {
   /** Creates the feed of a leading node. */
   private BehaviorTestKit<RunScheduler.Command> lead(long begin) {
     return BehaviorTestKit.create(Behaviors.withTimers(timers -> {
-      created.set(new EventFeed(timers, begin, (_, _) -> {}));
+      created.set(new EventFeed(timers, begin, (_, _) -> {}, ActorRef::tell));
       return Behaviors.empty();
     }));
   }

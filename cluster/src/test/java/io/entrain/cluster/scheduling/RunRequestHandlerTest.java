@@ -45,7 +45,8 @@ class RunRequestHandlerTest {
       Files.writeString(root.resolve(name).resolve("entrain.conf"), "seed = 1\n");
     }
     handler = new RunRequestHandler(
-        QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}), new OperationLog("test", 10, List.of(), _ -> {}));
+        QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}, ActorRef::tell), new OperationLog("test", 10, List.of(), _ -> {}),
+        ActorRef::tell);
   }
 
   private ControlProtocol.Reply ask(Function<ActorRef<ControlProtocol.Reply>, ControlProtocol.Request> request) {
@@ -118,7 +119,8 @@ class RunRequestHandlerTest {
     OperationLog earlier = new OperationLog("earlier", 10, List.of(), _ -> {});
     earlier.begin("key", OperationKind.STOP, new RunId(run.id()), run.times().submitted());
     OperationLog operations = new OperationLog("test", 10, earlier.pending(), _ -> {});
-    handler = new RunRequestHandler(QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}), operations);
+    handler =
+        new RunRequestHandler(QueuedRuns.queue(root), new EventFeed(null, 0, (_, _) -> {}, ActorRef::tell), operations, ActorRef::tell);
     handler.continueOperations(Map.of());
     assertThat(state(run.id())).isEqualTo(RunState.STOPPED);
     assertThat(operations.pending()).isEmpty();

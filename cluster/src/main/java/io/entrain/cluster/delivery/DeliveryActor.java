@@ -1,0 +1,156 @@
+package io.entrain.cluster.delivery;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.delivery.ConsumerController;
+import akka.actor.typed.delivery.ProducerController;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.ClusterEvent;
+import akka.cluster.UniqueAddress;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Subscribe;
+import io.entrain.cluster.protocol.WireMessage;
+import io.entrain.files.SafeText;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a channel of Akka's reliable delivery to and from each other member of the cluster. A node that is restarted under the same address
+ * is another member, and gets new channels. The actor stops if one of Akka's controllers fails.
+ */
+final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Command> {
+  private final UniqueAddress self;
+  private final ActorRef<ProducerController.RequestNext<Envelope>> demands;
+  private final ActorRef<ConsumerController.Delivery<Envelope>> deliveries;
+  private final Map<Address, Peer> peers = new HashMap<>();
+  /** The same peers, by the names of the channels to them. */
+  private final Map<String, Peer> byChannel = new HashMap<>();
+
+  sealed interface Command {}
+
+  record Send(ActorRef<WireMessage> recipient, WireMessage message) implements Command {}
+
+  private record Demanded(ProducerController.RequestNext<Envelope> request) implements Command {}
+
+  private record Received(ConsumerController.Delivery<Envelope> delivery) implements Command {}
+
+  private record MemberChanged(ClusterEvent.MemberEvent event) implements Command {}
+
+  /** Another member, and the messages for it that its channel has not taken yet. */
+  private static final class Peer {
+    private final List<ActorRef<?>> controllers;
+    private final Deque<Envelope> waiting = new ArrayDeque<>();
+    /** Takes the next message; null: the channel has not asked for one. */
+    private @Nullable ActorRef<Envelope> next;
+
+    Peer(List<ActorRef<?>> controllers) {
+      this.controllers = controllers;
+    }
+
+    void sendNext() {
+      if (next != null && !waiting.isEmpty()) {
+        next.tell(waiting.remove());
+        next = null;
+      }
+    }
+  }
+
+  private DeliveryActor(ActorContext<Command> context) {
+    super(context);
+    context.setLoggerName(DeliveryActor.class);
+    Cluster cluster = Cluster.get(context.getSystem());
+    self = cluster.selfMember().uniqueAddress();
+    demands = context.messageAdapter(ProducerController.requestNextClass(), Demanded::new);
+    deliveries = context.messageAdapter(ConsumerController.deliveryClass(), Received::new);
+    ActorRef<ClusterEvent.MemberEvent> changes = context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
+    cluster.subscriptions().tell(Subscribe.create(changes, ClusterEvent.MemberEvent.class));
+  }
+
+  static Behavior<Command> create() {
+    return Behaviors.setup(DeliveryActor::new);
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Send(ActorRef<WireMessage> recipient, WireMessage message) -> send(recipient, message);
+      case Demanded(var request) -> {
+        Peer peer = byChannel.get(request.producerId());
+        if (peer != null) {
+          peer.next = request.sendNextTo();
+          peer.sendNext();
+        }
+      }
+      case Received(var delivery) -> {
+        deliver(delivery.message());
+        delivery.confirmTo().tell(ConsumerController.confirmed());
+      }
+      case MemberChanged(ClusterEvent.MemberRemoved removed) -> disconnect(removed.member().uniqueAddress());
+      case MemberChanged(ClusterEvent.MemberEvent event) -> connect(event.member().uniqueAddress());
+    }
+    return this;
+  }
+
+  /** A message for a node that is no member any more is dropped. Its sender learns of that by watching the node. */
+  private void send(ActorRef<WireMessage> recipient, WireMessage message) {
+    Peer peer = peers.get(recipient.path().address());
+    if (peer == null) {
+      return;
+    }
+    try {
+      peer.waiting.add(Envelope.of(getContext().getSystem(), recipient, message));
+      peer.sendNext();
+    } catch (Exception e) { // also checked ones, which Scala does not declare
+      getContext().getLog().error("a message {} cannot be sent to {}", message.getClass().getSimpleName(), recipient, e);
+    }
+  }
+
+  private void deliver(Envelope envelope) {
+    try {
+      envelope.recipient().tell(envelope.open(getContext().getSystem()));
+    } catch (Exception e) { // also checked ones, which Scala does not declare
+      getContext().getLog().error("a message {} for {} cannot be read", SafeText.printable(envelope.type()), envelope.recipient(), e);
+    }
+  }
+
+  /** Both ends derive the name of a channel from their unique addresses, so they need no handshake. */
+  private static String channel(UniqueAddress from, UniqueAddress to) {
+    return Long.toHexString(from.longUid()) + "-to-" + Long.toHexString(to.longUid());
+  }
+
+  private void connect(UniqueAddress member) {
+    String outgoing = channel(self, member);
+    if (member.equals(self) || byChannel.containsKey(outgoing)) {
+      return;
+    }
+    ActorRef<ConsumerController.Command<Envelope>> consumer = getContext().spawn(ConsumerController.create(), channel(member, self));
+    consumer.tell(new ConsumerController.Start<>(deliveries));
+    ActorRef<ProducerController.Command<Envelope>> producer =
+        getContext().spawn(ProducerController.create(Envelope.class, outgoing, Optional.empty()), outgoing);
+    producer.tell(new ProducerController.Start<>(demands));
+    String otherEnd = producer.path().toStringWithAddress(member.address());
+    producer.tell(new ProducerController.RegisterConsumer<>(ActorRefResolver.get(getContext().getSystem()).resolveActorRef(otherEnd)));
+    Peer peer = new Peer(List.of(producer, consumer));
+    peer.controllers.forEach(getContext()::watch);
+    peers.put(member.address(), peer);
+    byChannel.put(outgoing, peer);
+  }
+
+  private void disconnect(UniqueAddress member) {
+    Peer peer = byChannel.remove(channel(self, member));
+    if (peer != null) {
+      peers.remove(member.address(), peer);
+      peer.controllers.forEach(getContext()::unwatch);
+      peer.controllers.forEach(getContext()::stop);
+    }
+  }
+}
