@@ -20,6 +20,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +84,8 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   public List<LoopSummary> train(TrainJob.Request request, Backend backend, int threads, TrainingListener listener) {
     Path directory = request.directory();
     if (order.job().hasTasks() && fits(Footprint.of(ConfigLoader.load(directory), directory))) {
-      return LOCAL.train(request, backend, threads, listener);
+      IntConsumer saved = loop -> report(new JobProtocol.CheckpointSaved(order.attempt(), directory.toString(), loop));
+      return LOCAL.train(request, backend, threads, new CheckpointListener(listener, saved));
     }
     List<LoopSummary> loops = new ArrayList<>();
     RunOptions options = new RunOptions(request.options(), 0, request.until());

@@ -65,6 +65,7 @@ public final class JobProtocol {
     @JsonSubTypes.Type(TaskStarted.class),
     @JsonSubTypes.Type(TaskEnded.class),
     @JsonSubTypes.Type(StageBegan.class),
+    @JsonSubTypes.Type(CheckpointSaved.class),
     @JsonSubTypes.Type(Ended.class)
   })
   public sealed interface Report extends WireMessage {
@@ -115,6 +116,9 @@ public final class JobProtocol {
 
   /** The job has gone on to another stage, such as {@code training}. */
   public record StageBegan(int attempt, String stage) implements Report {}
+
+  /** The process has saved a checkpoint of a network that it trains itself. */
+  public record CheckpointSaved(int attempt, String directory, int loop) implements Report {}
 
   /** The process writes nothing more. It was stopped if it is not complete and has no failure. */
   public record Ended(int attempt, boolean complete, @Nullable Failure failure) implements Report {}

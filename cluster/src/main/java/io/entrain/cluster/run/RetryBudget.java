@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides after each failure whether and when to try again. It reads no clock, so the same failures at the same times give the same
- * decisions. New loops, or a time without failures, shorten the next wait. Only new loops reset the number of failures: a run that never
- * completes one is given up, however slowly it fails. Not thread-safe.
+ * decisions. New loops, or a time without failures, shorten the next wait. Only progress resets the number of failures: a run that never
+ * makes any is given up, however slowly it fails. Not thread-safe.
  */
 public final class RetryBudget {
   private final RetryPolicy policy;
@@ -49,8 +49,7 @@ public final class RetryBudget {
   public Decision next(Duration now, int lastLoop) {
     if (lastLoop > highestLoop) {
       highestLoop = lastLoop;
-      withoutProgress = 0;
-      consecutiveFailures = 0;
+      progressed();
     }
     if (lastFailure != null && now.minus(lastFailure).compareTo(policy.resetAfter()) >= 0) {
       consecutiveFailures = 0;
@@ -62,5 +61,11 @@ public final class RetryBudget {
       return new Decision.GiveUp("%d failures in a row without completing a loop after loop %d".formatted(withoutProgress, highestLoop));
     }
     return new Decision.Retry(policy.wait(consecutiveFailures, 2 * random.nextDouble() - 1));
+  }
+
+  /** Forgets the failures so far, because the run has got further than ever before. */
+  public void progressed() {
+    withoutProgress = 0;
+    consecutiveFailures = 0;
   }
 }

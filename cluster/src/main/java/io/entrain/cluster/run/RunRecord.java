@@ -55,9 +55,9 @@ public record RunRecord(
     return new RunRecord(id, submitKey, options, RunState.LOST, progress, recoveries, why + end, times.entering(RunState.LOST, when));
   }
 
-  /** The run with new progress. A loop that was completed for the first time resets the number of recoveries without progress. */
+  /** The run with new progress. A loop that was completed or saved for the first time resets the number of recoveries without progress. */
   public RunRecord with(RunProgress newProgress) {
-    boolean further = newProgress.completedLoop() > progress.completedLoop();
+    boolean further = newProgress.completedLoop() > progress.completedLoop() || newProgress.checkpointLoop() > progress.checkpointLoop();
     Recoveries counted = further ? recoveries.withProgress() : recoveries;
     return new RunRecord(id, submitKey, options, state, newProgress, counted, reason, times);
   }

@@ -30,10 +30,8 @@ import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,22 +43,19 @@ final class JobLeader {
   static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
 
   private final SupervisedRun run;
-  private final RetryPolicy retries;
+  private final JobRetries retries;
   private final List<Effect> effects = new ArrayList<>();
   private final PendingRequests requests = new PendingRequests(this::report);
   private final JobProcesses processes = new JobProcesses(effects::add);
-  /** The stages that the job has reached, and the networks that shards have trained. Each is progress only the first time. */
-  private final Set<String> milestones = new HashSet<>();
+  private final EarlyCheckpoint earlyCheckpoint = new EarlyCheckpoint();
   private JobPhase phase = NoProcess.WAITING;
-  private RetryBudget budget;
   private boolean claimed;
   /** Numbers the calls that shards serve. */
   private int calls;
 
   JobLeader(SupervisedRun run, RetryPolicy retries) {
     this.run = run;
-    this.retries = retries;
-    budget = new RetryBudget(retries, 0, 0, 0);
+    this.retries = new JobRetries(run, retries);
   }
 
   boolean hasEnded() {
@@ -129,7 +124,7 @@ final class JobLeader {
   private void claim() {
     run.beginEpoch();
     claimed = true;
-    budget = new RetryBudget(retries, 0, run.retryHistory().highestLoop(), run.retryHistory().withoutProgress());
+    retries.restore();
     report(
         run.takeLossBefore()
             .map(loss -> new TrainingEvent.StateChanged(run.state(), loss.message(), loss.kind().cause()))
@@ -242,11 +237,16 @@ final class JobLeader {
       case JobProtocol.Printed printed -> report(new TrainingEvent.Printed(printed.line()));
       case JobProtocol.StageBegan began -> {
         report(new TrainingEvent.JobAdvanced(JobProgress.NONE.withStage(began.stage())));
-        reached(began.stage());
+        retries.reached(began.stage());
+      }
+      case JobProtocol.CheckpointSaved(int process, String directory, int loop) -> {
+        if (retries.saved(directory, loop) && phase instanceof RunningTasks(TaskLeader tasks)) {
+          tasks.onProgress(process);
+        }
       }
       case JobProtocol.Report _ when phase instanceof RunningTasks(TaskLeader tasks) -> onWorker(tasks, report, now);
       case JobProtocol.Ready ready when phase instanceof Computing ->
-          phase = new RunningTasks(new TaskLeader(ready, processes, retries, effects::add));
+          phase = new RunningTasks(new TaskLeader(ready, processes, retries.policy(), effects::add));
       case JobProtocol.ShardCall call when phase instanceof Computing -> {
         phase = new Serving(++calls, call, false);
         effects.add(new Effect.Serve(calls, call, processes.firstNode()));
@@ -264,25 +264,13 @@ final class JobLeader {
     }
   }
 
-  /** The first stage is no progress, because every attempt reaches it. */
-  private void reached(String milestone) {
-    if (milestones.add(milestone) && milestones.size() > 1) {
-      progressed();
-    }
-  }
-
-  private void progressed() {
-    run.progressed();
-    budget = new RetryBudget(retries, 0, run.retryHistory().highestLoop(), 0);
-  }
-
   private void onWorker(TaskLeader tasks, JobProtocol.Report report, Duration now) {
     switch (report) {
       case JobProtocol.Ready ready -> tasks.onReady(ready);
       case JobProtocol.TaskStarted started -> tasks.onTaskStarted(started);
       case JobProtocol.TaskEnded ended -> {
         if (ended.complete()) {
-          progressed();
+          retries.progressed();
         }
         tasks.onTaskEnded(ended, now).ifPresent(this::fail);
       }
@@ -299,7 +287,7 @@ final class JobLeader {
   }
 
   private boolean isGivenUp(Duration now) {
-    return budget.next(now, run.retryHistory().highestLoop()) instanceof RetryBudget.Decision.GiveUp;
+    return retries.failed(now) instanceof RetryBudget.Decision.GiveUp;
   }
 
   /** A failure counts as a recovery, but the run keeps running. */
@@ -322,15 +310,23 @@ final class JobLeader {
     }
   }
 
-  /** Shards do not recover by themselves: the whole attempt is repeated, and continues from their last checkpoint. */
+  /** If the shards fail, the whole attempt is repeated, and continues from their last checkpoint. */
   private void onShards(Serving shards, TrainingEvent event, Duration now) {
     switch (event) {
       case TrainingEvent.LoopCompleted(LoopSummary summary) -> {
         processes.tellAll(new JobProtocol.LoopTrained(summary));
+        earlyCheckpoint.loopCompleted();
+        if (earlyCheckpoint.isDue()) {
+          effects.add(Action.SAVE_SHARDS);
+        }
         if (shards.call() instanceof JobProtocol.Train train && train.shown()) {
           run.completed(summary.loop());
           report(new TrainingEvent.JobTrained(LoopView.of(summary)));
         }
+      }
+      case TrainingEvent.CheckpointSaved(int loop) -> {
+        earlyCheckpoint.saved();
+        retries.saved(shards.call().directory(), loop);
       }
       case TrainingEvent.Warned(String message, Cause cause) when cause == Cause.INPUT || cause == Cause.USER ->
           processes.tellAll(new JobProtocol.TrainingWarned(message));
@@ -341,9 +337,9 @@ final class JobLeader {
       case TrainingEvent.Failed(Failure failure) -> onFailure(failure, now);
       case TrainingEvent.Ended _ when phase instanceof Serving -> {
         phase = new Serving(shards.number(), shards.call(), true);
-        reached(shards.call().directory());
+        retries.reached(shards.call().directory());
       }
-      default -> {} // the states and checkpoints of the shards are not those of the run
+      default -> {} // the states of the shards are not those of the run
     }
   }
 
@@ -398,8 +394,9 @@ final class JobLeader {
     } else if (!failure.kind().retried()) {
       fail(failure);
     } else {
-      switch (budget.next(now, run.retryHistory().highestLoop())) {
+      switch (retries.failed(now)) {
         case RetryBudget.Decision.Retry(Duration after) -> {
+          earlyCheckpoint.failed();
           report(new TrainingEvent.Recovering(failure, after));
           if (run.state().active()) {
             record(RunCommand.RECOVER, failure);
@@ -407,7 +404,7 @@ final class JobLeader {
           retryAfter(after);
         }
         case RetryBudget.Decision.GiveUp _ -> {
-          String reason = (retries.maxFailures() + 1) + " failures in a row without completing a loop, a stage or a task: ";
+          String reason = (retries.policy().maxFailures() + 1) + " failures in a row without completing a loop, a stage or a task: ";
           fail(failure.withMessage(reason + failure.message()));
         }
       }

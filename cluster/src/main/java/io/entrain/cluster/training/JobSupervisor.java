@@ -18,6 +18,7 @@ import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RetryPolicy;
+import io.entrain.cluster.run.operation.OperationKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -144,6 +145,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
   /** Effects without arguments. */
   enum Action implements Effect {
+    /** Lets the shards save a checkpoint, and train on. */
+    SAVE_SHARDS,
     /** Lets the shards save what they have learned, and stop. */
     SAVE_AND_STOP_SHARDS,
     /** Gives up all nodes, and stops the shards at once. */
@@ -198,6 +201,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       case Effect.Resize(int wanted, List<String> returned) -> nodes.tell(new NodeProtocol.Resize(setup.run, wanted, returned));
       case Effect.Serve serve -> serve(serve);
       case Effect.ToShards(NodeProtocol.Answer answer) -> shardAnswers.tell(answer);
+      case Action.SAVE_SHARDS -> Optional.ofNullable(served)
+          .ifPresent(shards -> shards.supervisor.tell(new TrainingSupervisor.Request(OperationKind.CHECKPOINT, "early checkpoint")));
       case Action.SAVE_AND_STOP_SHARDS ->
           Optional.ofNullable(served).ifPresent(shards -> shards.supervisor.tell(TrainingSupervisor.HandOver.HAND_OVER));
       case Action.RELEASE -> {

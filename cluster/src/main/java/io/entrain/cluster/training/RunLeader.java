@@ -46,6 +46,7 @@ final class RunLeader {
   private final List<Effect> effects = new ArrayList<>();
   private final LearningWarnings warnings = new LearningWarnings();
   private final PendingRequests requests = new PendingRequests(this::report);
+  private final EarlyCheckpoint earlyCheckpoint = new EarlyCheckpoint();
   private RunPhase phase = NoEpoch.IDLE;
   /** The state on disk, as last reported by the journal. */
   private RunState state = RunState.QUEUED;
@@ -162,6 +163,8 @@ final class RunLeader {
       case JournalActor.Repeated(int loop) -> report(new TrainingEvent.LoopRepeated(loop));
       case JournalActor.Saved(int loop) -> {
         savedLoop = loop;
+        earlyCheckpoint.saved();
+        budget.progressed();
         report(new TrainingEvent.CheckpointSaved(loop));
         requests.answer(OperationKind.CHECKPOINT, true, "checkpoint of loop " + loop);
       }
@@ -289,6 +292,7 @@ final class RunLeader {
     LoopSummary summary = LoopSummary.of(run, seconds, training.before(), completed.shards(), config.time());
     lastLoop = run.loop();
     if (training.epoch().kind() == EpochKind.TRAINING) {
+      earlyCheckpoint.loopCompleted();
       report(new TrainingEvent.LoopCompleted(summary));
       effects.add(new Effect.ReportWaits(LoopWaits.of(seconds, completed.waited(), completed.times())));
     }
@@ -303,7 +307,7 @@ final class RunLeader {
     if (state == RunState.PAUSED || redistribution.isPresent() || handingOver) {
       return NextStep.HOLD;
     }
-    return requests.pending(OperationKind.CHECKPOINT) ? NextStep.SAVE : NextStep.CONTINUE;
+    return requests.pending(OperationKind.CHECKPOINT) || earlyCheckpoint.isDue() ? NextStep.SAVE : NextStep.CONTINUE;
   }
 
   /** Everything is saved. The epoch is closed, and the next one begins at once or after a pause. */
@@ -417,6 +421,7 @@ final class RunLeader {
 
   private void retry(Failure cause, Duration now) {
     RetryBudget.Decision decision = budget.next(now, lastLoop);
+    earlyCheckpoint.failed();
     lastLoop = savedLoop;
     switch (decision) {
       case RetryBudget.Decision.Retry _ when handingOver -> leave();

@@ -112,6 +112,11 @@ final class TaskLeader {
     return Optional.empty();
   }
 
+  /** A process has saved new work, so its tasks get their retries back. */
+  void onProgress(int process) {
+    queue.tasksOf(processes.node(process)).forEach(budgets::remove);
+  }
+
   /** Whether a process has any task. */
   boolean isBusy(int process) {
     return !queue.tasksOf(processes.node(process)).isEmpty();

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Has shards simulate a batch of trials for a job, one after the other. It takes the commands of {@link TrainingSupervisor}, and stops at
- * any of them, since trials leave nothing to save. If the nodes change, the next epoch continues with the next trial. A failure ends it;
- * the supervisor of the job recovers from that.
+ * any of them, since trials leave nothing to save. If the nodes change, the next epoch continues with the next trial. So it does after
+ * a broken connection, if the epoch has recorded a trial. Any other failure ends it; the supervisor of the job recovers from that.
  */
 final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor.Command> {
   private final Setup setup;
@@ -33,6 +33,8 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
   private final ActorRef<EpochActor.Event> epochEvents;
   private ActorRef<EpochActor.Command> epoch;
   private long epochs;
+  private List<Member> members = List.of();
+  private int firstTrialOfEpoch;
   private int nextTrial;
   private boolean redistribute;
 
@@ -72,7 +74,11 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
 
   private Behavior<TrainingSupervisor.Command> onNodes(NodeProtocol.Answer answer) {
     switch (answer) {
-      case NodeProtocol.Reserved(List<Member> members) -> openEpoch(members);
+      case NodeProtocol.Reserved(List<Member> reserved) -> {
+        members = reserved;
+        redistribute = false;
+        openEpoch();
+      }
       case NodeProtocol.Waiting(String reason) -> observer.accept(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
       case NodeProtocol.Unusable(Failure failure) -> {
         return end(new TrainingEvent.Failed(failure));
@@ -83,8 +89,8 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
     return this;
   }
 
-  private void openEpoch(List<Member> members) {
-    redistribute = false;
+  private void openEpoch() {
+    firstTrialOfEpoch = nextTrial;
     ShardPlacement.Placement placement = ShardPlacement.place(setup.footprint, members.stream().map(Member::facts).toList());
     EpochOrder order = new EpochOrder(
         setup.name, epochs, setup.trials.directory(), setup.parametersDigest, 0, placement.shares(), EpochKind.TRIALS, null, setup.trials);
@@ -105,9 +111,22 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
       }
       case EpochActor.CheckpointRefused(long _, String message) ->
           end(new TrainingEvent.Failed(new Failure(FailureKind.BAD_INPUT, message, null)));
+      case EpochActor.EpochFailed(long _, Failure failure) when failure.kind() == FailureKind.LOSS && nextTrial > firstTrialOfEpoch ->
+          reopenEpoch(failure);
       case EpochActor.EpochFailed(long _, Failure failure) -> end(new TrainingEvent.Failed(failure));
       case EpochActor.StateCopied _, EpochActor.PartsSaved _ -> this;
     };
+  }
+
+  /**
+   * Only the same nodes may continue: each ends its old shards first, so that none of these can still write the file of the next trial. If
+   * one of them is lost, the new epoch fails, too.
+   */
+  private Behavior<TrainingSupervisor.Command> reopenEpoch(Failure failure) {
+    observer.accept(new TrainingEvent.Warned(failure.message() + "; trial " + (nextTrial + 1) + " is repeated", Cause.NODE_LOST));
+    epochs++;
+    openEpoch();
+    return this;
   }
 
   private Behavior<TrainingSupervisor.Command> proceed() {

@@ -361,4 +361,36 @@ class JobLeaderTest {
     }
     assertThat(run.state()).isEqualTo(expected);
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, RUNNING", "false, FAILED"})
+  void shouldGiveATaskItsRetriesBackOnlyForANewCheckpoint(boolean isNew, RunState expected) {
+    runTasks(2);
+    for (int outage = 0; outage < RetryPolicy.DEFAULT.maxFailures(); outage++) {
+      call(new JobProtocol.CheckpointSaved(attempt, "study/fold2-seed1", isNew ? outage : 0));
+      lose(attempt);
+      joinOther();
+    }
+    lose(attempt);
+    assertThat(run.state()).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldAdvanceAPilotRunWhoseOutagesAreMoreFrequentThanItsCheckpoints() {
+    int saved = 0;
+    for (int outage = 1; outage <= 20; outage++) {
+      work();
+      call(new JobProtocol.Train(attempt, "net/pilot", new RunOptions(TrainOptions.ofLoops(100), 0, true), false));
+      for (int loop : IntStream.rangeClosed(saved + 1, saved + 4).toArray()) {
+        if (on(new JobSupervisor.FromShards(outage, new TrainingEvent.LoopCompleted(null))).contains(Action.SAVE_SHARDS)) {
+          saved = loop;
+          on(new JobSupervisor.FromShards(outage, new TrainingEvent.CheckpointSaved(loop)));
+        }
+      }
+      on(new JobSupervisor.FromShards(outage, new TrainingEvent.Recovering(Failure.loss("connection reset"), Duration.ZERO)));
+      on(Timer.RETRY);
+    }
+    assertThat(saved).isEqualTo(18);
+    assertCompletes();
+  }
 }
