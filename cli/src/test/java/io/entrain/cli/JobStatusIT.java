@@ -44,7 +44,9 @@ class JobStatusIT {
       assertThat(list.out()).containsPattern("running +sweep:0/2 .* anna +new-network");
       assertThat(list.err()).contains("new-network: running tasks, 0 of 2 done; started ");
       assertThat(metrics(node)).containsPattern("entrain_run_info.kind=.sweep.,owner=.anna.,.*stage=.running tasks")
-          .containsPattern("entrain_run_tasks\\{.*} 2.0").doesNotContain("entrain_run_loop{");
+          .containsPattern("entrain_run_tasks\\{.*} 2.0")
+          .contains("entrain_run_loop{", "entrain_run_last_loop{", "entrain_run_checkpoint_loop{", "entrain_run_recoveries{")
+          .contains("entrain_run_loop_seconds{", "entrain_run_rate_hertz{", "entrain_run_correlation{", "entrain_run_waiting_seconds{");
 
       node.as("anna", 0, "stop");
       assertThat(sweep.resolve("sweep.csv")).content().contains("stopped after loop", "stopped before the first checkpoint");

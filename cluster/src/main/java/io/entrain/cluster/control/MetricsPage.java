@@ -133,10 +133,9 @@ final class MetricsPage implements AutoCloseable {
         "stage", run.jobProgress().stage());
   }
 
-  /** Only trainings and fits have loops of their own. */
+  /** Runs without loops of their own have these series, too, because dashboards may expect them for each run. */
   private RunGauge ofRun(String name, String description, ToDoubleFunction<RunView.Progress> value) {
-    Predicate<RunView> hasLoops = run -> run.settings().job() == null || run.settings().job() instanceof Job.Fit;
-    return new RunGauge(gauge(name, description), hasLoops, run -> value.applyAsDouble(run.progress()));
+    return new RunGauge(gauge(name, description), _ -> true, run -> value.applyAsDouble(run.progress()));
   }
 
   private RunGauge ofTasks(String name, String description, ToDoubleFunction<JobProgress> value) {
