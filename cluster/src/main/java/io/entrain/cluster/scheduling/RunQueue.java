@@ -231,7 +231,6 @@ final class RunQueue {
    * @throws io.entrain.cluster.run.store.SubmitConflictException if the key was used for another request
    */
   Submission submit(ControlProtocol.Submit submit) {
-
     RunRequest request = new RunRequest(
         new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
     if (submit.settings().job() != null && request.owner().isEmpty()) {
@@ -310,6 +309,13 @@ final class RunQueue {
   /** Remembers how far the job of a run is. */
   void advanced(RunEntry entry, JobProgress progress) {
     jobs.put(entry.id().value(), progress);
+    if (progress.tasks() > 0) {
+      try {
+        registry.index().recordTasks(entry.id(), new RunEntry.Tasks(progress.tasksDone(), progress.tasks()));
+      } catch (DataFileException e) {
+        LOG.warn("run {}: the counts of its tasks cannot be written to the index", entry.id(), e);
+      }
+    }
   }
 
   /** Remembers a warning about the learning of a run, which its view shows. */
@@ -335,7 +341,8 @@ final class RunQueue {
     RunState state = run.record().state();
     String wait = state.ended() || state == RunState.PAUSED ? "" : waits.of(id);
     String warning = state == RunState.QUEUED || !wait.isEmpty() ? wait : warnings.getOrDefault(id, "");
-    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait, jobs.getOrDefault(id, JobProgress.NONE));
+    JobProgress job = jobs.getOrDefault(id, new JobProgress("", run.entry().tasks().done(), run.entry().tasks().total()));
+    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait, job);
   }
 
   /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */

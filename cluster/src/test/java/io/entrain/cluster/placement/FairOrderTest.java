@@ -21,7 +21,10 @@ class FairOrderTest {
   private void submit(String owner, int priority, int runs) {
     for (int run = 1; run <= runs; run++) {
       RunRequest request = new RunRequest(new SubmitKey(owner + run), owner + run, null, Samples.options(1), 0, owner);
-      queue.add(new RunEntry(new RunId(owner + run), request, priority, ++clock, Instant.ofEpochSecond(clock), Samples.queued(), ""));
+      queue.add(
+          new RunEntry(
+              new RunId(owner + run), request, priority, ++clock, Instant.ofEpochSecond(clock), Samples.queued(), "",
+              new RunEntry.Tasks(0, 0)));
     }
   }
 

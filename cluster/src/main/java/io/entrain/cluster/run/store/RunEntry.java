@@ -21,15 +21,21 @@ import java.util.Optional;
  * @param order position among those with the same priority; lower numbers come first
  * @param lastKnown last known state of the run; also available when the data directory was removed or replaced
  * @param changedBy who last changed its state or priority; empty: nobody, the holder of the cluster's token, or not known
+ * @param tasks the last known counts of the tasks of its job
  */
-public record RunEntry(RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy) {
+public record RunEntry(RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy, Tasks tasks) {
   /** Order of the queue. Runs with the same position are ordered by id. */
   public static final Comparator<RunEntry> BY_ORDER =
       Comparator.comparingInt(RunEntry::priority).reversed().thenComparingLong(RunEntry::order).thenComparing(entry -> entry.id().value());
 
+  /** The number of complete tasks of a cross-validation or a sweep, and that of all. */
+  public record Tasks(int done, int total) {
+    static final Tasks NONE = new Tasks(0, 0);
+  }
+
   /** Creates the entry of a new run. */
   public RunEntry(RunId id, RunRequest request, long order, Instant submitted) {
-    this(id, request, 0, order, submitted, RunRecord.queued(id, request.key(), request.options(), submitted), "");
+    this(id, request, 0, order, submitted, RunRecord.queued(id, request.key(), request.options(), submitted), "", Tasks.NONE);
   }
 
   /** The state of the run before it starts. */
@@ -53,19 +59,23 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
   }
 
   RunEntry withPriority(int newPriority) {
-    return new RunEntry(id, request, newPriority, order, submitted, lastKnown, changedBy);
+    return new RunEntry(id, request, newPriority, order, submitted, lastKnown, changedBy, tasks);
   }
 
   RunEntry withChangedBy(String person) {
-    return new RunEntry(id, request, priority, order, submitted, lastKnown, person);
+    return new RunEntry(id, request, priority, order, submitted, lastKnown, person, tasks);
   }
 
   RunEntry withExperiment(ExperimentIdentity experiment) {
-    return new RunEntry(id, request.withExperiment(experiment), priority, order, submitted, lastKnown, changedBy);
+    return new RunEntry(id, request.withExperiment(experiment), priority, order, submitted, lastKnown, changedBy, tasks);
   }
 
   RunEntry withLastKnown(RunRecord record) {
-    return new RunEntry(id, request, priority, order, submitted, record, changedBy);
+    return new RunEntry(id, request, priority, order, submitted, record, changedBy, tasks);
+  }
+
+  RunEntry withTasks(Tasks counts) {
+    return new RunEntry(id, request, priority, order, submitted, lastKnown, changedBy, counts);
   }
 
   String render() {
@@ -80,6 +90,10 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
     json.put("nodes", request.nodes());
     json.put("owner", request.owner());
     json.put("changed_by", changedBy);
+    if (tasks.total > 0) {
+      json.put("tasks_done", tasks.done);
+      json.put("tasks", tasks.total);
+    }
     return ChecksummedJson.render(json);
   }
 
@@ -101,7 +115,8 @@ public record RunEntry(RunId id, RunRequest request, int priority, long order, I
         fields.has("nodes") ? fields.integer("nodes") : 0, fields.has("owner") ? fields.text("owner") : "");
     RunEntry entry = new RunEntry(id, request, fields.longInteger("order"), fields.instant("submitted"))
         .withPriority(fields.has("priority") ? fields.integer("priority") : 0)
-        .withChangedBy(fields.has("changed_by") ? fields.text("changed_by") : "");
+        .withChangedBy(fields.has("changed_by") ? fields.text("changed_by") : "")
+        .withTasks(fields.has("tasks") ? new Tasks(fields.integer("tasks_done"), fields.integer("tasks")) : Tasks.NONE);
     return fields.has("state") ? entry.withLastKnown(RunRecordJson.get(fields)) : entry;
   }
 }

@@ -143,6 +143,15 @@ public final class RunIndex {
     change(run, entry -> entry.withLastKnown(record));
   }
 
+  /**
+   * Stores how many tasks of a job are complete.
+   *
+   * @throws DataFileException if the run is not in the index, or the entry cannot be written
+   */
+  public void recordTasks(RunId run, RunEntry.Tasks tasks) {
+    change(run, entry -> entry.withTasks(tasks));
+  }
+
   /** Stores the experiment of a run that was submitted to an earlier release. */
   RunEntry bind(RunId run, ExperimentIdentity experiment) {
     return change(run, entry -> entry.withExperiment(experiment));
