@@ -36,12 +36,15 @@ const people = ({ owner, changed_by, state }) => {
   return detail(text.filter(Boolean).join(", "));
 };
 
+const lastProgress = ({ last_progress }) => last_progress
+  && detail(`last progress ${duration(Math.max(0, Date.now() - Date.parse(last_progress)) / 1000)} ago`);
+
 /** Loops for a training or a fit, tasks for a cross-validation or a sweep, and the stage of a job that is running. */
 const progress = run => {
   const [done, total, unit] = run.tasks ? [run.tasks_done, run.tasks, "task"] : [run.completed_loop, run.last_loop, "loop"];
   const correlation = run.last_loop_result?.correlation;
   return html`${total ? html`<progress max=${total} value=${done}></progress><div>${done} of ${counted(total, unit)}</div>`
-    : done > 0 && counted(done, unit)}${timeLeft(run)}${detail(run.stage)}
+    : done > 0 && counted(done, unit)}${timeLeft(run)}${detail(run.stage)}${lastProgress(run)}
     ${correlation != null && detail("correlation " + fixed(correlation, 3))}`;
 };
 
@@ -57,7 +60,7 @@ const RunTable = ({ runs, caller, chosen, choose, command }) => html`<${Table} c
     { name: "submitted (UTC)" }, { name: "", wide: true, plain: true }]}
     rows=${runs.map(run => [
       html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${detail(run.settings.job?.kind ?? "train")}${people(run)}`,
-      html`${run.state}${detail(run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}`,
+      html`${run.state}${detail(run.waiting_for || run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}`,
       progress(run), runTimes(run),
       ((mayControl(caller, run) && COMMANDS[run.state]) || []).filter(name => !(run.settings.job && name === "checkpoint"))
         .map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
@@ -169,7 +172,7 @@ const Overview = ({ close }) => {
     }
     if (event.kind === "loop") {
       setLists(({ runs, ...rest }) => ({ ...rest, runs: runs.map(run => run.id === event.run
-        ? { ...run, completed_loop: event.loop.loop, last_loop_result: event.loop } : run) }));
+        ? { ...run, completed_loop: event.loop.loop, last_loop_result: event.loop, last_progress: event.time } : run) }));
     } else {
       read().catch(() => {}); // The stream fails, too, and says why.
     }

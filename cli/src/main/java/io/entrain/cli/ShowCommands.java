@@ -49,6 +49,9 @@ final class ShowCommands {
         } else if (!RunText.activity(run, now).isEmpty()) {
           err().println("entrain: " + run.path("directory").asText() + ": " + RunText.activity(run, now));
         }
+        if (run.path("last_progress").isTextual() && !run.path("state").asText().equals("paused")) {
+          err().println("entrain: " + run.path("directory").asText() + ": last progress " + RunText.ago(run.path("last_progress"), now));
+        }
       }
     }
   }
@@ -79,6 +82,8 @@ final class ShowCommands {
       line("state", view.path("state").asText() + " for " + RunText.age(view.path("changed"), now));
       line("changed by", view.path("changed_by").asText());
       line("reason", view.path("reason").asText());
+      line("waiting", view.path("waiting_for").equals(view.path("reason")) ? "" : view.path("waiting_for").asText());
+      line("progress", RunText.ago(view.path("last_progress"), now));
       line("nodes", view.path("nodes").asInt() > 0 ? view.path("nodes").asText() : "");
       line("job", RunText.job(view));
       line("stage", view.path("stage").asText());

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.training.LearningCurveFile;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -30,6 +31,10 @@ class JobStatusIT {
     }
   }
 
+  private static String lastProgress(LabNode node) throws IOException {
+    return new ObjectMapper().readTree(node.as("anna", 0, "status", "--output", "json").out()).path("last_progress").asText();
+  }
+
   @Test
   void shouldInitialiseANewDirectoryAndShowTheTasksOfItsSweep() throws IOException, InterruptedException {
     try (LabNode node = new LabNode(Files.createDirectory(folder.resolve("host")))) {
@@ -42,12 +47,15 @@ class JobStatusIT {
 
       CommandRun list = node.as("anna", 0, "list");
       assertThat(list.out()).containsPattern("running +sweep:0/2 .* anna +new-network");
-      assertThat(list.err()).contains("new-network: running tasks, 0 of 2 done; started ");
+      assertThat(list.err()).contains("new-network: running tasks, 0 of 2 done; started ", "new-network: last progress ");
       assertThat(metrics(node)).containsPattern("entrain_run_info.kind=.sweep.,owner=.anna.,.*stage=.running tasks")
           .containsPattern("entrain_run_tasks\\{.*} 2.0")
           .contains("entrain_run_loop{", "entrain_run_last_loop{", "entrain_run_checkpoint_loop{", "entrain_run_recoveries{")
           .contains("entrain_run_loop_seconds{", "entrain_run_rate_hertz{", "entrain_run_correlation{", "entrain_run_waiting_seconds{");
 
+      assertThat(node.as("anna", 0, "status").out()).containsPattern("progress +\\S+ ago");
+      String before = lastProgress(node);
+      Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> !lastProgress(node).equals(before));
       node.as("anna", 0, "stop");
       assertThat(sweep.resolve("sweep.csv")).content().contains("stopped after loop", "stopped before the first checkpoint");
     }

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -43,6 +44,7 @@ final class MetricsPage implements AutoCloseable {
   private final MultiGauge runs;
   private final MultiGauge nodes;
   private final MultiGauge descriptions;
+  private final MultiGauge waits;
   private final List<RunGauge> runGauges;
 
   /** A metric with one value for each run that has not ended, for the first {@value RunHandlers#MAX_LIMIT} of them, if it applies. */
@@ -76,11 +78,15 @@ final class MetricsPage implements AutoCloseable {
     runs = gauge("entrain.runs", "Runs by state.");
     nodes = gauge("entrain.nodes", "Nodes by status.");
     descriptions = gauge("entrain.run.info", "The kind, owner, state and stage of a run, as labels.");
+    waits = gauge("entrain.run.waiting.info", "What a run waits for, as a label.");
     runGauges =
         List.of(
             new RunGauge(
-                gauge("entrain.run.waiting.seconds", "Time for which the run has waited in the queue; 0 once it has started."),
+                gauge("entrain.run.waiting.seconds", "Time for which the run has waited, in the queue or later; 0 if it does not wait."),
                 _ -> true, MetricsPage::waited),
+            new RunGauge(
+                gauge("entrain.run.since.progress.seconds", "Time since the run last completed a loop, a trial or another step."),
+                run -> run.progress().lastProgress() != null, MetricsPage::sinceProgress),
             new RunGauge(gauge("entrain.run.elapsed.seconds", "Time since the run first started."), _ -> true, MetricsPage::elapsed),
             new RunGauge(
                 gauge("entrain.run.recoveries", "Number of recoveries of the run."), _ -> true, run -> run.progress().recoveries()),
@@ -112,6 +118,11 @@ final class MetricsPage implements AutoCloseable {
         rows("status", nodeViews.stream().collect(Collectors.groupingBy(NodeView::status, TreeMap::new, Collectors.counting()))), true);
     List<RunView> unfinished = runViews.stream().filter(run -> run.times().ended() == null).toList();
     descriptions.register(unfinished.stream().<MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(labels(run), 1)).toList(), true);
+    waits.register(
+        unfinished.stream().filter(run -> !run.sharing().waitingFor().isEmpty())
+            .<MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(Tags.of("run", run.id(), "waiting_for", run.sharing().waitingFor()), 1))
+            .toList(),
+        true);
     runGauges.forEach(gauge -> gauge.show(unfinished));
     return registry.scrape();
   }
@@ -152,7 +163,12 @@ final class MetricsPage implements AutoCloseable {
   }
 
   private static double waited(RunView run) {
-    return run.state() == RunState.QUEUED ? secondsSince(run.times().changed()) : 0;
+    boolean waiting = run.state() == RunState.QUEUED || !run.sharing().waitingFor().isEmpty();
+    return waiting ? Math.min(secondsSince(run.times().changed()), sinceProgress(run)) : 0;
+  }
+
+  private static double sinceProgress(RunView run) {
+    return secondsSince(Objects.requireNonNullElse(run.progress().lastProgress(), run.times().changed()));
   }
 
   private MultiGauge gauge(String name, String description) {

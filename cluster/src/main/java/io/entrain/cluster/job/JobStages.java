@@ -126,6 +126,9 @@ final class JobStages {
   private record Listener(JobOutput output, SupervisorClient supervisor, boolean hasTasks) implements JobListener {
     @Override
     public void advanced(String phase, long done, long total) {
+      if (done > 0) {
+        supervisor.reportStep();
+      }
       if (!hasTasks) {
         supervisor.reportStage(phase);
         output.advanced(phase, done, total);

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -44,6 +46,8 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   /** Whether the job runs tasks, whose processes have the nodes that shards would need. */
   private volatile boolean runningTasks;
 
+  /** The second in which the last step was reported, by a monotonic clock. */
+  private final AtomicLong reportedSecond = new AtomicLong(Long.MIN_VALUE);
   private final AtomicReference<String> stage = new AtomicReference<>("");
 
   SupervisorClient(JobOrder order, Consumer<JobProtocol.Report> reports) {
@@ -73,6 +77,14 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   void reportStage(String current) {
     if (!stage.getAndSet(current).equals(current)) {
       reports.accept(new JobProtocol.StageBegan(order.attempt(), current));
+    }
+  }
+
+  /** Tells the supervisor that the job still advances. */
+  void reportStep() {
+    long second = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
+    if (reportedSecond.getAndSet(second) != second) {
+      reports.accept(new JobProtocol.StepCompleted(order.attempt()));
     }
   }
 

@@ -65,6 +65,7 @@ public final class JobProtocol {
     @JsonSubTypes.Type(TaskStarted.class),
     @JsonSubTypes.Type(TaskEnded.class),
     @JsonSubTypes.Type(StageBegan.class),
+    @JsonSubTypes.Type(StepCompleted.class),
     @JsonSubTypes.Type(CheckpointSaved.class),
     @JsonSubTypes.Type(Ended.class)
   })
@@ -116,6 +117,9 @@ public final class JobProtocol {
 
   /** The job has gone on to another stage, such as {@code training}. */
   public record StageBegan(int attempt, String stage) implements Report {}
+
+  /** The process has completed a step, such as a loop or a trial. It says so at most once in a second. */
+  public record StepCompleted(int attempt) implements Report {}
 
   /** The process has saved a checkpoint of a network that it trains itself. */
   public record CheckpointSaved(int attempt, String directory, int loop) implements Report {}

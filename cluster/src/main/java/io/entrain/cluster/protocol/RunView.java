@@ -5,6 +5,7 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunTimes;
 import io.entrain.training.LoopView;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,9 @@ public record RunView(
    * @param checkpointLoop loop of its newest checkpoint; 0: none
    * @param reason why it failed, is paused, is recovering or waits, or the last warning about its learning; empty: none
    * @param lastLoopResult result of the last completed loop; null: not known
+   * @param lastProgress when it last completed a loop or another step, or else when it started; null: it has not started, or has ended
    */
   public record Progress(
-      int completedLoop, int lastLoop, int checkpointLoop, int recoveries, String reason, @Nullable LoopView lastLoopResult) {}
+      int completedLoop, int lastLoop, int checkpointLoop, int recoveries, String reason, @Nullable LoopView lastLoopResult,
+      @Nullable Instant lastProgress) {}
 }

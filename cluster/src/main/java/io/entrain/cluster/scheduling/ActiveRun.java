@@ -113,6 +113,7 @@ final class ActiveRun {
       case TrainingEvent.JobTrained(LoopView loop) -> onLoop(loop);
       case TrainingEvent.Printed(String line) -> events.add(entry, directory, Kind.OUTPUT, Cause.PROGRESS, state, line, null);
       case TrainingEvent.TrialRecorded _ -> {} // concerns only the job
+      case TrainingEvent.StepCompleted _ -> queue.progressed(entry);
       case TrainingEvent.JobAdvanced(JobProgress progress) -> queue.advanced(entry, progress);
       case TrainingEvent.JobStarted(String what, String node) -> {
         shares = List.of();
@@ -166,6 +167,7 @@ final class ActiveRun {
 
   private void onLoop(LoopView loop) {
     queue.completed(entry, loop);
+    queue.progressed(entry);
     events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
   }
 

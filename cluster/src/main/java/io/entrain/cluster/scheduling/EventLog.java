@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -71,6 +72,13 @@ final class EventLog {
     return lastEvents(directory).filter(event -> run.equals(event.run()))
         .flatMap(event -> Stream.ofNullable(event.loop()))
         .reduce((before, now) -> now.after(before));
+  }
+
+  /** When a run last completed a loop or printed a line, if this is among the last events in the data directory. */
+  static Optional<Instant> lastProgress(Path directory, String run) {
+    return lastEvents(directory).filter(event -> run.equals(event.run()))
+        .filter(event -> event.kind() == RunEvent.Kind.LOOP || event.kind() == RunEvent.Kind.OUTPUT)
+        .map(RunEvent::time).reduce((_, later) -> later);
   }
 
   /** The events at the end of the file. The last line may be incomplete. */

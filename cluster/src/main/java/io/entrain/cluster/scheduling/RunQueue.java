@@ -55,6 +55,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +73,7 @@ final class RunQueue {
   /** The last warning about the learning of a run. */
   private final Map<String, String> warnings = new HashMap<>();
   private final Map<String, JobProgress> jobs = new HashMap<>();
+  private final Map<String, Instant> progressTimes = new HashMap<>();
   private final RunWaits waits = new RunWaits();
   /** The problems of the index that were logged. */
   private Set<String> problems = Set.of();
@@ -340,9 +342,27 @@ final class RunQueue {
     String id = run.entry().id().value();
     RunState state = run.record().state();
     String wait = state.ended() || state == RunState.PAUSED ? "" : waits.of(id);
+    if (wait.isEmpty() && state == RunState.RECOVERING) {
+      wait = "waits for its next attempt: " + run.record().reason();
+    }
     String warning = state == RunState.QUEUED || !wait.isEmpty() ? wait : warnings.getOrDefault(id, "");
     JobProgress job = jobs.getOrDefault(id, new JobProgress("", run.entry().tasks().done(), run.entry().tasks().total()));
-    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait, job);
+    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait, job, lastProgress(run));
+  }
+
+  /** A run has just completed a loop or another step. */
+  void progressed(RunEntry entry) {
+    progressTimes.put(entry.id().value(), Instant.now());
+  }
+
+  /** A new leading node takes the time from the events, so that a change of the lead does not hide a standstill. */
+  private @Nullable Instant lastProgress(RunRegistry.RunStatus run) {
+    Instant started = run.record().times().started();
+    if (started == null || run.record().state().ended()) {
+      return null;
+    }
+    Path directory = registry.directoryOf(run.entry().request());
+    return progressTimes.computeIfAbsent(run.entry().id().value(), id -> EventLog.lastProgress(directory, id).orElse(started));
   }
 
   /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */
@@ -407,5 +427,6 @@ final class RunQueue {
     lastLoops.remove(run.value());
     warnings.remove(run.value());
     jobs.remove(run.value());
+    progressTimes.remove(run.value());
   }
 }

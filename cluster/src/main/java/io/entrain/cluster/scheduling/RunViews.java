@@ -8,6 +8,7 @@ import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.operation.Operation;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.training.LoopView;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Converts runs to the form that users see. */
@@ -21,7 +22,8 @@ final class RunViews {
    * @param warning shown as the reason if the record has none; may be empty
    * @param waitingFor what the run waits for; may be empty
    */
-  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor, JobProgress job) {
+  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor, JobProgress job,
+      @Nullable Instant lastProgress) {
     RunProgress progress = record.progress();
     int completed = Math.max(progress.completedLoop(), loop == null ? 0 : loop.loop());
     return new RunView(
@@ -37,7 +39,8 @@ final class RunViews {
             progress.checkpointLoop(),
             record.recoveries().total(),
             record.reason().isEmpty() ? warning : record.reason(),
-            loop),
+            loop,
+            lastProgress),
         record.times(),
         new RunView.Sharing(entry.request().nodes(), entry.request().owner(), entry.changedBy(), waitingFor, ""),
         switch (record.state()) {

@@ -172,7 +172,8 @@ public final class ActorTrainer {
         case TrainingEvent.Failed(Failure failure) -> throw thrown(failure);
         case null -> {}
         case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _ -> {}
-        case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _, TrainingEvent.JobAdvanced _ -> {}
+        case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _, TrainingEvent.JobAdvanced _,
+            TrainingEvent.StepCompleted _ -> {}
         case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
       }
     }

@@ -235,6 +235,7 @@ final class JobLeader {
     switch (report) {
       case JobProtocol.Started started -> onStarted(started);
       case JobProtocol.Printed printed -> report(new TrainingEvent.Printed(printed.line()));
+      case JobProtocol.StepCompleted _ -> report(new TrainingEvent.StepCompleted());
       case JobProtocol.StageBegan began -> {
         report(new TrainingEvent.JobAdvanced(JobProgress.NONE.withStage(began.stage())));
         retries.reached(began.stage());

@@ -40,6 +40,9 @@ public sealed interface TrainingEvent {
   /** The job has begun another stage, or completed a task. */
   record JobAdvanced(JobProgress progress) implements TrainingEvent {}
 
+  /** A process of the job has completed a step, such as a loop or a trial. */
+  record StepCompleted() implements TrainingEvent {}
+
   /** The job has printed a line. */
   record Printed(String line) implements TrainingEvent {}
 

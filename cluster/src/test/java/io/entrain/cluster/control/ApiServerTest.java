@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunView;
@@ -64,8 +65,10 @@ class ApiServerTest {
           RunState.RUNNING,
           0,
           new RunOptions(TrainOptions.ofLoops(10), 0),
-          new RunView.Progress(3, 10, 2, 0, "", null),
-          new RunTimes(NOON, NOON, NOON, null));
+          new RunView.Progress(3, 10, 2, 0, "", null, NOON),
+          new RunTimes(NOON, NOON, NOON, null),
+          new RunView.Sharing(0, "", "", "waits for \"n1\"", ""),
+          JobProgress.NONE);
   private static final RunEvent EVENT =
       new RunEvent(7, NOON, "r1", RunEvent.Kind.STATE, Cause.USER, RunState.RUNNING, "the run is running", null);
 
@@ -237,7 +240,9 @@ class ApiServerTest {
   void shouldServeMetricsForPrometheus() throws Exception {
     HttpResponse<String> response = authenticated("GET", "/metrics", null);
     assertThat(response.statusCode()).isEqualTo(200);
-    assertThat(response.body()).contains("entrain_runs").contains("jvm_memory_used_bytes");
+    assertThat(response.body()).contains("entrain_runs").contains("jvm_memory_used_bytes")
+        .contains("entrain_run_waiting_info{run=\"r1\",waiting_for=\"waits for \\\"n1\\\"\"} 1")
+        .containsPattern("entrain_run_waiting_seconds\\S+ [1-9]").containsPattern("entrain_run_since_progress_seconds\\S+ [1-9]");
   }
 
   @Test

@@ -28,7 +28,7 @@ class ControlProtocolTest {
         new Job.Perturb(Map.of("silence", "10%"), null, "0s", "1s", 5, 2, null, "s.h5", false, "svg"))
         .map(
             job -> new RunView(
-                "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null),
+                "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null),
                 new RunTimes(noon, null, noon, null)))
         .toList();
     ControlProtocol.Runs sent = new ControlProtocol.Runs(runs, Map.of(), List.of(), 7, false);
@@ -42,7 +42,7 @@ class ControlProtocolTest {
     Instant noon = Instant.parse("2026-11-24T12:00:00Z");
     RunView run = new RunView(
         "run", "key", "data", RunState.RUNNING, 2, new RunOptions(TrainOptions.ofLoops(8).from(new RestorePoint.Loop(4)), 0),
-        new RunView.Progress(5, 12, 4, 0, "", new LoopView(5, 1, 0.5, 6, 0.25, List.of(0.25), "00ff", null)),
+        new RunView.Progress(5, 12, 4, 0, "", new LoopView(5, 1, 0.5, 6, 0.25, List.of(0.25), "00ff", null), noon),
         new RunTimes(noon, noon, noon, null), new RunView.Sharing(2, "ada", "bob", "waits for 2 nodes", ""),
         new JobProgress("training", 1, 2));
     ControlProtocol.Runs sent = new ControlProtocol.Runs(List.of(run), Map.of("running", 1L), List.of(), 7, false);

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.cluster.placement.Wait;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.JobProgress;
+import io.entrain.cluster.protocol.RunEvent;
+import io.entrain.cluster.protocol.RunView;
+import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunOptions;
+import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.SubmittedRun;
 import io.entrain.files.RunLock;
@@ -15,6 +20,7 @@ import io.entrain.files.RunLockedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -155,5 +161,26 @@ class RunQueueTest {
     try (RunLock _ = RunLock.forCommand(Files.createDirectory(root.resolve("used")), _ -> {})) {
       assertThatThrownBy(() -> QueuedRuns.queue(root).remove("used", Set.of())).isInstanceOf(RunLockedException.class);
     }
+  }
+
+  @Test
+  void shouldShowTheTasksTheWaitAndTheLastProgressOnANewLeadingNode() {
+    RunEntry entry = QueuedRuns.submit(root, "1");
+    RunQueue earlier = QueuedRuns.queue(root);
+    earlier.change(entry, RunCommand.START, "");
+    earlier.advanced(entry, new JobProgress("running tasks", 2, 6));
+    earlier.change(entry, RunCommand.RECOVER, "n1 is lost");
+    String id = entry.id().value();
+    Instant printed = Instant.parse("2026-11-24T12:00:00Z");
+    new EventLog(0).add(
+        root.resolve("1"), number -> new RunEvent(number, printed, id, RunEvent.Kind.OUTPUT, Cause.PROGRESS, RunState.RUNNING, "", null));
+
+    RunQueue queue = QueuedRuns.queue(root);
+    RunView view = queue.view(queue.find(id).orElseThrow());
+    assertThat(view.jobProgress()).isEqualTo(new JobProgress("", 2, 6));
+    assertThat(view.progress().lastProgress()).isEqualTo(printed);
+    assertThat(view.sharing().waitingFor()).isEqualTo("waits for its next attempt: n1 is lost");
+    queue.progressed(entry);
+    assertThat(queue.view(entry).progress().lastProgress()).isAfter(printed);
   }
 }
