@@ -49,8 +49,8 @@ for %%c in (quickstart fit cross-validate plan init import train test perturb sw
 )
 rem Checksums, encryption and large recordings are fast only with the second compiler.
 for %%c in (submit fetch convert inspect) do if "%COMMAND%"=="%%c" set "PROFILE=-XX:+TieredCompilation"
-rem A node leaves as much memory to its job as it takes. If it runs out of memory, it must exit, so that its supervisor can restart it.
-if "%COMMAND%"=="node" set "MEMORY=-XX:MaxRAMPercentage=40 -XX:+ExitOnOutOfMemoryError"
+rem A node returns unused heap to its job. If it runs out of memory, it must exit, so that its supervisor can restart it.
+if "%COMMAND%"=="node" set "MEMORY=%MEMORY% -XX:+UseAdaptiveSizePolicyWithSystemGC -XX:+ExitOnOutOfMemoryError"
 rem The JVM does not start with two garbage collectors.
 for %%o in (%ENTRAIN_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "COLLECTOR="
 set "COMMON=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true %MEMORY% %COLLECTOR%"

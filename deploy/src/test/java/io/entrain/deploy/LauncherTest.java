@@ -464,7 +464,7 @@ class LauncherTest {
 
   @Test
   void shouldEndANodeWithoutMemory() throws IOException, InterruptedException {
-    assertThat(start(Map.of(), "--debug", "node", "--port", "0")).contains(EXIT_WITHOUT_MEMORY, "-XX:MaxRAMPercentage=40");
+    assertThat(start(Map.of(), "--debug", "node", "--port", "0")).contains(EXIT_WITHOUT_MEMORY, "-XX:MaxRAMPercentage=75", "-XX:+UseAdaptiveSizePolicyWithSystemGC");
   }
 
   @Test

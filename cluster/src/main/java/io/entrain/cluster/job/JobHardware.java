@@ -1,5 +1,6 @@
 package io.entrain.cluster.job;
 
+import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.OtherNodes;
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param gpus the number of GPUs of the node
  * @param gpuIds their numbers in the machine; empty: the first ones
  * @param gpusRequired whether a job must use all of them; otherwise it takes as few as its network needs, or else processors
- * @param heapBytes of the process of a job; 0: as many as the node has
+ * @param heaps how the node and the process of a job share the memory
  */
-public record JobHardware(@Nullable Integer threads, int gpus, List<Integer> gpuIds, boolean gpusRequired, long heapBytes) {
+public record JobHardware(@Nullable Integer threads, int gpus, List<Integer> gpuIds, boolean gpusRequired, HeapBudget heaps) {
   /** The GPUs of the node; empty if it has none, or if this installation does not support them. */
   public Optional<Backend> devices() {
     return gpus == 0

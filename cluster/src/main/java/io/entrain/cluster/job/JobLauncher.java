@@ -91,9 +91,7 @@ final class JobLauncher {
     if (design != null) {
       command.add("-D" + DesignOverrides.PROPERTY + "=" + design);
     }
-    if (order.hardware().heapBytes() > 0) {
-      command.add("-Xmx" + order.hardware().heapBytes());
-    }
+    command.add("-Xmx" + order.hardware().heaps().jobHeapBytes());
     String classes = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     command.addAll(List.of("-cp", classes, JobMain.class.getName()));
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -46,8 +46,8 @@ public final class JobMain {
     });
     AtomicBoolean terminated = stopOnShutdown(supervisor);
     // Prepared now, because there may be no memory for it later.
-    String hint = "; for a submitted job, raise the setting job-heap of the node instead";
-    Failure shortage = new Failure(FailureKind.OUT_OF_MEMORY, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), "") + hint, null);
+    String advice = order.hardware().heaps().jobAdvice(order.node(), 0);
+    Failure shortage = new Failure(FailureKind.OUT_OF_MEMORY, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), "", advice), null);
     byte[] outOfMemory = (Json.exactText(new JobProtocol.Ended(order.attempt(), false, shortage)) + "\n").getBytes(StandardCharsets.UTF_8);
     Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
       try {

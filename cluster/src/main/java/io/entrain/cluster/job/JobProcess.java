@@ -1,5 +1,6 @@
 package io.entrain.cluster.job;
 
+import io.entrain.cluster.memory.HeapLimit;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
@@ -62,7 +63,7 @@ final class JobProcess {
 
   /** Starts the process, and blocks until it has ended. */
   JobProtocol.Ended run(JobOrder order, ProcessBuilder builder) {
-    try {
+    try (HeapLimit _ = HeapLimit.open(order.hardware().heaps().besideJobBytes())) {
       return follow(order, builder.start());
     } catch (IOException e) {
       return failed(order, FailureKind.DEFECT, "the process of the job cannot be started: " + e.getMessage());

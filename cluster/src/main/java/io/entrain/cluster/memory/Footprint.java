@@ -13,11 +13,14 @@ import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.training.SpeedEstimate;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * The memory and the time that a network needs on the nodes.
@@ -35,6 +38,9 @@ public record Footprint(
 
   /** The fraction of the memory of a GPU that is left beside the driver and the kernels. */
   private static final double USABLE_GPU_MEMORY = 0.9;
+
+  /** The fraction of {@code -Xmx} that is left beside a survivor space of the garbage collector. */
+  private static final double USABLE_HEAP = 0.96;
 
   /** With fewer neurons on a node, the exchange of spikes usually takes longer than the node saves. */
   private static final int MIN_NEURONS_PER_NODE = 2000;
@@ -112,7 +118,24 @@ public record Footprint(
     long heap = nodes.stream().mapToLong(node -> Objects.requireNonNull(node.membership()).process().heapBytes()).max().orElseThrow();
     String where = used == 1 ? " on one node" : " on the largest of " + used + " nodes";
     String shared = threadBytes >= 1 << 20 ? ", " + (threadBytes >> 20) + " MiB of them for each thread" : "";
-    return Optional.of(Failure.outOfMemory(heap, where + ", but the network needs about " + (bytes() >> 20) + " MiB" + shared));
+    String advice = advice(memory, nodes, used) + (count == 0 ? ", or add nodes" : ", or submit the run with more --nodes");
+    return Optional.of(Failure.outOfMemory(heap, where + ", but the network needs about " + (bytes() >> 20) + " MiB" + shared, advice));
+  }
+
+  /** Names the heap with which the network fits on this number of nodes, if their machines have the memory for it. */
+  private String advice(NeuronMemory memory, List<NodeFacts> nodes, int used) {
+    ToLongFunction<NodeFacts> maxHeap = node -> Objects.requireNonNull(node.membership()).memory().maxHeapBytes();
+    List<NodeFacts> largest = nodes.stream().sorted(Comparator.comparingLong(maxHeap).reversed()).limit(used).toList();
+    NodeFacts mostThreads = Collections.max(largest, Comparator.comparingInt(node -> node.capacity().threads()));
+    long share = Math.ceilDiv(neurons, used * NeuronRange.LANES) * (long) NeuronRange.LANES;
+    long least = memory.minHeapFor(mostThreads, share);
+    long advised = Math.min(memory.heapFor(mostThreads, share), maxHeap.applyAsLong(largest.getLast()));
+    String need = "with the node's own data, that takes a heap of at least %d MiB; ".formatted(least >> 20);
+    if (advised * USABLE_HEAP < least) {
+      return need + "use machines with more memory";
+    }
+    String names = largest.stream().map(NodeFacts::name).collect(Collectors.joining(", "));
+    return need + "start %s with ENTRAIN_JAVA_OPTS=-Xmx%dm".formatted(names, advised >> 20);
   }
 
   /** Number of neurons of this network that fit on a node, on its GPUs or its processors. */

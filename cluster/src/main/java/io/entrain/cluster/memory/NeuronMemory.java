@@ -69,6 +69,16 @@ public record NeuronMemory(long bytes, long threadBytes) {
     return fitting(node, MIN_BASE, MIN_ROOM);
   }
 
+  /** The heap with which a node works well with this number of neurons. */
+  long heapFor(NodeFacts node, long neurons) {
+    return BASE + (long) (ROOM * (threadBytes * node.capacity().threads() + neurons * bytes));
+  }
+
+  /** The heap with which it barely works. */
+  long minHeapFor(NodeFacts node, long neurons) {
+    return MIN_BASE + (long) (MIN_ROOM * (threadBytes * node.capacity().threads() + neurons * bytes));
+  }
+
   private long fitting(NodeFacts node, long base, double room) {
     return node.membership() == null
         ? Long.MAX_VALUE

@@ -12,7 +12,6 @@ import io.entrain.cluster.control.NodeLogs;
 import io.entrain.cluster.job.NodeJobs;
 import io.entrain.cluster.link.LinkAcceptor;
 import io.entrain.cluster.link.LinkSecurity;
-import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
@@ -114,7 +113,7 @@ public final class EntrainNode {
     ConfinedRoots roots = ConfinedRoots.of("root", List.of(settings.runs().root()));
     AccessToken token = AccessToken.readOrCreate(settings.access().token());
     NodeHardware hardware = hardware(settings.simulation(), notices);
-    HeapBudget.ofThisProcess().warning(settings.simulation().jobHeapBytes()).ifPresent(notices);
+    settings.simulation().heaps().warning().ifPresent(notices);
     LinkAcceptor acceptor = listen(settings, security(settings, tls, token));
     CompletableFuture<NodeFacts> started = new CompletableFuture<>();
     CompletableFuture<Void> stopped = new CompletableFuture<>();

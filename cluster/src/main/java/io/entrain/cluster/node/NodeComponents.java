@@ -68,6 +68,7 @@ record NodeComponents(
                 Gpus.names(Gpus.DRIVER),
                 release,
                 ProcessHandle.current().pid(),
-                Instant.now())));
+                Instant.now()),
+            settings.simulation().heaps().describe()));
   }
 }

@@ -78,14 +78,14 @@ public record NodeSettings(
    * @param shards preferred number of shards
    * @param gpus GPUs that take the place of the threads
    * @param plugins folder with source files of plugins
-   * @param jobHeapBytes heap of the process of a job; 0: as {@link HeapBudget} says
+   * @param heaps how the node and the process of a job share the memory
    */
-  public record Simulation(int threads, int shards, GpuUse gpus, Optional<Path> plugins, long jobHeapBytes) {
+  public record Simulation(int threads, int shards, GpuUse gpus, Optional<Path> plugins, HeapBudget heaps) {
     /** A job that may use all processors chooses its number of threads, because a small network is faster with few. */
     public JobHardware forJobs() {
       return new JobHardware(
           threads < Runtime.getRuntime().availableProcessors() ? threads : null, gpus.count(), gpus.ids(), gpus.required(),
-          HeapBudget.ofThisProcess().jobHeapBytes(jobHeapBytes));
+          heaps);
     }
   }
 
@@ -171,7 +171,7 @@ public record NodeSettings(
     return new Simulation(
         threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
         atLeast(node, "shards", 1),
-        gpus(node), path(node, "plugins"), node.getBytes("job-heap"));
+        gpus(node), path(node, "plugins"), HeapBudget.ofThisProcess(percent(node, "heap-budget-percent"), node.getBytes("job-heap")));
   }
 
   private static GpuUse gpus(Config node) {
@@ -256,5 +256,13 @@ public record NodeSettings(
 
   private static ConfigException refuse(String key, Object value, String rule) {
     return new ConfigException(BLOCK + "." + key + " = " + value + ": " + rule);
+  }
+
+  private static int percent(Config node, String key) {
+    int value = node.getInt(key);
+    if (value < 1 || value > 100) {
+      throw refuse(key, value, "must be 1 to 100");
+    }
+    return value;
   }
 }

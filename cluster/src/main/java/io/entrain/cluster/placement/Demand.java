@@ -1,6 +1,9 @@
 package io.entrain.cluster.placement;
 
 import io.entrain.cluster.memory.Footprint;
+import io.entrain.cluster.protocol.NodeFacts;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A run that wants nodes.
@@ -19,7 +22,7 @@ public record Demand(String run, int nodes, Work work, boolean begun) {
    * What the nodes are wanted for. That of a job changes from stage to stage.
    *
    * @param usefulNodes the largest number of nodes that can make it faster
-   * @param preferred the node that should be among them; empty: none
+   * @param preferred the node that runs the process of the job, and should be among them; empty: none
    * @param tasks whether the nodes run independent tasks, so that each of them can come and go without interrupting the others
    */
   public record Work(Footprint footprint, int usefulNodes, String preferred, boolean tasks) {
@@ -34,6 +37,21 @@ public record Demand(String run, int nodes, Work work, boolean begun) {
     /** Tasks for this number of nodes. {@code node}: the one that the job has, and keeps at first. */
     public static Work ofTasks(int nodes, String node) {
       return new Work(Footprint.UNKNOWN, nodes, node, true);
+    }
+
+    /** The nodes as this work can use them. */
+    List<NodeFacts> nodes(List<NodeFacts> available) {
+      return available.stream().map(this::on).toList();
+    }
+
+    /** A node with the heap that it has for this work. */
+    NodeFacts on(NodeFacts node) {
+      return node.name().equals(preferred) ? node.besideJob() : node;
+    }
+
+    /** Why the nodes have too little memory; empty if they have enough. {@code count}: the number that may be used; 0: all. */
+    Optional<String> shortage(List<NodeFacts> available, int count) {
+      return footprint.shortage(nodes(available), count);
     }
 
     /** A training, whose best number of nodes is measured. */

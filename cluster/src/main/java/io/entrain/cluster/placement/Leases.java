@@ -139,6 +139,11 @@ final class Leases {
     return new Need(demand.run(), 0, 1, room, wanted - unusable, true);
   }
 
+  /** A node with the heap that it has for the current work of a run. */
+  NodeFacts asUsedBy(String run, NodeFacts node) {
+    return find(run).map(lease -> lease.work).map(work -> work.on(node)).orElse(node);
+  }
+
   /** What a run wants its nodes for now. */
   Demand.Work workOf(Demand demand) {
     Lease lease = byRun.get(demand.run());
@@ -148,7 +153,7 @@ final class Leases {
   private static Map<String, Integer> room(List<NodeFacts> available, Demand.Work work, Predicate<String> usable) {
     Footprint footprint = work.footprint();
     Map<String, Integer> room = new LinkedHashMap<>();
-    available.stream()
+    work.nodes(available).stream()
         .filter(node -> usable.test(node.name()))
         .sorted(
             Comparator.comparing((NodeFacts node) -> !node.name().equals(work.preferred()))
@@ -164,7 +169,7 @@ final class Leases {
    */
   Schedule schedule(NodePlan plan, Map<String, String> shortages, int available, int minNodes) {
     Map<String, Wait> waits = plan.waits();
-    shortages.forEach((run, message) -> waits.put(run, new Wait("waits for more nodes, or else it would run " + message, false)));
+    shortages.forEach((run, message) -> waits.put(run, new Wait("waits for more memory, or else it would run " + message, false)));
     List<String> placed = Stream.concat(plan.placed().stream(), shortages.keySet().stream()).toList();
     for (Lease lease : byRun.values()) {
       List<String> holders = lease.isWaiting() ? holdersOf(plan.nodesOf(lease.run)) : List.of();

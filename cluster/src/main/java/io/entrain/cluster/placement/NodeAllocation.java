@@ -424,7 +424,7 @@ final class NodeAllocation<M> {
     List<NodeFacts> available = nodes.available().values().stream().map(Node::facts).toList();
     shortages.clear();
     for (Demand demand : demands.values()) {
-      leases.workOf(demand).footprint().shortage(available, demand.nodes()).ifPresent(message -> shortages.put(demand.run(), message));
+      leases.workOf(demand).shortage(available, demand.nodes()).ifPresent(message -> shortages.put(demand.run(), message));
     }
     plan = plan.next(leases.needs(demands.values().stream().filter(demand -> !shortages.containsKey(demand.run())).toList(), available));
     for (Lease lease : leases.in(Phase.ALLOCATED)) {

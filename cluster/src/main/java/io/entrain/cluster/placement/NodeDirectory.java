@@ -223,8 +223,8 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
         }
       }
       case Effect.Grant(String run, var granted) ->
-          tell(run, new NodeProtocol.Reserved(granted.stream().map(node -> new Member(node.facts(), node.manager())).toList()));
-      case Effect.GrantOne(String run, var node) -> tell(run, new NodeProtocol.Granted(new Member(node.facts(), node.manager())));
+          tell(run, new NodeProtocol.Reserved(granted.stream().map(node -> member(run, node)).toList()));
+      case Effect.GrantOne(String run, var node) -> tell(run, new NodeProtocol.Granted(member(run, node)));
       case Effect.Answer(String run, NodeProtocol.Answer answer) -> {
         if (answer instanceof NodeProtocol.Noticed(String message, var _)) {
           getContext().getLog().warn(message);
@@ -243,6 +243,10 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
       case Effect.Dismiss(var managers) -> managers.forEach(manager -> send(manager, new ShardProtocol.Leave("drained")));
       case Effect.Report(Schedule schedule) -> scheduler.tell(schedule);
     }
+  }
+
+  private Member member(String run, NodeTable.Node<ActorRef<ShardProtocol.Order>> node) {
+    return new Member(allocation.leases().asUsedBy(run, node.facts()), node.manager());
   }
 
   private void tell(String run, NodeProtocol.Answer answer) {

@@ -33,9 +33,8 @@ public record Failure(FailureKind kind, String message, @JsonIgnore @Nullable Th
   }
 
   /** The message for a process whose heap is full. {@code detail}: follows the size of the heap; may be empty. */
-  public static String outOfMemory(long heapBytes, String detail) {
-    return "out of memory: the heap is limited to " + (heapBytes >> 20) + " MiB" + detail
-        + "; set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx32g";
+  public static String outOfMemory(long heapBytes, String detail, String advice) {
+    return "out of memory: the heap is limited to " + (heapBytes >> 20) + " MiB" + detail + "; " + advice;
   }
 
   /** The connection to a peer, or the peer itself, was lost. */

@@ -26,8 +26,21 @@ public record NodeFacts(String name, Capacity capacity, int shards, @Nullable Me
    * @param links where it accepts links for spikes
    * @param roles roles in the cluster
    * @param process its process and machine
+   * @param memory how it shares its memory with a job
    */
-  public record Membership(String address, String api, LinkAddress links, List<String> roles, NodeProcess process) {}
+  public record Membership(String address, String api, LinkAddress links, List<String> roles, NodeProcess process, NodeMemory memory) {
+    /** Of a node whose machine has room for any heap, and whose jobs get the same heap as it has. */
+    public Membership(String address, String api, LinkAddress links, List<String> roles, NodeProcess process) {
+      this(address, api, links, roles, process, new NodeMemory(process.heapBytes(), process.heapBytes(), Long.MAX_VALUE));
+    }
+
+    /** A larger heap must leave a third of the memory to the job. */
+    private Membership besideJob() {
+      return new Membership(
+          address, api, links, roles, process.withHeap(Math.min(process.heapBytes(), memory.heapBesideJobBytes())),
+          new NodeMemory(memory.jobHeapBytes(), memory.heapBesideJobBytes(), memory.maxHeapBytes() / 3 * 2));
+    }
+  }
 
   /** Host and port on which a node accepts links from other nodes. */
   public record LinkAddress(String host, int port) {}
@@ -40,6 +53,16 @@ public record NodeFacts(String name, Capacity capacity, int shards, @Nullable Me
   /** The same node with other hardware. */
   public NodeFacts with(Capacity other) {
     return new NodeFacts(name, other, shards, membership);
+  }
+
+  /** The same node with the heap that it has for shards while it runs the process of a job. */
+  public NodeFacts besideJob() {
+    return membership == null ? this : new NodeFacts(name, capacity, shards, membership.besideJob());
+  }
+
+  /** The heap of the process of a job; 0 for a node that trains alone. */
+  public long jobHeapBytes() {
+    return membership == null ? 0 : membership.memory.jobHeapBytes();
   }
 
   /** An Akka address as {@code host:port}. */

@@ -9,4 +9,8 @@ import java.util.List;
  * @param heapBytes maximum heap size
  * @param gpus names of the GPUs
  */
-public record NodeProcess(int cores, long heapBytes, List<String> gpus, String version, long processId, Instant started) {}
+public record NodeProcess(int cores, long heapBytes, List<String> gpus, String version, long processId, Instant started) {
+  NodeProcess withHeap(long bytes) {
+    return new NodeProcess(cores, bytes, gpus, version, processId, started);
+  }
+}

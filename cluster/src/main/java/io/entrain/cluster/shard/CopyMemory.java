@@ -1,5 +1,6 @@
 package io.entrain.cluster.shard;
 
+import io.entrain.cluster.memory.HeapLimit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ final class CopyMemory {
   /** Garbage that has not been collected yet counts as used. */
   private static long freeNow() {
     Runtime runtime = Runtime.getRuntime();
-    return runtime.maxMemory() - (runtime.totalMemory() - runtime.freeMemory());
+    return HeapLimit.currentBytes() - (runtime.totalMemory() - runtime.freeMemory());
   }
 
   /** Whether a copy of this size fits. Logs the first time that it does not. */

@@ -3,6 +3,7 @@ package io.entrain.cluster.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.cluster.run.Job;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JobLauncherTest {
   private static final JobOrder ORDER =
-      new JobOrder(1, "run", Path.of("net"), Job.Fit.of("s.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, 0));
+      new JobOrder(1, "run", Path.of("net"), Job.Fit.of("s.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
 
   @TempDir
   Path folder;

@@ -2,6 +2,7 @@ package io.entrain.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what a node makes of processes that fail or hang. Shell commands take the place of a job. */
 class JobProcessIT {
   private static final JobOrder ORDER =
-      new JobOrder(7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, 0));
+      new JobOrder(7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
 
   private final List<JobProtocol.Report> reports = new ArrayList<>();
   private final JobProcess job = new JobProcess(reports::add);

@@ -6,6 +6,7 @@ import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
+import io.entrain.cluster.protocol.NodeMemory;
 import io.entrain.cluster.protocol.NodeProcess;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import java.time.Duration;
@@ -25,9 +26,10 @@ class AdmissionTest {
 
   private static NodeFacts facts(String name) {
     NodeProcess process = new NodeProcess(1, HEAP, List.of(), "", 1, Instant.EPOCH);
+    NodeMemory memory = new NodeMemory(name.equals("b") ? HEAP : HEAP / 2, HEAP / 2, 2 * HEAP);
     return new NodeFacts(
         name, Capacity.ofThreads(1), 1,
-        new NodeFacts.Membership(name + ":1", "", new NodeFacts.LinkAddress("", 0), List.of(NodeFacts.WORKER), process));
+        new NodeFacts.Membership(name + ":1", "", new NodeFacts.LinkAddress("", 0), List.of(NodeFacts.WORKER), process, memory));
   }
 
   private static Demand demand(String run, int mebibytes, int sharedMebibytes, boolean begun) {
@@ -92,5 +94,20 @@ class AdmissionTest {
     allocation.demand(List.of(demand("huge", 2100, 0, false)));
     assertThat(refusals(ask("huge", "a"))).isEmpty();
     assertThat(refusals(join("b"))).hasSize(1);
+  }
+
+  @Test
+  void shouldAcceptFewerNeuronsBesideAJob() {
+    Footprint network = demand("", 1900, 0, false).work().footprint();
+    allocation.demand(List.of(new Demand("fit", 0, new Demand.Work(network, 1, "a"), false)));
+    assertThat(refusals(ask("fit", "a", "b"))).hasSize(1);
+  }
+
+  @Test
+  void shouldAdviseOnlyAHeapThatSufficesAndThatTheMachineHas() {
+    List<NodeFacts> nodes = List.of(facts("a"), facts("b"));
+    assertThat(demand("", 1100, 0, false).work().shortage(nodes, 1).orElseThrow())
+        .endsWith("a heap of at least 1258 MiB; start a with ENTRAIN_JAVA_OPTS=-Xmx1526m, or submit the run with more --nodes");
+    assertThat(demand("", 5000, 0, false).work().shortage(nodes, 0).orElseThrow()).endsWith("use machines with more memory, or add nodes");
   }
 }
