@@ -24,24 +24,30 @@ public record Demand(String run, int nodes, Work work, boolean begun) {
    * @param usefulNodes the largest number of nodes that can make it faster
    * @param preferred the node that runs the process of the job, and should be among them; empty: none
    * @param tasks whether the nodes run independent tasks, so that each of them can come and go without interrupting the others
+   * @param minJobHeapBytes nodes whose jobs have a smaller heap are left out
    */
-  public record Work(Footprint footprint, int usefulNodes, String preferred, boolean tasks) {
+  public record Work(Footprint footprint, int usefulNodes, String preferred, boolean tasks, long minJobHeapBytes) {
     /** A stage of a job that runs in one process, which has a heap of its own. */
     public static final Work ONE_PROCESS = new Work(Footprint.UNKNOWN, 1, "");
 
     /** Work that all of its nodes do together. */
     public Work(Footprint footprint, int usefulNodes, String preferred) {
-      this(footprint, usefulNodes, preferred, false);
+      this(footprint, usefulNodes, preferred, false, 0);
     }
 
     /** Tasks for this number of nodes. {@code node}: the one that the job has, and keeps at first. */
     public static Work ofTasks(int nodes, String node) {
-      return new Work(Footprint.UNKNOWN, nodes, node, true);
+      return new Work(Footprint.UNKNOWN, nodes, node, true, 0);
+    }
+
+    /** The same work, only on nodes whose jobs have at least this heap. */
+    public Work needing(long jobHeapBytes) {
+      return new Work(footprint, usefulNodes, preferred, tasks, jobHeapBytes);
     }
 
     /** The nodes as this work can use them. */
     List<NodeFacts> nodes(List<NodeFacts> available) {
-      return available.stream().map(this::on).toList();
+      return available.stream().filter(node -> node.jobHeapBytes() >= minJobHeapBytes).map(this::on).toList();
     }
 
     /** A node with the heap that it has for this work. */
@@ -51,6 +57,9 @@ public record Demand(String run, int nodes, Work work, boolean begun) {
 
     /** Why the nodes have too little memory; empty if they have enough. {@code count}: the number that may be used; 0: all. */
     Optional<String> shortage(List<NodeFacts> available, int count) {
+      if (!available.isEmpty() && nodes(available).isEmpty()) {
+        return Optional.of("out of memory: the job needs a node with a job-heap of at least " + (minJobHeapBytes >> 20) + " MiB");
+      }
       return footprint.shortage(nodes(available), count);
     }
 

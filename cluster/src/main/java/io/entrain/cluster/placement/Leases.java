@@ -1,9 +1,11 @@
 package io.entrain.cluster.placement;
 
+import akka.actor.typed.ActorRef;
 import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.Lease.Phase;
 import io.entrain.cluster.placement.NodePlan.Need;
 import io.entrain.cluster.protocol.NodeFacts;
+import io.entrain.cluster.protocol.ShardProtocol;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -139,9 +142,13 @@ final class Leases {
     return new Need(demand.run(), 0, 1, room, wanted - unusable, true);
   }
 
-  /** A node with the heap that it has for the current work of a run. */
-  NodeFacts asUsedBy(String run, NodeFacts node) {
-    return find(run).map(lease -> lease.work).map(work -> work.on(node)).orElse(node);
+  /** A node as a run gets it, with the heap that it has for the current work of this run. */
+  Member member(String run, NodeTable.Node<ActorRef<ShardProtocol.Order>> node, Collection<? extends NodeTable.Node<?>> available) {
+    Lease lease = Objects.requireNonNull(byRun.get(run));
+    NodeFacts facts = lease.work == null ? node.facts() : lease.work.on(node.facts());
+    boolean larger = available.stream().map(NodeTable.Node::facts)
+        .anyMatch(other -> other.jobHeapBytes() >= facts.largerJobHeapBytes() && !lease.excluded.containsKey(other.name()));
+    return new Member(facts, node.manager(), larger);
   }
 
   /** What a run wants its nodes for now. */

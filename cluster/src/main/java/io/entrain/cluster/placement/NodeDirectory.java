@@ -246,7 +246,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   }
 
   private Member member(String run, NodeTable.Node<ActorRef<ShardProtocol.Order>> node) {
-    return new Member(allocation.leases().asUsedBy(run, node.facts()), node.manager());
+    return allocation.leases().member(run, node, allocation.nodes().available().values());
   }
 
   private void tell(String run, NodeProtocol.Answer answer) {

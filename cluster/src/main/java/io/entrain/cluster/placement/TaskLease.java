@@ -40,7 +40,7 @@ final class TaskLease<M> {
 
   /** The job needs this number of nodes from now on, and gives some back. */
   void resize(int wanted, List<String> returned) {
-    lease.work = Demand.Work.ofTasks(wanted, "");
+    lease.work = Demand.Work.ofTasks(wanted, "").needing(work().minJobHeapBytes());
     returned.forEach(lease.held::remove);
     returned.forEach(reclaimed::remove);
   }

@@ -79,6 +79,9 @@ final class JobLeader {
       }
       if (phase instanceof RunningTasks(TaskLeader tasks) && tasks.dispatch(now)) {
         phase = new Computing();
+        if (tasks.isLargerNodeRequired()) {
+          stop("the remaining tasks need a larger node");
+        }
       }
     } catch (RuntimeException e) {
       onFailure(Failure.of(e), now);
@@ -117,7 +120,7 @@ final class JobLeader {
       requests.answer(OperationKind.PAUSE, true, "paused");
     } else {
       phase = NoProcess.RESERVING;
-      effects.add(new Effect.Reserve(Demand.Work.ONE_PROCESS));
+      effects.add(new Effect.Reserve(Demand.Work.ONE_PROCESS.needing(processes.minHeapBytes())));
     }
   }
 
@@ -230,6 +233,12 @@ final class JobLeader {
       if (report instanceof JobProtocol.Started late) {
         effects.add(new Effect.Tell(late.host(), new JobProtocol.Stop("another attempt has begun")));
       }
+      return;
+    }
+    if (report instanceof JobProtocol.Ended ended && processes.requireLargerNode(ended.attempt(), "the job", ended.failure())) {
+      processes.remove(ended.attempt());
+      stop("the job needs a larger node");
+      proceedIfStopped();
       return;
     }
     switch (report) {

@@ -2,7 +2,10 @@ package io.entrain.cluster.training;
 
 import akka.actor.typed.ActorRef;
 import io.entrain.cluster.placement.Member;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.run.Cause;
+import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.training.JobSupervisor.Effect;
 import io.entrain.cluster.training.JobSupervisor.Timer;
 import java.time.Duration;
@@ -23,16 +26,20 @@ final class JobProcesses {
   private final Consumer<Effect> effects;
   private final NavigableMap<Integer, Child> processes = new TreeMap<>();
   private int last;
+  /** The heap that processes need from the next attempt on, because smaller ones have run out of memory. */
+  private long minHeapBytes;
 
   private static final class Child {
+    final Member member;
     final String node;
     /** The commands for it until it has started. */
     final List<JobProtocol.Command> early = new ArrayList<>();
     @Nullable
     ActorRef<JobProtocol.Command> host;
 
-    Child(String node) {
-      this.node = node;
+    Child(Member member) {
+      this.member = member;
+      node = member.facts().name();
     }
   }
 
@@ -42,7 +49,7 @@ final class JobProcesses {
 
   /** {@code joining}: whether another process has begun the job. */
   void start(Member node, boolean joining) {
-    processes.put(++last, new Child(node.facts().name()));
+    processes.put(++last, new Child(node));
     effects.accept(new Effect.Start(last, node, joining));
     effects.accept(new Effect.Wait(Timer.START, START_LIMIT));
   }
@@ -77,6 +84,27 @@ final class JobProcesses {
     } else {
       effects.accept(new Effect.Tell(process.host, command));
     }
+  }
+
+  long minHeapBytes() {
+    return minHeapBytes;
+  }
+
+  /**
+   * If a process has run out of memory and the cluster has a larger node, lets the next attempt use only such nodes, and returns true.
+   *
+   * @param what the job or the task that has failed, as the subject of a sentence
+   */
+  boolean requireLargerNode(int process, String what, @Nullable Failure failure) {
+    Member node = Objects.requireNonNull(processes.get(process)).member;
+    if (failure == null || failure.kind() != FailureKind.OUT_OF_MEMORY || !node.largerAvailable()) {
+      return false;
+    }
+    minHeapBytes = Math.max(minHeapBytes, node.facts().largerJobHeapBytes());
+    String message = "%s needs more than the job-heap of %s (%d MiB), and is tried on a larger node"
+        .formatted(what, node.facts().name(), node.facts().jobHeapBytes() >> 20);
+    effects.accept(new Effect.Report(new TrainingEvent.Warned(message, Cause.PROGRESS)));
+    return true;
   }
 
   boolean contains(int process) {

@@ -42,6 +42,8 @@ final class TaskLeader {
   private final List<String> returned = new ArrayList<>();
   private int wantedNodes;
   private int done;
+  /** Whether a task has run out of memory, and waits for another attempt of the job on larger nodes. */
+  private boolean largerNodeRequired;
 
   /** Begins with the call of the only process of the job, and asks for further nodes. */
   TaskLeader(JobProtocol.Ready first, JobProcesses processes, RetryPolicy retries, Consumer<Effect> effects) {
@@ -54,7 +56,7 @@ final class TaskLeader {
     queue.offer(processes.firstNode());
     queue.ready(processes.firstNode(), first.slots());
     wantedNodes = queue.wantedNodes();
-    effects.accept(new Effect.Reserve(Demand.Work.ofTasks(wantedNodes, processes.firstNode())));
+    effects.accept(new Effect.Reserve(Demand.Work.ofTasks(wantedNodes, processes.firstNode()).needing(processes.minHeapBytes())));
     reportProgress("running tasks");
   }
 
@@ -91,7 +93,8 @@ final class TaskLeader {
   Optional<Failure> onTaskEnded(JobProtocol.TaskEnded ended, Duration now) {
     String node = processes.node(ended.attempt());
     Failure failure = ended.failure();
-    if (failure == null) {
+    if (failure == null || failure.kind() == FailureKind.OUT_OF_MEMORY) {
+      largerNodeRequired |= processes.requireLargerNode(ended.attempt(), ended.name(), failure);
       queue.finish(node, ended.task());
       done += ended.complete() ? 1 : 0;
       occupied.remove(ended.task());
@@ -115,6 +118,10 @@ final class TaskLeader {
   /** A process has saved new work, so its tasks get their retries back. */
   void onProgress(int process) {
     queue.tasksOf(processes.node(process)).forEach(budgets::remove);
+  }
+
+  boolean isLargerNodeRequired() {
+    return largerNodeRequired;
   }
 
   /** Whether a process has any task. */
@@ -153,7 +160,7 @@ final class TaskLeader {
     return Optional.of(failure.withMessage("%s has failed %d times: %s".formatted(name, retries.maxFailures() + 1, failure.message())));
   }
 
-  /** Hands out tasks, and asks for the nodes that they need. Returns whether all have ended, and the last process collects the results. */
+  /** Hands out tasks, and asks for the nodes that they need. Returns whether all have ended, so that one process is left. */
   boolean dispatch(Duration now) {
     boolean collecting = false;
     for (TaskQueue.Order order : queue.dispatch(now)) {
@@ -162,8 +169,10 @@ final class TaskLeader {
         case TaskQueue.Dismiss(String node) -> processes.tell(node, new JobProtocol.Stop("no task is left for this node"));
         case TaskQueue.Collect(String node) -> {
           collecting = true;
-          processes.tell(node, new JobProtocol.Done());
-          reportProgress("collecting results");
+          if (!largerNodeRequired) {
+            processes.tell(node, new JobProtocol.Done());
+            reportProgress("collecting results");
+          }
         }
       }
     }

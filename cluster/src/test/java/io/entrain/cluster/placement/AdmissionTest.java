@@ -110,4 +110,12 @@ class AdmissionTest {
         .endsWith("a heap of at least 1258 MiB; start a with ENTRAIN_JAVA_OPTS=-Xmx1526m, or submit the run with more --nodes");
     assertThat(demand("", 5000, 0, false).work().shortage(nodes, 0).orElseThrow()).endsWith("use machines with more memory, or add nodes");
   }
+
+  @Test
+  void shouldGiveAJobThatHasRunOutOfMemoryOnlyALargerNode() {
+    Demand.Work work = Demand.Work.ONE_PROCESS.needing(facts("a").largerJobHeapBytes());
+    allocation.demand(List.of(new Demand("job", 0, work, false)));
+    assertThat(ask("job", "a", "b")).contains(new Effect.Grant<>("job", List.of(new NodeTable.Node<>(facts("b"), "b"))));
+    assertThat(work.shortage(List.of(facts("a")), 0)).contains("out of memory: the job needs a node with a job-heap of at least 603 MiB");
+  }
 }

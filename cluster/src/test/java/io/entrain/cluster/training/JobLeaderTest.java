@@ -43,7 +43,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JobLeaderTest {
   private static final Member NODE = new Member(NodeFacts.alone("n1", 1, 1), null);
-  private static final Member OTHER = new Member(NodeFacts.alone("n2", 1, 1), null);
+  private static final Member OTHER = new Member(NodeFacts.alone("n2", 1, 1), null, true);
+  private static final Failure NO_MEMORY = new Failure(FailureKind.OUT_OF_MEMORY, "out of memory", null);
+  private static final Effect RESERVE_LARGER = new Effect.Reserve(Demand.Work.ONE_PROCESS.needing(OTHER.facts().largerJobHeapBytes()));
   private static final RunEntry ENTRY = new RunEntry(
       RunId.create(Instant.EPOCH, new SplittableRandom(1)), new RunRequest(new SubmitKey("key"), "net", RunOptions.of(Job.Fit.of("s.h5"))),
       1, Instant.EPOCH);
@@ -392,5 +394,34 @@ class JobLeaderTest {
     }
     assertThat(saved).isEqualTo(18);
     assertCompletes();
+  }
+
+  @Test
+  void shouldFailForLackOfMemoryOnlyOnTheLargestNode() {
+    reserved(OTHER);
+    attempt++;
+    assertThat(ended(false, NO_MEMORY)).endsWith(Action.RELEASE, RESERVE_LARGER);
+    work();
+    ended(false, NO_MEMORY);
+    assertThat(run.state()).isEqualTo(RunState.FAILED);
+  }
+
+  @Test
+  void shouldTryATaskOnALargerNodeAfterTheOthersHaveEnded() {
+    runTasks(2);
+    call(new JobProtocol.TaskEnded(2, 1, "task1", false, NO_MEMORY));
+    ended(false, null);
+    assertThat(completeTask(1, 0)).filteredOn(Effect.Tell.class::isInstance)
+        .containsExactly(new Effect.Tell(host, new JobProtocol.Stop("the remaining tasks need a larger node")));
+    assertThat(call(new JobProtocol.Ended(1, false, null))).endsWith(RESERVE_LARGER);
+    assertCompletes();
+  }
+
+  @Test
+  void shouldCollectTheResultsIfATaskLacksMemoryOnTheLargestNode() {
+    runTasks(2);
+    completeTask(2, 1);
+    ended(false, null);
+    assertThat(call(new JobProtocol.TaskEnded(1, 0, "task0", false, NO_MEMORY))).contains(new Effect.Tell(host, new JobProtocol.Done()));
   }
 }
