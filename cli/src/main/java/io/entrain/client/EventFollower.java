@@ -23,12 +23,16 @@ public final class EventFollower {
   /** Number of the latest event; 0 if there is none. */
   public long last(String run) {
     long last = 0;
-    JsonNode events = events(run, last, 0);
+    JsonNode events = storedEvents(run, last);
     while (!events.isEmpty()) {
       last = events.get(events.size() - 1).path("number").asLong();
-      events = events(run, last, 0);
+      events = storedEvents(run, last);
     }
     return last;
+  }
+
+  private JsonNode storedEvents(String run, long after) {
+    return client.retrying(() -> events(run, after, 0));
   }
 
   /**
