@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -45,7 +47,16 @@ final class NetworkProxy implements Closeable {
   /** Ends the interruption. Closes all connections, because some have lost bytes. */
   void restore() {
     interrupt = _ -> false;
-    sockets.forEach(NetworkProxy::close);
+    List<Socket> open = List.copyOf(sockets);
+    sockets.removeAll(open);
+    open.forEach(NetworkProxy::close);
+  }
+
+  /** Discards all bytes of some proxies for a time, and then closes their connections, as a firewall or a VPN may do. */
+  static void reset(List<NetworkProxy> proxies, Duration outage) {
+    proxies.forEach(proxy -> proxy.interrupt(_ -> true));
+    LockSupport.parkNanos(outage.toNanos());
+    proxies.forEach(NetworkProxy::restore);
   }
 
   private void accept() {

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -20,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token,
- * a read-only directory or too little memory try to join. One run lasts for the whole test, and shares the nodes with short runs of
- * different sizes and priorities, and with fits, tests and perturbations. Run it manually with
+ * a read-only directory or too little memory try to join; and the connections of actors, spikes and clients are reset. One run lasts for
+ * the whole test, and shares the nodes with short runs of different sizes and priorities, and with fits, tests, perturbations and
+ * cross-validations. Run it manually with
  * {@code mvn verify -Dtest=none -Dit.test=RandomFaultsIT -Dentrain.soak.minutes=30}.
  */
 @EnabledIfSystemProperty(named = "entrain.soak.minutes", matches = "\\d+")
@@ -43,6 +50,12 @@ class RandomFaultsIT {
 
   @TempDir
   Path folder;
+  private final List<NetworkProxy> proxies = new ArrayList<>();
+
+  @AfterEach
+  void closeProxies() {
+    proxies.forEach(NetworkProxy::close);
+  }
 
   @Test
   void shouldGiveTheSameBitsAsWithoutFailures() throws IOException {
@@ -50,10 +63,11 @@ class RandomFaultsIT {
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     Instant end = Instant.now().plus(Duration.ofMinutes(Integer.getInteger("entrain.soak.minutes")));
     print("seed " + seed);
-    try (ProcessCluster cluster = ProcessCluster.of(folder, 3)) {
+    try (ProcessCluster cluster = ProxiedCluster.cluster(folder, proxies)) {
       cluster.addParameters(NETWORK);
       cluster.init("data");
-      RandomJobs jobs = new RandomJobs(cluster, new Laptop(folder.resolve("laptop"), cluster), random);
+      Laptop laptop = new Laptop(folder.resolve("laptop"), cluster);
+      RandomJobs jobs = new RandomJobs(cluster, laptop, random);
       Resources resources = new Resources(cluster.nodes());
       String run = cluster.submit("data", 1_000_000, 20);
       cluster.enableRestarts();
@@ -69,7 +83,13 @@ class RandomFaultsIT {
         }
         jobs.keepBusy();
         LockSupport.parkNanos(Duration.ofMillis(random.nextInt(500, 15_000)).toNanos());
-        injectFault(cluster, random, folder);
+        if (faults % 10 == 4) {
+          resetClient(cluster, laptop, "client" + faults, outage(random));
+        } else if (faults % 2 == 0) {
+          resetNodes(random);
+        } else {
+          injectFault(cluster, random, folder);
+        }
         faults++;
         resources.measure();
         JsonNode view = cluster.awaitState(run, "running");
@@ -95,6 +115,41 @@ class RandomFaultsIT {
     assertThat(view.path("state").asText()).as("%s", view).isEqualTo("completed");
     cluster.assertLikeReference(view, name, SHORT_LOOPS);
     return true;
+  }
+
+  private static Duration outage(RandomGenerator random) {
+    return Duration.ofMillis(random.nextInt(500, 5001));
+  }
+
+  /** Resets the connections of actors, those of spikes, or both, to one node or to all. */
+  private void resetNodes(RandomGenerator random) {
+    String kind = List.of("actors", "spikes", "actors and spikes").get(random.nextInt(3));
+    List<Integer> nodes = random.nextBoolean() ? List.of(1, 2, 3) : List.of(random.nextInt(1, 4));
+    Duration outage = outage(random);
+    print("reset " + kind + " of nodes " + nodes + " for " + outage);
+    NetworkProxy.reset(
+        Stream.concat(
+            nodes.stream().filter(_ -> kind.contains("actors")).map(node -> ProxiedCluster.arteryOf(proxies, node)),
+            nodes.stream().filter(_ -> kind.contains("spikes")).map(node -> ProxiedCluster.dataOf(proxies, node))).toList(),
+        outage);
+  }
+
+  /** Resets the only connection of a client as soon as its run is submitted. The client must still see the end of the run. */
+  private static void resetClient(ProcessCluster cluster, Laptop laptop, String name, Duration outage) throws IOException {
+    print("reset a client for " + outage);
+    Path data = cluster.init(name);
+    cluster.awaitNodes(3);
+    try (NetworkProxy proxy = new NetworkProxy(URI.create(cluster.apiAddress()).getPort())) {
+      CompletableFuture<String> client = CompletableFuture.supplyAsync(
+          () -> laptop.entrain(
+              "submit", cluster.root().relativize(data).toString(), "-n", String.valueOf(SHORT_LOOPS), "--priority", "2", "--wait",
+              "--address", "http://127.0.0.1:" + proxy.port()),
+          Thread.ofVirtual()::start);
+      Patience.await("the submission").until(() -> client.isDone() || Files.exists(data.resolve("events.jsonl")));
+      NetworkProxy.reset(List.of(proxy), outage);
+      assertThat(client).succeedsWithin(Patience.LIMIT);
+      cluster.assertCompletedLikeReference(Laptop.idOf(client.join()), name, SHORT_LOOPS);
+    }
   }
 
   private static void injectFault(ProcessCluster cluster, RandomGenerator random, Path folder) {

@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Keeps a cluster busy with one job after another: a fit in a new directory, then a test and a perturbation of it, and so on. */
+/** Keeps a cluster busy with one job after another: a cross-validation, a fit, a test and a perturbation of this fit, and so on. */
 final class RandomJobs {
-  private static final List<List<String>> STEPS = List.of(Laptop.FIT, Laptop.TEST, Laptop.PERTURB);
+  private static final List<String> STUDY = List.of("cross-validate", Laptop.RECORDING, "-n", "10", "--no-couplings");
+  private static final List<List<String>> STEPS = List.of(STUDY, Laptop.FIT, Laptop.TEST, Laptop.PERTURB);
   private static final String REFERENCE = "local";
 
   private final ProcessCluster cluster;
@@ -22,7 +23,7 @@ final class RandomJobs {
     this.cluster = cluster;
     this.laptop = laptop;
     this.random = random;
-    STEPS.forEach(step -> laptop.run(step, REFERENCE));
+    STEPS.forEach(step -> laptop.run(step, directory(step, REFERENCE)));
   }
 
   /** Submits the next job if the last one has ended. */
@@ -33,7 +34,12 @@ final class RandomJobs {
   }
 
   private void submitNext() {
-    runs.add(laptop.submit(STEPS.get(runs.size() % STEPS.size()), directory(runs.size()), random.nextInt(2)));
+    List<String> step = STEPS.get(runs.size() % STEPS.size());
+    runs.add(laptop.submit(step, directory(step, directory(runs.size())), random.nextInt(2)));
+  }
+
+  private static String directory(List<String> step, String fit) {
+    return step.equals(STUDY) ? fit + "-study" : fit;
   }
 
   private static String directory(int job) {
@@ -55,6 +61,8 @@ final class RandomJobs {
     for (int job = 0; job < runs.size(); job += STEPS.size()) {
       laptop.entrain("fetch", directory(job));
       laptop.assertSameResults(directory(job), REFERENCE);
+      laptop.entrain("fetch", directory(STUDY, directory(job)));
+      laptop.assertSameFiles(directory(STUDY, directory(job)), directory(STUDY, REFERENCE), "cross-validation\\.csv|.*/test\\.h5", 5);
     }
     return runs.size() + " jobs with " + recoveries + " recoveries";
   }
