@@ -41,7 +41,9 @@ final class ErrorReport {
       e.printStackTrace(err);
     }
     if (isCausedBy(OutOfMemoryError.class, e)) {
-      return report(err, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), "", "set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx32g"), ExitCode.FAILED);
+      return report(
+          err, Failure.outOfMemory(Runtime.getRuntime().maxMemory(), "", "set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx32g"),
+          ExitCode.FAILED);
     }
     int badInput = isCausedBy(StorageException.class, e) ? ExitCode.FAILED : ExitCode.BAD_INPUT;
     Throwable reason = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;

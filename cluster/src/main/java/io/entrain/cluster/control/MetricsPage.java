@@ -119,8 +119,9 @@ final class MetricsPage implements AutoCloseable {
     List<RunView> unfinished = runViews.stream().filter(run -> run.times().ended() == null).toList();
     descriptions.register(unfinished.stream().<MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(labels(run), 1)).toList(), true);
     waits.register(
-        unfinished.stream().filter(run -> !run.sharing().waitingFor().isEmpty())
-            .<MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(Tags.of("run", run.id(), "waiting_for", run.sharing().waitingFor()), 1))
+        unfinished.stream()
+            .filter(run -> !run.sharing().waitingFor().isEmpty()).<
+                MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(Tags.of("run", run.id(), "waiting_for", run.sharing().waitingFor()), 1))
             .toList(),
         true);
     runGauges.forEach(gauge -> gauge.show(unfinished));

@@ -22,7 +22,8 @@ final class RunViews {
    * @param warning shown as the reason if the record has none; may be empty
    * @param waitingFor what the run waits for; may be empty
    */
-  static RunView of(RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor, JobProgress job,
+  static RunView of(
+      RunEntry entry, RunRecord record, @Nullable LoopView loop, String warning, String waitingFor, JobProgress job,
       @Nullable Instant lastProgress) {
     RunProgress progress = record.progress();
     int completed = Math.max(progress.completedLoop(), loop == null ? 0 : loop.loop());

@@ -174,15 +174,15 @@ public final class ActorTrainer {
         case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _ -> {}
         case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _, TrainingEvent.JobAdvanced _,
             TrainingEvent.StepCompleted _ -> {}
-        case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
+            case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
+          }
+        }
+      }
+
+      private static RuntimeException thrown(Failure failure) {
+        return switch (failure.cause()) {
+          case RuntimeException cause when failure.message().equals(cause.getMessage()) -> cause;
+          case null, default -> new IllegalStateException(failure.message(), failure.cause());
+        };
       }
     }
-  }
-
-  private static RuntimeException thrown(Failure failure) {
-    return switch (failure.cause()) {
-      case RuntimeException cause when failure.message().equals(cause.getMessage()) -> cause;
-      case null, default -> new IllegalStateException(failure.message(), failure.cause());
-    };
-  }
-}

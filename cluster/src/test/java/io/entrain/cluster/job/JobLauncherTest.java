@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JobLauncherTest {
   private static final JobOrder ORDER =
-      new JobOrder(1, "run", Path.of("net"), Job.Fit.of("s.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
+      new JobOrder(
+          1, "run", Path.of("net"), Job.Fit.of("s.h5"), 0, false, "n1",
+          new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
 
   @TempDir
   Path folder;

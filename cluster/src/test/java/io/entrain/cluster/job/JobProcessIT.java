@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 /** Tests what a node makes of processes that fail or hang. Shell commands take the place of a job. */
 class JobProcessIT {
   private static final JobOrder ORDER =
-      new JobOrder(7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, false, "n1", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
+      new JobOrder(
+          7, "run", Path.of("net"), Job.Fit.of("session.h5"), 0, false, "n1",
+          new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
 
   private final List<JobProtocol.Report> reports = new ArrayList<>();
   private final JobProcess job = new JobProcess(reports::add);

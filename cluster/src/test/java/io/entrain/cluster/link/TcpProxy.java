@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A TCP proxy that can delay, repeat, damage and interrupt a connection. */
-final class TcpProxy implements Closeable {
+public final class TcpProxy implements Closeable {
   private final ServerSocket server;
   private final InetSocketAddress target;
   private final int longestPart;
@@ -22,17 +22,17 @@ final class TcpProxy implements Closeable {
   private final Direction toClient = new Direction();
 
   /** One direction of the connection. */
-  static final class Direction {
+  public static final class Direction {
     private boolean held;
     private boolean doubled;
     private boolean damaged;
 
     /** Stops all bytes until {@link #release}. */
-    synchronized void hold() {
+    public synchronized void hold() {
       held = true;
     }
 
-    synchronized void release() {
+    public synchronized void release() {
       held = false;
       notifyAll();
     }
@@ -62,7 +62,7 @@ final class TcpProxy implements Closeable {
   }
 
   /** Forwards bytes to {@code target} in parts of 1 to {@code longestPart} bytes. */
-  TcpProxy(InetSocketAddress target, int longestPart) {
+  public TcpProxy(InetSocketAddress target, int longestPart) {
     this.target = target;
     this.longestPart = longestPart;
     try {
@@ -73,12 +73,12 @@ final class TcpProxy implements Closeable {
     inThread(this::accept);
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return (InetSocketAddress) server.getLocalSocketAddress();
   }
 
   /** Direction from the client to the target. */
-  Direction toTarget() {
+  public Direction toTarget() {
     return toTarget;
   }
 
@@ -88,7 +88,7 @@ final class TcpProxy implements Closeable {
   }
 
   /** Closes all connections. */
-  void cut() {
+  public void cut() {
     TestNodes.close(sockets);
   }
 

@@ -15,8 +15,6 @@ import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -181,17 +179,11 @@ class EntrainNodeIT {
     ClusterSign sign = new ClusterSign(folder, 0);
     sign.write(List.of(other));
     try (TestCluster cluster = new TestCluster(folder, folder.resolve("token"))) {
-      int port = freePort();
+      int port = TestCluster.freePort();
       Map<String, Object> settings = Map.of("port", port, "join", List.of("127.0.0.1:" + port, other), "alone-after", "100ms");
       EntrainNode node = cluster.startWithoutWaiting("node1", settings).node();
       assertThatThrownBy(() -> node.started().get(ClusterSign.LIFE.toSeconds() / 2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
       assertThat(node.started()).as("after the death of the other cluster").succeedsWithin(TIMEOUT);
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
     }
   }
 

@@ -10,7 +10,9 @@ import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.training.TrainOptions;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Creates a cluster; {@code actors} contains settings of Akka. */
-  TestCluster(Path root, Path token, String actors) {
+  public TestCluster(Path root, Path token, String actors) {
     this.root = root;
     this.token = token;
     this.actors = ConfigFactory.parseString(actors);
@@ -100,6 +102,12 @@ public final class TestCluster implements AutoCloseable {
     TestNode started = new TestNode(node, server);
     nodes.add(started);
     return started;
+  }
+
+  public static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0)) {
+      return socket.getLocalPort();
+    }
   }
 
   /** Sends a request to the scheduler through a node. */

@@ -23,7 +23,8 @@ import java.util.Optional;
  * @param changedBy who last changed its state or priority; empty: nobody, the holder of the cluster's token, or not known
  * @param tasks the last known counts of the tasks of its job
  */
-public record RunEntry(RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy, Tasks tasks) {
+public record RunEntry(
+    RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy, Tasks tasks) {
   /** Order of the queue. Runs with the same position are ordered by id. */
   public static final Comparator<RunEntry> BY_ORDER =
       Comparator.comparingInt(RunEntry::priority).reversed().thenComparingLong(RunEntry::order).thenComparing(entry -> entry.id().value());
