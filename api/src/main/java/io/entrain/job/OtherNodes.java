@@ -7,7 +7,17 @@ import org.jspecify.annotations.Nullable;
 /** What a job can leave to the other nodes of a cluster, besides training. None of this changes its result. */
 public interface OtherNodes {
   /** For a job that runs in one process. */
-  OtherNodes NONE = new OtherNodes() {};
+  OtherNodes NONE = new OtherNodes() {
+    @Override
+    public boolean isCluster() {
+      return false;
+    }
+  };
+
+  /** Whether a cluster runs the job. It may use several processes, and it repeats work that has found a directory locked. */
+  default boolean isCluster() {
+    return true;
+  }
 
   /** The shards that simulate the trials of the network in a data directory; null if this process does. */
   default @Nullable RemoteTrials shardsFor(Path directory) {

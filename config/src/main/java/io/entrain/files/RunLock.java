@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Prevents two processes on one machine from working in the same data directory. The operating system releases the lock when its owner ends
  * for any reason. On some network file systems the lock also works between machines. Where it does not, or where there are no locks,
- * the claim of an epoch keeps the files of both processes apart.
+ * the claim of an epoch keeps the files of both processes apart. The lock is exclusive, unless it is taken as {@link #shared}.
  */
 public final class RunLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunLock.class);
@@ -71,10 +71,14 @@ public final class RunLock implements AutoCloseable {
    * @throws DataFileException if the file cannot be locked
    */
   public static RunLock acquire(Path dataDirectory, LockOwner owner, Consumer<String> warnings) {
+    return acquire(dataDirectory, owner, false, warnings);
+  }
+
+  private static RunLock acquire(Path dataDirectory, LockOwner owner, boolean shared, Consumer<String> warnings) {
     Path directory = realPath(dataDirectory);
     synchronized (HELD) {
       requireNotHeld(directory);
-      RunLock lock = lock(directory, owner, warnings);
+      RunLock lock = lock(directory, owner, shared, warnings);
       HELD.put(key(directory), lock);
       return lock;
     }
@@ -87,8 +91,23 @@ public final class RunLock implements AutoCloseable {
    * @throws DataFileException if the file cannot be locked
    */
   public static RunLock forCommand(Path dataDirectory, Consumer<String> warnings) {
+    return forThisProcess(dataDirectory, false, warnings);
+  }
+
+  /**
+   * Takes a shared lock for one of the processes of a submitted job. Nobody gets the exclusive lock until all of them have released theirs.
+   * They do not exclude each other, so one that hangs does not keep out its successor.
+   *
+   * @throws ConfigException if another process holds the exclusive lock, or this one holds any
+   * @throws DataFileException if the file cannot be locked
+   */
+  public static RunLock shared(Path dataDirectory, Consumer<String> warnings) {
+    return forThisProcess(dataDirectory, true, warnings);
+  }
+
+  private static RunLock forThisProcess(Path dataDirectory, boolean shared, Consumer<String> warnings) {
     try {
-      return acquire(dataDirectory, LockOwner.here(System.getProperty(NODE_PROPERTY, "this machine"), Instant.now()), warnings);
+      return acquire(dataDirectory, LockOwner.here(System.getProperty(NODE_PROPERTY, "this machine"), Instant.now()), shared, warnings);
     } catch (RunLockedException e) {
       throw new ConfigException(e.getMessage(), e);
     }
@@ -104,9 +123,9 @@ public final class RunLock implements AutoCloseable {
     Path file = directory.resolve(NAME);
     synchronized (HELD) {
       requireNotHeld(directory);
-      try (FileChannel channel = Files.exists(file) ? FileChannel.open(file, StandardOpenOption.WRITE) : null) {
-        if (channel != null && lockedByOther(channel, directory, LOG::warn)) {
-          throw locked(directory, describeOwner(file));
+      try (FileChannel channel = Files.exists(file) ? FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE) : null) {
+        if (channel != null && lockedByOther(channel, directory, false, LOG::warn)) {
+          throw refusal(channel, directory);
         }
         work.run();
       } catch (IOException e) {
@@ -182,17 +201,19 @@ public final class RunLock implements AutoCloseable {
     }
   }
 
-  private static RunLock lock(Path directory, LockOwner owner, Consumer<String> warnings) {
+  private static RunLock lock(Path directory, LockOwner owner, boolean shared, Consumer<String> warnings) {
     Path file = directory.resolve(NAME);
     FileChannel channel = null;
     boolean acquired = false;
     try {
-      channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      if (lockedByOther(channel, directory, warnings)) {
-        throw locked(directory, describeOwner(file));
+      channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      if (lockedByOther(channel, directory, shared, warnings)) {
+        throw refusal(channel, directory);
       }
       boolean released = channel.size() <= FIRST_BYTE.length; // a last heartbeat may have followed the release
-      write(channel, owner);
+      if (!shared) {
+        write(channel, owner);
+      }
       acquired = true;
       return new RunLock(directory, owner, channel, released);
     } catch (IOException e) {
@@ -204,9 +225,9 @@ public final class RunLock implements AutoCloseable {
     }
   }
 
-  private static boolean lockedByOther(FileChannel channel, Path directory, Consumer<String> warnings) {
+  private static boolean lockedByOther(FileChannel channel, Path directory, boolean shared, Consumer<String> warnings) {
     try {
-      FileLock lock = channel.tryLock(TemporaryFile.LOCKED_BYTE, 1, false);
+      FileLock lock = channel.tryLock(TemporaryFile.LOCKED_BYTE, 1, shared);
       return lock == null;
     } catch (IOException e) {
       warnings.accept(
@@ -221,6 +242,13 @@ public final class RunLock implements AutoCloseable {
     owner.put(json);
     channel.truncate(0);
     AtomicFile.writeFully(channel, ByteBuffer.wrap(ChecksummedJson.render(json).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The file does not name the holders of a shared lock, because they come and go. The caller must close the channel. */
+  private static RunLockedException refusal(FileChannel channel, Path directory) {
+    return lockedByOther(channel, directory, true, LOG::warn)
+        ? locked(directory, describeOwner(directory.resolve(NAME)))
+        : new RunLockedException(directory + ": is in use by a job on a cluster, which 'entrain list' shows; stop that job, or wait");
   }
 
   private static String describeOwner(Path file) {

@@ -133,7 +133,7 @@ public final class CrossValidationJob {
   private Result run() {
     if (reporter.context().otherNodes().haveBegunJob()) {
       VisibilityTimeout.SHARED.waitUntil(() -> DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study);
-      return complete(CrossValidationPlan.read(directory).orElseThrow());
+      return FitDirectory.lockedForTasks(directory, reporter, _ -> complete(CrossValidationPlan.read(directory).orElseThrow()));
     }
     Session session = recording.session();
     if (LearnedRecording.folds(session) < 2 || !recording.hasTrials()) {
@@ -141,7 +141,7 @@ public final class CrossValidationJob {
     }
     request.spec().settings().requireKnownKeys(directory);
     FitDirectory.requireNoOtherFiles(directory, request.recording(), file -> DirectoryIdentity.of(file) instanceof DirectoryIdentity.Fit);
-    return FitDirectory.locked(directory, reporter, work -> run(work, session));
+    return FitDirectory.lockedForTasks(directory, reporter, work -> run(work, session));
   }
 
   /** The tables stay until new ones replace them. Each of their rows names its weights, so readers notice if it is outdated. */

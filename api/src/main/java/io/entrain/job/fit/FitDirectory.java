@@ -41,10 +41,19 @@ public final class FitDirectory {
    * @param work receives what the directory holds
    * @throws ConfigException if another process has the lock
    */
-  public static <T> T locked(Path directory, Reporter reporter, Function<DirectoryIdentity, T> work) {
+  static <T> T locked(Path directory, Reporter reporter, Function<DirectoryIdentity, T> work) {
+    return withLock(directory, false, reporter, work);
+  }
+
+  /** The same for a job with tasks. On a cluster, all of its processes share the lock, because any of them can be the last to end. */
+  public static <T> T lockedForTasks(Path directory, Reporter reporter, Function<DirectoryIdentity, T> work) {
+    return withLock(directory, reporter.context().otherNodes().isCluster(), reporter, work);
+  }
+
+  private static <T> T withLock(Path directory, boolean shared, Reporter reporter, Function<DirectoryIdentity, T> work) {
     boolean isNew = !Files.exists(directory);
     Directories.create(directory);
-    try (RunLock _ = RunLock.forCommand(directory, reporter::warn)) {
+    try (RunLock _ = shared ? RunLock.shared(directory, reporter::warn) : RunLock.forCommand(directory, reporter::warn)) {
       return work.apply(DirectoryIdentity.of(directory));
     } catch (ConfigException e) {
       if (isNew && EARLY_FILES.containsAll(Directories.names(directory)) && !(e.getCause() instanceof RunLockedException)) {

@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
@@ -100,12 +99,12 @@ public final class SweepJob implements SweepListener {
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
   }
 
-  /** Locks only the folder of the sweep, because the original may train meanwhile. On a cluster, the first process holds the lock. */
+  /** Locks only the folder of the sweep, because the original may train meanwhile. */
   private Result run(Request request, List<Combination> combinations, int threads) {
     StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory()));
-    Supplier<Result> work = () -> run(request, plan(request, network, combinations, threads), combinations, threads);
     Path folder = network.path().resolve(SweepFolder.NAME);
-    return reporter.context().otherNodes().haveBegunJob() ? work.get() : FitDirectory.locked(folder, reporter, _ -> work.get());
+    return FitDirectory
+        .lockedForTasks(folder, reporter, _ -> run(request, plan(request, network, combinations, threads), combinations, threads));
   }
 
   private Result run(Request request, Sweep sweep, List<Combination> combinations, int threads) {

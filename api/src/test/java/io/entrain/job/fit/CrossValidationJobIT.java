@@ -17,6 +17,7 @@ import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
+import io.entrain.job.JoiningProcess;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.perturbation.PerturbationChoice;
@@ -139,6 +140,14 @@ class CrossValidationJobIT {
     assertThatThrownBy(() -> run(study, SPEC.withSettings(List.of("sig = 0.3")), null, JobListener.NONE))
         .hasMessageStartingWith("the cross-validation in " + study + " was fitted with other parameters: sig was 0.65 and is now 0.3");
     assertThat(study.resolve(FoldTables.SCORES)).exists();
+  }
+
+  @Test
+  void shouldLockItsDirectoryInAProcessThatJoinsIt() {
+    JoiningProcess process =
+        new JoiningProcess(_ -> assertThatThrownBy(() -> run(study, SPEC, 2, JobListener.NONE)).hasMessageContaining("is in use by"));
+    assertThat(CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC, 2), process.context()).fits())
+        .isEqualTo(result.fits());
   }
 
   @Test

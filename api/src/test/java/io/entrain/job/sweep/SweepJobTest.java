@@ -8,6 +8,7 @@ import io.entrain.files.RunLock;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
+import io.entrain.job.JoiningProcess;
 import io.entrain.job.Warning;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.SweptParameter;
@@ -24,8 +25,11 @@ class SweepJobTest {
   Path directory;
 
   private SweepJob.Result sweep(JobListener listener) {
-    return SweepJob
-        .run(new SweepJob.Request(directory, List.of(SweptParameter.seeds(1)), 1, 2, null, false), JobContext.local(1, listener));
+    return sweep(1, JobContext.local(1, listener));
+  }
+
+  private SweepJob.Result sweep(int seeds, JobContext context) {
+    return SweepJob.run(new SweepJob.Request(directory, List.of(SweptParameter.seeds(seeds)), 1, 2, null, false), context);
   }
 
   @Test
@@ -70,5 +74,11 @@ class SweepJobTest {
     new SmallExperiment(directory, "K = 0, train_duration = 2 s, X_bale = -5, X_bali = -5");
     assertThat(sweep(JobListener.NONE).warnings())
         .anyMatch(warning -> warning.kind() == Warning.Kind.SILENT_NETWORK && warning.message().startsWith("seed=1: "));
+  }
+
+  @Test
+  void shouldLockItsFolderInAProcessThatJoinsIt() throws IOException {
+    new SmallExperiment(directory, "");
+    sweep(1, new JoiningProcess(_ -> assertThatThrownBy(() -> sweep(JobListener.NONE)).hasMessageContaining("is in use by")).context());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
@@ -63,6 +64,8 @@ class RunLockIT {
       assertThatExceptionOfType(RunLockedException.class)
           .isThrownBy(() -> acquire(directory))
           .withMessageContaining("is in use by process " + other.pid() + " on alpha since");
+      assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> RunLock.shared(directory, _ -> {}))
+          .withMessageContaining("is in use by process " + other.pid());
       other.kill();
       Awaitility.await().untilAsserted(() -> acquire(directory).close());
     }
@@ -75,6 +78,19 @@ class RunLockIT {
       try (RunProcess other = new RunProcess("lock", directory)) {
         assertThat(other.remainingLines()).anyMatch(line -> line.contains("is in use by process 4711 on alpha:2552"));
       }
+    }
+  }
+
+  @Test
+  void shouldRemainLockedUntilTheLastProcessThatSharesItHasEnded() throws IOException, InterruptedException {
+    try (RunProcess other = new RunProcess("share", directory)) {
+      other.await("ready");
+      RunLock.shared(directory, _ -> {}).close();
+      assertThatExceptionOfType(RunLockedException.class).isThrownBy(() -> acquire(directory))
+          .withMessageContaining("is in use by a job on a cluster");
+      assertThatExceptionOfType(RunLockedException.class).isThrownBy(() -> RunLock.withoutWriting(directory, () -> {}));
+      other.kill();
+      Awaitility.await().ignoreException(RunLockedException.class).untilAsserted(() -> acquire(directory).close());
     }
   }
 

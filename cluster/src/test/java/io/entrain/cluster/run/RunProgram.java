@@ -21,7 +21,8 @@ final class RunProgram {
       case "save" -> saveForever(directory, Integer.parseInt(args[2]));
       case "claim" -> claim(directory, Integer.parseInt(args[2]));
       case "submit" -> submit(directory, args[2]);
-      case "lock" -> lock(directory);
+      case "lock" -> hold(RunLock.acquire(directory, LockOwner.here("alpha", Samples.NOON), System.out::println));
+      case "share" -> hold(RunLock.shared(directory, System.out::println));
       default -> throw new IllegalArgumentException(args[0]);
     }
   }
@@ -48,8 +49,7 @@ final class RunProgram {
     System.out.println(submission.entry().id() + " " + submission.isNew());
   }
 
-  private static void lock(Path directory) throws IOException {
-    RunLock lock = RunLock.acquire(directory, LockOwner.here("alpha", Samples.NOON), System.out::println);
+  private static void hold(RunLock lock) throws IOException {
     awaitStart();
     lock.close();
   }
