@@ -1,5 +1,6 @@
 package io.entrain.job;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 
@@ -8,6 +9,9 @@ import java.util.concurrent.CancellationException;
  * 0, in the same way in all processes of the job. Methods are called by several threads at the same time.
  */
 public interface JobTasks {
+  /** The folder with the data directories of the tasks. */
+  Path folder();
+
   /** The name of each task, which is that of its data directory. */
   List<String> names();
 

@@ -1,6 +1,7 @@
 package io.entrain.sweep;
 
 import io.entrain.config.ConfigException;
+import io.entrain.files.RunLockedException;
 import io.entrain.parallel.Parallel;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LoopSummary;
@@ -134,6 +135,9 @@ public final class Sweep {
     } catch (CancellationException _) {
       result = stopped(network);
     } catch (RuntimeException | Error e) {
+      if (e.getCause() instanceof RunLockedException && options.steps().retriesWhenLocked()) {
+        throw e;
+      }
       result = failed(network, e.getMessage() == null ? e.toString() : e.getMessage().replaceAll("\\R", "; "));
     }
     return result;

@@ -13,4 +13,9 @@ public interface SweepSteps {
 
   /** Tests the newest checkpoint in this number of trials. */
   void test(Path network, int trials);
+
+  /** Whether the caller repeats work that has found a network locked. If so, the refusal is thrown; otherwise that network fails. */
+  default boolean retriesWhenLocked() {
+    return false;
+  }
 }

@@ -311,6 +311,11 @@ public final class CrossValidationJob {
     }
 
     @Override
+    public Path folder() {
+      return directory;
+    }
+
+    @Override
     public List<String> names() {
       return all.stream().map(fit -> String.valueOf(fit.directory().getFileName())).toList();
     }

@@ -118,13 +118,13 @@ public final class SweepJob implements SweepListener {
     }
     trainedLoops.set(sweep.loopsDone());
     reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
-    others.distribute(new Networks(sweep, combinations.stream().map(Combination::name).toList(), threads));
+    others.distribute(new Networks(sweep, folder.path(), combinations.stream().map(Combination::name).toList(), threads));
     List<NetworkResult> results = sweep.run();
     return new Result(folder.path(), results, SweepTable.write(folder, results), reporter.warnings());
   }
 
   /** The networks as tasks for a cluster. */
-  private record Networks(Sweep sweep, List<String> names, int slots) implements JobTasks {
+  private record Networks(Sweep sweep, Path folder, List<String> names, int slots) implements JobTasks {
     @Override
     public boolean isComplete(int task) {
       return sweep.isComplete(task);

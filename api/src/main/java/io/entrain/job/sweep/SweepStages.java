@@ -63,6 +63,11 @@ record SweepStages(
     TestJob.run(new TestJob.Request(network, trials, null, new RestorePoint.Latest(), null), reportingTo(network, SILENT));
   }
 
+  @Override
+  public boolean retriesWhenLocked() {
+    return context.otherNodes().isCluster();
+  }
+
   private JobContext reportingTo(Path network, TrainingListener training) {
     return context.onOneThread().with(new JobListener() {
       @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.entrain.files.RunLock;
+import io.entrain.files.RunLockedException;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
@@ -14,6 +15,7 @@ import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,5 +82,15 @@ class SweepJobTest {
   void shouldLockItsFolderInAProcessThatJoinsIt() throws IOException {
     new SmallExperiment(directory, "");
     sweep(1, new JoiningProcess(_ -> assertThatThrownBy(() -> sweep(JobListener.NONE)).hasMessageContaining("is in use by")).context());
+  }
+
+  @Test
+  void shouldLetAClusterWaitForANetworkThatIsLocked() throws IOException {
+    new SmallExperiment(directory, "");
+    JoiningProcess process = new JoiningProcess(tasks -> assertThatThrownBy(() -> tasks.run(0, 1)).hasMessageContaining("is in use by"));
+    try (RunLock _ = RunLock.forCommand(Files.createDirectories(directory.resolve("sweep/seed=1")), _ -> {})) {
+      assertThatThrownBy(() -> sweep(1, process.context())).hasCauseInstanceOf(RunLockedException.class);
+      assertThat(sweep(JobListener.NONE).networks()).extracting(NetworkResult::state).containsExactly(NetworkResult.State.FAILED);
+    }
   }
 }

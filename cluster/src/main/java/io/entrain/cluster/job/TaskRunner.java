@@ -3,6 +3,7 @@ package io.entrain.cluster.job;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.RunRequest;
+import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
 import io.entrain.job.JobTasks;
@@ -85,6 +86,7 @@ final class TaskRunner {
     Directories.create(folder);
     int available = Objects.requireNonNullElse(order.hardware().threads(), Runtime.getRuntime().availableProcessors());
     try (RunLock _ = RunLock.forCommand(folder, _ -> {})) { // the node has warned if there are no locks
+      requireUnlocked(tasks.folder().resolve(names.get(task)));
       supervisor.report(new JobProtocol.TaskStarted(order.attempt(), task, names.get(task)));
       return Parallel.withThreads(Math.max(1, available / concurrency), () -> {
         tasks.run(task, concurrency);
@@ -92,6 +94,15 @@ final class TaskRunner {
       });
     } catch (CancellationException _) {
       return false;
+    }
+  }
+
+  /** Without this check, a task that waits for the lock of its network would be reported as started at each attempt. */
+  private static void requireUnlocked(Path network) {
+    try {
+      RunLock.withoutWriting(network, () -> {});
+    } catch (DataFileException _) {
+      // the task creates the directory, or says what is wrong with it
     }
   }
 }
