@@ -23,6 +23,11 @@ public interface JobTasks {
   /** The number of tasks that this process can run at the same time. */
   int slots();
 
+  /** The heap that a task is estimated to need; 0 if that is not known. */
+  default long estimatedBytes(int task) {
+    return 0;
+  }
+
   /** Whether the result of a task is stored. */
   boolean isComplete(int task);
 
@@ -31,6 +36,7 @@ public interface JobTasks {
    *
    * @param concurrency the number of tasks that share the threads of this process
    * @throws CancellationException if it was interrupted
+   * @throws OutOfMemoryError if it needs a larger heap
    */
   void run(int task, int concurrency);
 }

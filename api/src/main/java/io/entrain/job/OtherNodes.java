@@ -36,4 +36,15 @@ public interface OtherNodes {
    * @throws java.util.concurrent.CancellationException if the job was stopped, or goes on without this process
    */
   default void distribute(JobTasks tasks) {}
+
+  /** Tells users how to give this process more memory. {@code neededBytes}: a heap that should suffice, with a margin. */
+  default String memoryAdvice(long neededBytes) {
+    return "set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx" + Math.ceilDiv(neededBytes, 1L << 30) + "g";
+  }
+
+  /** The message for work that does not fit into the heap of this process. {@code estimatedBytes}: what it needs; 0: not known. */
+  default String outOfMemory(long estimatedBytes) {
+    long heap = Runtime.getRuntime().maxMemory();
+    return "out of memory: the heap is limited to " + (heap >> 20) + " MiB; " + memoryAdvice(2 * Math.max(estimatedBytes, heap));
+  }
 }

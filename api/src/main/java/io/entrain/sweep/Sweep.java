@@ -97,7 +97,20 @@ public final class Sweep {
     return networks.get(network).isComplete(options.loops(), options.trials());
   }
 
-  /** Trains and tests one network, but does not report its end: a later {@link #run} finds it complete, or tries it again. */
+  /** The memory that the network with this index needs; 0 if that is not known. */
+  public long estimatedBytes(int network) {
+    try {
+      return (long) estimate(networks.get(network)) << 20;
+    } catch (RuntimeException _) {
+      return 0; // the network fails for the same reason when it is run, and the others go on
+    }
+  }
+
+  /**
+   * Trains and tests one network, but does not report its end: a later {@link #run} finds it complete, or tries it again.
+   *
+   * @throws OutOfMemoryError if it needs a larger heap
+   */
   public void runOne(int network) {
     folder.create();
     result(networks.get(network), this::trained);
@@ -115,7 +128,12 @@ public final class Sweep {
   private List<NetworkResult> run(Work work) {
     folder.create();
     return Parallel.withThreads(options.threads(), () -> Parallel.map(networks, network -> {
-      NetworkResult result = result(network, work);
+      NetworkResult result;
+      try {
+        result = result(network, work);
+      } catch (OutOfMemoryError _) {
+        result = failed(network, options.steps().outOfMemory((long) estimate(network) << 20));
+      }
       listener.ended(result);
       return result;
     }));
@@ -130,8 +148,8 @@ public final class Sweep {
       } catch (OutOfMemoryError _) {
         result = withMemory(allMemory, network, work);
       }
-    } catch (OutOfMemoryError _) {
-      result = failed(network, outOfMemory(network));
+    } catch (OutOfMemoryError e) {
+      throw e; // another node may have enough
     } catch (CancellationException _) {
       result = stopped(network);
     } catch (RuntimeException | Error e) {
@@ -141,12 +159,6 @@ public final class Sweep {
       result = failed(network, e.getMessage() == null ? e.toString() : e.getMessage().replaceAll("\\R", "; "));
     }
     return result;
-  }
-
-  private String outOfMemory(SweptNetwork network) {
-    int needed = Math.max(estimate(network), allMemory);
-    return "out of memory: the heap is limited to %d MiB; set a higher limit, for example ENTRAIN_JAVA_OPTS=-Xmx%dg"
-        .formatted(allMemory, Math.ceilDiv(2 * needed, 1024));
   }
 
   private static NetworkResult failed(SweptNetwork network, String reason) {

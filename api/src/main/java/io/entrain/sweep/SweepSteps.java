@@ -14,6 +14,9 @@ public interface SweepSteps {
   /** Tests the newest checkpoint in this number of trials. */
   void test(Path network, int trials);
 
+  /** The message for a network that does not fit into the heap, with advice. */
+  String outOfMemory(long estimatedBytes);
+
   /** Whether the caller repeats work that has found a network locked. If so, the refusal is thrown; otherwise that network fails. */
   default boolean retriesWhenLocked() {
     return false;

@@ -17,4 +17,9 @@ public record JoiningProcess(Consumer<JobTasks> work) implements OtherNodes {
   public void distribute(JobTasks tasks) {
     work.accept(tasks);
   }
+
+  @Override
+  public String memoryAdvice(long neededBytes) {
+    return "raise job-heap";
+  }
 }

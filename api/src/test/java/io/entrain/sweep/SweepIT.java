@@ -69,6 +69,11 @@ class SweepIT {
     public void test(Path network, int trials) {
       LocalExperiment.open(network).test(new TestOptions(trials, null, new RestorePoint.Latest(), 1), ProgressListener.NONE);
     }
+
+    @Override
+    public String outOfMemory(long estimatedBytes) {
+      return "out of memory";
+    }
   }
 
   private static Sweep sweep(Path directory, List<Combination> combinations, int loops, SweepListener listener) {

@@ -126,6 +126,11 @@ public final class SweepJob implements SweepListener {
   /** The networks as tasks for a cluster. */
   private record Networks(Sweep sweep, Path folder, List<String> names, int slots) implements JobTasks {
     @Override
+    public long estimatedBytes(int task) {
+      return sweep.estimatedBytes(task);
+    }
+
+    @Override
     public boolean isComplete(int task) {
       return sweep.isComplete(task);
     }

@@ -64,6 +64,11 @@ record SweepStages(
   }
 
   @Override
+  public String outOfMemory(long estimatedBytes) {
+    return context.otherNodes().outOfMemory(estimatedBytes);
+  }
+
+  @Override
   public boolean retriesWhenLocked() {
     return context.otherNodes().isCluster();
   }

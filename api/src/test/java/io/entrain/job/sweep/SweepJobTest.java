@@ -93,4 +93,19 @@ class SweepJobTest {
       assertThat(sweep(JobListener.NONE).networks()).extracting(NetworkResult::state).containsExactly(NetworkResult.State.FAILED);
     }
   }
+
+  @Test
+  void shouldRecordALackOfMemoryOnlyWhenItCollectsTheResults() throws IOException {
+    new SmallExperiment(directory, "");
+    JobContext.Trainer exhausted = (_, _, _, _) -> {
+      throw new OutOfMemoryError();
+    };
+    JoiningProcess process = new JoiningProcess(tasks -> {
+      assertThat(tasks.estimatedBytes(0)).isPositive();
+      assertThatThrownBy(() -> tasks.run(0, 1)).isInstanceOf(OutOfMemoryError.class);
+    });
+    NetworkResult result = sweep(1, new JobContext(1, null, exhausted, JobListener.NONE, 1, null, process)).networks().getFirst();
+    assertThat(result.state()).isEqualTo(NetworkResult.State.FAILED);
+    assertThat(result.reason()).matches("out of memory: the heap is limited to \\d+ MiB; raise job-heap");
+  }
 }

@@ -2,6 +2,7 @@ package io.entrain.cluster.job;
 
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
@@ -66,19 +67,34 @@ final class TaskRunner {
   /** A task that was stopped is not reported, so the supervisor hands it out again when this process has ended. */
   private void run(int task, int concurrency) {
     try {
-      boolean complete = tasks.isComplete(task) || runLocked(task, concurrency);
+      boolean stored = tasks.isComplete(task);
+      if (!stored && tasks.estimatedBytes(task) > Runtime.getRuntime().maxMemory()) {
+        reportOutOfMemory(task);
+        return;
+      }
+      boolean complete = stored || runLocked(task, concurrency);
       if (complete || !supervisor.stopRequested()) {
         supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, names.get(task), complete, null));
       }
+    } catch (OutOfMemoryError _) {
+      reportOutOfMemory(task);
     } catch (RuntimeException e) {
       Failure failure = Failure.of(e);
-      if (failure.kind().retried()) {
+      if (failure.kind() == FailureKind.OUT_OF_MEMORY) {
+        reportOutOfMemory(task);
+      } else if (failure.kind().retried()) {
         supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, names.get(task), false, failure));
       } else {
         fatal.compareAndSet(null, e);
         supervisor.receive(new JobProtocol.Stop("a task has failed"));
       }
     }
+  }
+
+  /** The supervisor looks for a node with a larger heap, and this process goes on with its other tasks. */
+  private void reportOutOfMemory(int task) {
+    Failure failure = new Failure(FailureKind.OUT_OF_MEMORY, supervisor.outOfMemory(tasks.estimatedBytes(task)), null);
+    supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, names.get(task), false, failure));
   }
 
   private boolean runLocked(int task, int concurrency) {

@@ -23,7 +23,12 @@ class TaskRunnerTest {
   @TempDir
   Path directory;
 
-  private record OneTask(Path folder, List<String> names, int slots, Runnable work) implements JobTasks {
+  private record OneTask(Path folder, List<String> names, int slots, long bytes, Runnable work) implements JobTasks {
+    @Override
+    public long estimatedBytes(int task) {
+      return bytes;
+    }
+
     @Override
     public boolean isComplete(int task) {
       return false;
@@ -36,11 +41,11 @@ class TaskRunnerTest {
   }
 
   /** Runs a task, and returns the failure that is reported. The process must go on. */
-  private Failure failure(Runnable work) {
+  private Failure failure(long estimatedBytes, Runnable work) {
     Job job = new Job.Sweep(List.of(), 1, 1, 2, null);
     JobOrder order = new JobOrder(1, "run", directory, job, 0, true, "a", new JobHardware(1, 0, List.of(), false, 0));
     SupervisorClient supervisor = new SupervisorClient(order, reports::add);
-    TaskRunner runner = new TaskRunner(order, new OneTask(directory, List.of("net"), 1, work), supervisor);
+    TaskRunner runner = new TaskRunner(order, new OneTask(directory, List.of("net"), 1, estimatedBytes, work), supervisor);
     runner.start(new JobProtocol.RunTask(0, 1));
     runner.awaitEnd();
     assertThat(supervisor.stopRequested()).isFalse();
@@ -52,8 +57,23 @@ class TaskRunnerTest {
   @Test
   void shouldNotStartATaskWhoseNetworkIsLocked() throws IOException {
     try (RunLock _ = RunLock.forCommand(Files.createDirectory(directory.resolve("net")), _ -> {})) {
-      assertThat(failure(() -> {}).kind()).isEqualTo(FailureKind.OCCUPIED);
+      assertThat(failure(0, () -> {}).kind()).isEqualTo(FailureKind.OCCUPIED);
     }
     assertThat(reports).hasSize(1);
+  }
+
+  @Test
+  void shouldNotStartATaskThatIsEstimatedToExceedTheHeap() {
+    assertThat(failure(Runtime.getRuntime().maxMemory() + 1, () -> {}).kind()).isEqualTo(FailureKind.OUT_OF_MEMORY);
+    assertThat(reports).hasSize(1);
+  }
+
+  @Test
+  void shouldSurviveATaskThatRunsOutOfMemory() {
+    Failure failure = failure(0, () -> {
+      throw new OutOfMemoryError();
+    });
+    assertThat(failure.kind()).isEqualTo(FailureKind.OUT_OF_MEMORY);
+    assertThat(failure.message()).startsWith("out of memory: the heap is limited to ");
   }
 }
