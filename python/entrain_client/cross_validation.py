@@ -20,7 +20,7 @@ class CrossValidation:
 
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
     ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the PSTH ``baseline`` and the
-    ``denoised_baseline`` have, and whether it has passed the connectivity check (``determined``).
+    ``denoised_baseline`` have, and whether the connectivity check was possible (``checked``) and passed (``determined``).
     The attributes ``explained``, ``baseline``, ``difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
     Each of the ``warnings`` has a ``kind`` and a ``message``.

@@ -125,7 +125,9 @@ def folds(scores: Record, effects: Optional[Record], ax: Any) -> Figure:
     denoised = np.isfinite(scores.get("denoised_baseline", np.nan)).any()
     baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.baseline, "PSTH baseline")
     axis.plot(x, 100 * baseline, "_", color="black", markersize=16, label=name)
-    for chosen, face, result in ((scores.determined, "C0", "passed"), (~scores.determined, "white", "not passed")):
+    passed = scores.determined
+    checked = scores.get("checked", np.ones_like(passed))  # results of releases before 0.7.0 lack this column
+    for chosen, face, result in ((passed, "C0", "passed"), (checked & ~passed, "white", "not passed"), (~checked, "0.8", "not possible")):
         if chosen.any():
             axis.errorbar(
                 x[chosen], 100 * scores.explained[chosen], 100 * scores.error[chosen], fmt="o", color="C0", markerfacecolor=face,

@@ -22,10 +22,19 @@ import java.util.stream.Collectors;
  * @param baseline the share that the PSTH of the training trials explains
  * @param determined whether the weights have passed the connectivity check
  * @param denoisedBaseline the share that the denoised estimate from the training trials explains
+ * @param checked whether the connectivity check was possible
  */
 public record FoldScore(
     int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
-    double baseline, boolean determined, double denoisedBaseline) {
+    double baseline, boolean determined, double denoisedBaseline, boolean checked) {
+  /** A score of a fit about which nothing else is known. */
+  public FoldScore(
+      int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
+      double baseline, boolean determined, double denoisedBaseline) {
+    this(
+        fold, seed, directory, checkpointLoop, weightsDigest, trials, explained, error, baseline, determined, denoisedBaseline, determined);
+  }
+
   /** A score whose denoised baseline is not known. */
   public FoldScore(
       int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,

@@ -12,7 +12,6 @@ import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** Verdicts on effects and on the connectivity, in the words that the commands print. */
@@ -70,9 +69,7 @@ final class VerdictsSection {
   /** The summary of the fit in a directory, with the result of its connectivity check. */
   static ObjectNode fit(Path directory) {
     ObjectNode json = ReportData.read(directory.resolve(ProvenanceFile.FIT_SUMMARY));
-    List<String> kinds = json.path("warnings").findValuesAsText("kind");
-    ConnectivityCheck check =
-        ConnectivityCheck.of(json.hasNonNull("single_trials"), kinds.contains("undetermined_weights"), kinds.contains("failed_fit"));
+    ConnectivityCheck check = ConnectivityCheck.ofSummary(json);
     return json.put("check", check.text()).put("passed", check == ConnectivityCheck.PASSED);
   }
 }

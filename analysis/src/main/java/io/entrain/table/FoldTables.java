@@ -30,11 +30,11 @@ public final class FoldTables {
   public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
     CsvTable table = new CsvTable(
         "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "baseline",
-        "determined", "denoised_baseline");
+        "determined", "denoised_baseline", "checked");
     for (FoldScore each : scores) {
       table.add(
           each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), each.weightsDigest(), recording,
-          each.trials(), each.explained(), each.error(), each.baseline(), each.determined(), each.denoisedBaseline());
+          each.trials(), each.explained(), each.error(), each.baseline(), each.determined(), each.denoisedBaseline(), each.checked());
     }
     return table.write(directory.resolve(SCORES));
   }

@@ -1,5 +1,8 @@
 package io.entrain.verdict;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+
 /** Whether the weights of a fit predict held-out single trials better than the controls do. */
 public enum ConnectivityCheck {
   PASSED("passed"), FAILED("failed"), NOT_POSSIBLE("not possible");
@@ -22,6 +25,12 @@ public enum ConnectivityCheck {
       return FAILED;
     }
     return measured && !failedFit ? PASSED : NOT_POSSIBLE;
+  }
+
+  /** The result that the summary of a fit implies. */
+  public static ConnectivityCheck ofSummary(JsonNode summary) {
+    List<String> kinds = summary.path("warnings").findValuesAsText("kind");
+    return of(summary.hasNonNull("single_trials"), kinds.contains("undetermined_weights"), kinds.contains("failed_fit"));
   }
 
   /** Its name for people. */

@@ -8,6 +8,7 @@ import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.perturbation.Estimate;
+import io.entrain.verdict.ConnectivityCheck;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import io.entrain.verdict.Verdict;
@@ -70,7 +71,7 @@ final class CrossValidationOutput extends JobConsole {
     for (FoldScore fit : result.fits()) {
       table.add(
           String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.valueOf(fit.trials()), percent(fit.explained()),
-          percent(fit.baseline()), fit.determined() ? "passed" : "not passed");
+          percent(fit.baseline()), check(fit));
     }
     table.add("mean", "", "", percent(result.explained()), percent(result.baseline()), "");
     table.lines().forEach(screen::line);
@@ -90,6 +91,13 @@ final class CrossValidationOutput extends JobConsole {
       screen.line("Next, silence some neurons; each effect is given for each fold:");
       screen.line("  " + Screen.program() + " perturb " + SafeText.shellWord(directory) + " --silence 10%");
     }
+  }
+
+  private static String check(FoldScore fit) {
+    if (!fit.checked()) {
+      return ConnectivityCheck.NOT_POSSIBLE.text();
+    }
+    return fit.determined() ? "passed" : "not passed";
   }
 
   private static String percent(double share) {

@@ -26,6 +26,7 @@ class StudyReportIT {
 
   private Path folder;
   private Path study;
+  private String printed;
 
   @BeforeAll
   void crossValidate(@TempDir Path temporary) throws IOException {
@@ -38,7 +39,7 @@ class StudyReportIT {
         .collect(Collectors.joining("", "unit,time,trial,area\n", ""));
     Path spikes = Files.writeString(folder.resolve("spikes.csv"), rows);
     CommandRun.succeed("convert", spikes, folder.resolve("session.h5"), "--window", "0s:0.3s", "--folds", 2);
-    CommandRun.succeed("cross-validate", study, folder.resolve("session.h5"), "-n", 2, "--no-couplings", "--no-variability");
+    printed = CommandRun.succeed("cross-validate", study, folder.resolve("session.h5"), "-n", 2, "--no-couplings", "--no-variability");
     CommandRun.succeed("perturb", study, "--silence", "area == 'A'", "-n", 2);
   }
 
@@ -68,7 +69,8 @@ class StudyReportIT {
       assertThat(page.evaluate("document.querySelector('h1').innerText")).isEqualTo("my <b>study");
       assertThat(Double.parseDouble(page.evaluate("data.means.explained.mean")))
           .isEqualTo(new ObjectMapper().readTree(study.resolve("cross-validation.json").toFile()).at("/explained/mean").asDouble());
-      assertThat(text(page, "score")).contains("0 of 2");
+      assertThat(text(page, "score")).contains("0 of 2", "not possible in 2");
+      assertThat(printed).containsPattern("(?m)^2 .* not possible$").doesNotContain("not passed");
       assertThat(text(page, "areas")).contains(HOSTILE);
       assertThat(text(page, "effects")).contains(HOSTILE, "Do not rely", "(2 of 2)");
       assertThat(text(page, "methods")).contains("16 leaky", "mean responses only", "2-fold").doesNotContain("lasso", "variability");

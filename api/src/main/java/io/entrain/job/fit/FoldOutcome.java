@@ -1,5 +1,6 @@
 package io.entrain.job.fit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
@@ -7,9 +8,11 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.verdict.ConnectivityCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +30,10 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
 
   /** Stores the outcome of a fit that is complete. */
   static FoldOutcome store(Fit fit, FitJob.Result result) {
-    FoldOutcome outcome = new FoldOutcome(FORMAT_VERSION, score(fit, result), result.warnings());
-    AtomicFile.writeText(fit.directory().resolve(FILE), Json.exactText(outcome.in(Path.of("."))) + "\n");
-    return outcome;
+    FoldScore score = described(score(fit, result), fit.directory());
+    FoldOutcome outcome = new FoldOutcome(FORMAT_VERSION, copy(score, Path.of("."), score.checked()), result.warnings());
+    AtomicFile.writeText(fit.directory().resolve(FILE), Json.exactText(outcome) + "\n");
+    return outcome.with(score);
   }
 
   /** The stored outcome, if the fit is complete with this limit of loops, and still has the weights that were scored. */
@@ -43,18 +47,35 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
     }
     boolean valid = outcome.formatVersion == FORMAT_VERSION && FitPlan.read(directory).filter(plan -> plan.hasResultFor(loops)).isPresent()
         && StoredResults.in(directory).stateOf(outcome.weights()) == StoredResult.State.CURRENT;
-    return valid ? Optional.of(outcome.in(directory)) : Optional.empty();
+    return valid ? Optional.of(outcome.with(described(outcome.score, directory))) : Optional.empty();
   }
 
   private WeightsId weights() {
     return new WeightsId(score.checkpointLoop(), score.weightsDigest());
   }
 
-  private FoldOutcome in(Path directory) {
-    FoldScore moved = new FoldScore(
+  private FoldOutcome with(FoldScore other) {
+    return new FoldOutcome(formatVersion, other, warnings);
+  }
+
+  /** Adds to a score what the other files of its fit say. The stored scores of releases before 0.7.0 lack this. */
+  static FoldScore described(FoldScore score, Path directory) {
+    return copy(score, directory, score.determined() || wasChecked(directory));
+  }
+
+  private static boolean wasChecked(Path directory) {
+    try {
+      JsonNode summary = Json.readExact(Files.readString(directory.resolve(ProvenanceFile.FIT_SUMMARY)), JsonNode.class);
+      return ConnectivityCheck.ofSummary(summary) != ConnectivityCheck.NOT_POSSIBLE;
+    } catch (IOException | IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  private static FoldScore copy(FoldScore score, Path directory, boolean checked) {
+    return new FoldScore(
         score.fold(), score.seed(), directory, score.checkpointLoop(), score.weightsDigest(), score.trials(), score.explained(),
-        score.error(), score.baseline(), score.determined(), score.denoisedBaseline());
-    return new FoldOutcome(formatVersion, moved, warnings);
+        score.error(), score.baseline(), score.determined(), score.denoisedBaseline(), checked);
   }
 
   private static FoldScore score(Fit fit, FitJob.Result result) {

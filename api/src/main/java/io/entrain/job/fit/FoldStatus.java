@@ -42,6 +42,7 @@ public record FoldStatus(String name, @Nullable FoldScore score) {
   private static Optional<FoldScore> ofEarlierRelease(CrossValidationPlan.Fit fit) {
     return FoldTables.readEarlierScore(fit.fold(), fit.seed(), fit.directory()).filter(
         score -> Files.isDirectory(fit.directory()) && StoredResults.in(fit.directory())
-            .stateOf(new WeightsId(score.checkpointLoop(), score.weightsDigest())) == StoredResult.State.CURRENT);
+            .stateOf(new WeightsId(score.checkpointLoop(), score.weightsDigest())) == StoredResult.State.CURRENT)
+        .map(score -> FoldOutcome.described(score, fit.directory()));
   }
 }
