@@ -226,8 +226,8 @@ class Experiment:
         ``net.sweep(seeds=10, penlambda=[0.01, 0.04])`` trains 20 networks. A list gives the values of a parameter; a list in a list is one
         value. Write ``**{"stimulus.args.mu": [0, 0.1]}`` for names with dots. Returns a record with an array for each column, with one
         entry for each network: ``network`` (its data directory, for :func:`open`), ``seed``, the parameters, ``state``, ``rate_hz``,
-        ``correlation``, ``explained`` and others. A network that has failed has NaN, and a ``reason``. If the sweep is interrupted, the
-        same call continues it.
+        ``correlation``, ``explained``, the ``release`` that made it, and others. A network that has failed has NaN, and a ``reason``. If
+        the sweep is interrupted, the same call continues it.
         """
         values = [f"{name} = {_values(given)}" for name, given in parameters.items()]
         words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "set": values})

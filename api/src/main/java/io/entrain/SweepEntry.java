@@ -15,15 +15,22 @@ import java.util.Map;
  * @param problem why it is not trained and tested; empty if it is
  * @param correlation correlation of the mean current over trials with the target, mean over neurons
  * @param explained share of the variance of the targets that the network explains
+ * @param release the version of Entrain that made it; several are joined by {@code +} if it was continued after an upgrade
  */
 public record SweepEntry(
-    Path directory, Map<String, String> settings, String problem, double rateHz, double correlation, double explained) {
+    Path directory, Map<String, String> settings, String problem, double rateHz, double correlation, double explained, String release) {
+  /** An entry whose release is not known. */
+  public SweepEntry(Path directory, Map<String, String> settings, String problem, double rateHz, double correlation, double explained) {
+    this(directory, settings, problem, rateHz, correlation, explained, "");
+  }
+
   static SweepEntry of(NetworkResult result) {
     Map<String, String> settings = new LinkedHashMap<>();
     for (Setting setting : result.combination().settings()) {
       settings.put(setting.key(), setting.value());
     }
-    return new SweepEntry(result.directory(), settings, result.reason(), result.rateHz(), result.correlation(), result.explained());
+    return new SweepEntry(
+        result.directory(), settings, result.reason(), result.rateHz(), result.correlation(), result.explained(), result.release());
   }
 
   /** Such as {@code penlambda=0.01,seed=3: explained variance 0.856}. */

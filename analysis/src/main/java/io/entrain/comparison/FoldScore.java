@@ -23,16 +23,18 @@ import java.util.stream.Collectors;
  * @param determined whether the weights have passed the connectivity check
  * @param denoisedBaseline the share that the denoised estimate from the training trials explains
  * @param checked whether the connectivity check was possible
+ * @param release the version of Entrain that made the fit; several are joined by {@code +} if it was continued after an upgrade
  */
 public record FoldScore(
     int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
-    double baseline, boolean determined, double denoisedBaseline, boolean checked) {
+    double baseline, boolean determined, double denoisedBaseline, boolean checked, String release) {
   /** A score of a fit about which nothing else is known. */
   public FoldScore(
       int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
       double baseline, boolean determined, double denoisedBaseline) {
     this(
-        fold, seed, directory, checkpointLoop, weightsDigest, trials, explained, error, baseline, determined, denoisedBaseline, determined);
+        fold, seed, directory, checkpointLoop, weightsDigest, trials, explained, error, baseline, determined, denoisedBaseline, determined,
+        "");
   }
 
   /** A score whose denoised baseline is not known. */

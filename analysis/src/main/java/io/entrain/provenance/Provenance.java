@@ -1,6 +1,7 @@
 package io.entrain.provenance;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.files.IoFailures;
@@ -10,7 +11,9 @@ import io.entrain.fit.calibration.Calibration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param pilotRun the short training with which the targets were refined; null if they were not
  * @param sweptFrom the directory of which this one is a variant in a sweep
  * @param selection the checkpoint that the last complete fit has scored
+ * @param releases the versions that have initialised, calibrated or scored the network, in this order; null if there was only one
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Provenance(
@@ -36,7 +40,8 @@ public record Provenance(
     @Nullable FitSpec fit,
     @Nullable Refinement pilotRun,
     @Nullable Path sweptFrom,
-    @Nullable Selection selection) {
+    @Nullable Selection selection,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> releases) {
   /** A file, and the first 64 bits of its SHA-256 in hexadecimal digits. */
   public record Recording(Path file, String sha256) {
     /** Reads the file to compute its checksum. */
@@ -77,7 +82,7 @@ public record Provenance(
 
   /** The provenance of a directory that neither a fit nor a sweep made. */
   public static Provenance of(@Nullable InitSources sources, @Nullable Recording recording, @Nullable Integer heldOutFold) {
-    return new Provenance(null, null, sources, recording, heldOutFold, null, null, null, null);
+    return new Provenance(null, null, sources, recording, heldOutFold, null, null, null, null, null);
   }
 
   /** Whether the targets were corrected for the weights after the last loop. Earlier ones may follow them better, but fire wrongly. */
@@ -92,22 +97,35 @@ public record Provenance(
 
   /** The same with the version of this program, and the seed that the initialisation has used. */
   public Provenance created(long usedSeed) {
-    return new Provenance(Release.signature(), usedSeed, sources, recording, heldOutFold, fit, pilotRun, sweptFrom, selection);
+    List<String> all = program == null ? null : continued().releases; // another release may have written the draft of a calibration
+    return new Provenance(Release.signature(), usedSeed, sources, recording, heldOutFold, fit, pilotRun, sweptFrom, selection, all);
   }
 
-  /** The same after a fit, which may have found out the held-out fold. */
+  /** The versions of the releases that have made the network; at least one. */
+  public List<String> versions() {
+    return Objects.requireNonNullElse(releases, List.of(program == null ? NetworkReleases.UNKNOWN : program.replace("entrain ", "")));
+  }
+
+  /** The same after this release has done a part of the work. */
+  public Provenance continued() {
+    List<String> all = Stream.concat(versions().stream(), Stream.of(Release.version())).distinct().toList();
+    return new Provenance(program, seed, sources, recording, heldOutFold, fit, pilotRun, sweptFrom, selection, all.size() > 1 ? all : null);
+  }
+
+  /** The same after a fit, which may have found out the held-out fold. A release that only repeats a complete fit is not recorded. */
   public Provenance fitted(@Nullable Integer fold, Selection selected) {
-    return new Provenance(program, seed, sources, recording, fold, fit, pilotRun, sweptFrom, selected);
+    Provenance scored = new Provenance(program, seed, sources, recording, fold, fit, pilotRun, sweptFrom, selected, releases);
+    return selection != null && selection.lastDigest.equals(selected.lastDigest) ? scored : scored.continued();
   }
 
   /** The same after a calibration. */
   public Provenance calibrated(Refinement refinement) {
-    return new Provenance(program, seed, sources, recording, heldOutFold, fit, refinement, sweptFrom, selection);
+    return new Provenance(program, seed, sources, recording, heldOutFold, fit, refinement, sweptFrom, selection, releases);
   }
 
   /** The provenance of a variant of the directory that has this one. */
   public Provenance variantOf(Path directory) {
-    return new Provenance(null, null, sources, recording, heldOutFold, fit, pilotRun, directory, null);
+    return new Provenance(null, null, sources, recording, heldOutFold, fit, pilotRun, directory, null, null);
   }
 
   /** The same with each file replaced. {@code change} receives the files resolved against {@code base}. */
@@ -115,10 +133,10 @@ public record Provenance(
     return new Provenance(
         program, seed, sources == null ? null : sources.withFiles(base, change),
         recording == null ? null : new Recording(change.apply(base.resolve(recording.file)), recording.sha256), heldOutFold, fit, pilotRun,
-        sweptFrom == null ? null : change.apply(base.resolve(sweptFrom)), selection);
+        sweptFrom == null ? null : change.apply(base.resolve(sweptFrom)), selection, releases);
   }
 
   Provenance withSources(InitSources other) {
-    return new Provenance(program, seed, other, recording, heldOutFold, fit, pilotRun, sweptFrom, selection);
+    return new Provenance(program, seed, other, recording, heldOutFold, fit, pilotRun, sweptFrom, selection, releases);
   }
 }

@@ -61,7 +61,7 @@ final class FitMethods {
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
             config.population().neurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
-            String.valueOf(provenance.program()).replace("entrain", "Entrain"), parameter("dt")),
+            "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
         inputs(),

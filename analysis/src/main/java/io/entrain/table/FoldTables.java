@@ -7,11 +7,14 @@ import io.entrain.comparison.FoldScore;
 import io.entrain.files.Directories;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -30,11 +33,12 @@ public final class FoldTables {
   public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
     CsvTable table = new CsvTable(
         "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "baseline",
-        "determined", "denoised_baseline", "checked");
+        "determined", "denoised_baseline", "checked", "release");
     for (FoldScore each : scores) {
       table.add(
           each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), each.weightsDigest(), recording,
-          each.trials(), each.explained(), each.error(), each.baseline(), each.determined(), each.denoisedBaseline(), each.checked());
+          each.trials(), each.explained(), each.error(), each.baseline(), each.determined(), each.denoisedBaseline(), each.checked(),
+          each.release());
     }
     return table.write(directory.resolve(SCORES));
   }
@@ -57,14 +61,16 @@ public final class FoldTables {
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
         "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
-        "high_hz", "verdict", "reason");
+        "high_hz", "verdict", "reason", "release");
+    Map<Path, String> releases = new HashMap<>();
     for (FoldEffects group : groups) {
       for (FoldEffects.InFit fit : group.fits()) {
         EffectVerdict effect = fit.effect();
         table.add(
             group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
             fit.checkpointLoop(), fit.weightsDigest(), effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(),
-            effect.highHz(), VerdictTable.name(effect.verdict()), VerdictTable.name(effect.reason()));
+            effect.highHz(), VerdictTable.name(effect.verdict()), VerdictTable.name(effect.reason()),
+            releases.computeIfAbsent(fit.directory(), NetworkReleases::of));
       }
     }
     Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + EFFECTS_SUFFIX);

@@ -31,13 +31,13 @@ const StudyScore = ({ complete }) => {
 };
 
 const Folds = ({ fits }) => html`<section id="folds"><h2>Folds</h2>
-  <p class="soft caption">Folds share most of their training trials, so errors over folds are lower bounds. The last columns are the correlations of
+  <p class="soft caption">Folds share most of their training trials, so errors over folds are lower bounds. Weights, shuffled and shared factors are the correlations of
     the connectivity check. <code>entrain report DIR/FIT</code> shows one fit in detail.</p>
   <${Table} columns=${[{ name: "fit", plain: true }, ...numberColumns("trials", "network", "denoised baseline", "PSTH baseline"),
-    { name: "couplings" }, { name: "connectivity check" }, ...numberColumns("weights", "shuffled", "shared factors")]}
+    { name: "couplings" }, { name: "connectivity check" }, ...numberColumns("weights", "shuffled", "shared factors"), { name: "release" }]}
     rows=${fits.map(({ name, score, check, couplings, single_trials: r }) => [name, score?.trials ?? "–", percent(score?.explained),
       percent(score?.denoised_baseline), percent(score?.baseline), !score ? "–" : couplings ? "yes" : "none", check ?? "–",
-      ...[r?.network, r?.chance, r?.factors].map(value => fixed(value, 3))])} /></section>`;
+      ...[r?.network, r?.chance, r?.factors].map(value => fixed(value, 3)), score?.release ?? "–"])} /></section>`;
 
 const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h2>
   <p class="soft caption">Predicted change of the mean rate of each group while the perturbation lasts. Agreement between folds does not exclude an
@@ -56,21 +56,23 @@ const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h
 const Study = () => {
   const complete = data.fits.filter(fit => fit.score);
   const denoised = data.means.denoised_baseline.mean != null;
+  const warnings = (data.warnings ?? []).filter(warning => warning.message !== data.release_warning);
   const bars = complete.filter(({ score }) => score.explained != null).map(({ name, score }) =>
     ({ name, network: 100 * score.explained, error: 100 * score.error, baseline: 100 * (score.denoised_baseline ?? score.baseline) }));
   return html`<h1>${data.name}</h1>
     ${data.fits.length ? html`<p class=${complete.length < data.fits.length ? "problem" : "soft"}>
-      Cross-validation, ${data.program}. ${complete.length} of ${counted(data.fits.length, "fit")} are complete and current.</p>`
+      Cross-validation, reported by ${data.program}. ${complete.length} of ${counted(data.fits.length, "fit")} are complete and current.</p>`
     : html`<p>This directory has no network yet.</p>`}
     <${NotCurrent} />
+    ${data.release_warning && html`<p class="problem caption" id="releases">${data.release_warning}</p>`}
     ${complete.length > 0 && html`<${StudyScore} complete=${complete} /><${FitOverview}>
       <${ScoreBars} kind="fit" rows=${bars} all=${complete.length} baseline=${denoised ? undefined : "PSTH baseline"} /><//>`}
     ${data.fits.length > 0 && html`<${Folds} fits=${data.fits} />`}
     ${data.effects && html`<${FoldEffects} />`}
     ${data.areas && html`<${GroupScores} id="areas" kind="area" />`}
     ${data.sessions && html`<${GroupScores} id="sessions" kind="session" />`}
-    ${data.warnings?.length > 0 && html`<section id="warnings"><h2>Warnings</h2>
-      ${data.warnings.map(warning => html`<p>${withFlags(warning.message)}</p>`)}</section>`}
+    ${warnings.length > 0 && html`<section id="warnings"><h2>Warnings</h2>
+      ${warnings.map(warning => html`<p>${withFlags(warning.message)}</p>`)}</section>`}
     ${data.methods && html`<${Methods} />`}
     ${data.events?.length > 0 && html`<${Events} />`}`;
 };

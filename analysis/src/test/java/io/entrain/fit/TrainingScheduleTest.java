@@ -25,7 +25,7 @@ class TrainingScheduleTest {
   void shouldTrainAsLongAsWasPlanned(String release, Integer limit, int planned, boolean stimulated, int lastLoop) {
     Provenance provenance = new Provenance(
         "entrain " + release, 1L, null, null, 1, FitSpec.DEFAULT.withLoops(limit), new Provenance.Refinement(0, planned, true, 1), null,
-        null);
+        null, null);
 
     List<Stimulation> stimulations = stimulated ? List.of(FitDesignTest.LIGHT) : List.of();
     FitDesign design = EarlierDesigns.design(provenance, NetworkTraits.of(TILED, false, stimulations));

@@ -1,6 +1,8 @@
 package io.entrain.job;
 
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.training.LoopSummary;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -47,6 +49,11 @@ public final class Reporter implements JobListener {
   public void warn(Warning warning) {
     warnings.add(warning);
     listener.warn(warning);
+  }
+
+  /** Warns if several releases have made these networks. Java clients of earlier releases would refuse a new kind of warning. */
+  public void warnIfReleasesDiffer(List<Path> networks) {
+    NetworkReleases.warning(networks).ifPresent(message -> warn(Warning.Kind.UNKNOWN_PROVENANCE, message));
   }
 
   @Override

@@ -25,7 +25,10 @@ public record Warning(Kind kind, String message) {
     SILENT_NETWORK,
     /** The neurons fire in synchrony, so the network will not learn. */
     SYNCHRONY,
-    /** The directory does not record enough to check an option, to know the held-out trials, or to repeat its targets. */
+    /**
+     * The directory does not record enough to check an option, to know the held-out trials, or to repeat its targets; or several releases
+     * have made its networks.
+     */
     UNKNOWN_PROVENANCE,
     /** The network cannot be compared with the recording. */
     NOT_COMPARED,

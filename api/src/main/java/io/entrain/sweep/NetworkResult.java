@@ -2,6 +2,7 @@ package io.entrain.sweep;
 
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
+import io.entrain.provenance.NetworkReleases;
 import java.nio.file.Path;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
  * @param loops number of loops that it was trained for
  * @param correlation correlation of the mean current over trials with the target, mean over neurons
  * @param explained share of the variance of the targets that the network explains
+ * @param release as in {@link NetworkReleases#of}; empty unless it is complete
  */
 public record NetworkResult(
     Combination combination,
@@ -23,7 +25,8 @@ public record NetworkResult(
     int trials,
     double rateHz,
     double correlation,
-    double explained) {
+    double explained,
+    String release) {
   /** State of a network. */
   public enum State {
     /** Trained and tested. */
@@ -36,7 +39,7 @@ public record NetworkResult(
 
   /** A network that is not complete. */
   static NetworkResult incomplete(Combination combination, Path directory, State state, String reason, int loops) {
-    return new NetworkResult(combination, directory, state, reason, loops, 0, Double.NaN, Double.NaN, Double.NaN);
+    return new NetworkResult(combination, directory, state, reason, loops, 0, Double.NaN, Double.NaN, Double.NaN, "");
   }
 
   /** A network that was tested. */
@@ -45,7 +48,7 @@ public record NetworkResult(
         combination, directory, State.COMPLETE, "", test.checkpointLoop(), test.trials(),
         mean(test, task -> test.tasks().get(task).meanRateHz()),
         mean(test, task -> TestCorrelations.Summary.of(test.correlations().get(task).meanOfTrials()).mean()),
-        mean(test, task -> test.correlations().get(task).explainedShare()));
+        mean(test, task -> test.correlations().get(task).explainedShare()), NetworkReleases.of(directory));
   }
 
   private static double mean(TestResults test, ToDoubleFunction<Integer> ofTask) {

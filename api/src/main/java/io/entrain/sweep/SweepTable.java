@@ -3,6 +3,7 @@ package io.entrain.sweep;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.provenance.NetworkReleases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class SweepTable {
   private static final String SUMMARY = "sweep-summary.csv";
 
   private static final String NETWORK = "network";
+  private static final String RELEASE = "release";
   private static final List<String> RESULTS = List.of("state", "loops", "trials", "rate_hz", "correlation", "explained", "reason");
 
   private SweepTable() {}
@@ -33,10 +35,19 @@ public final class SweepTable {
   public static List<Path> write(SweepFolder folder, List<NetworkResult> results) {
     Path file = folder.path().resolve(FILE);
     AttributeTable now = of(results);
-    AttributeCsv.write(file, Files.exists(file) ? joined(others(folder.path(), AttributeCsv.read(file), now), now) : now);
+    AttributeTable all = Files.exists(file) ? joined(others(folder.path(), AttributeCsv.read(file), now), now) : now;
+    AttributeCsv.write(file, all.with(RELEASE, releases(folder.path(), all)));
     Path summary = folder.path().resolve(SUMMARY);
     AttributeCsv.write(summary, summary(KindSummary.of(results)));
     return List.of(file, summary);
+  }
+
+  /** They are read from the networks, because rows of releases before 0.7.0 lack them. */
+  private static String[] releases(Path folder, AttributeTable table) {
+    return IntStream.range(0, table.rows())
+        .mapToObj(
+            row -> table.textOr("state", row, "").equals("complete") ? NetworkReleases.of(folder.resolve(table.text(NETWORK, row))) : "")
+        .toArray(String[]::new);
   }
 
   static AttributeTable summary(List<KindSummary> kinds) {
@@ -91,7 +102,7 @@ public final class SweepTable {
     Set<String> swept = new TreeSet<>();
     Stream.of(first, second).map(AttributeTable::columns).forEach(swept::addAll);
     swept.removeAll(RESULTS);
-    swept.removeAll(List.of(NETWORK, Setting.SEED));
+    swept.removeAll(List.of(NETWORK, Setting.SEED, RELEASE));
     List<String> columns = new ArrayList<>(List.of(NETWORK));
     columns.addAll(swept);
     columns.add(Setting.SEED);

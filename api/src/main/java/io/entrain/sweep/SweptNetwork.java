@@ -8,6 +8,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
   /** Tests the newest checkpoint. */
   NetworkResult test(SweepSteps steps, int trials) {
     if (!isTested(ExperimentDirectory.open(directory), trials)) {
+      NetworkReleases.addThisRelease(directory);
       steps.test(directory, trials);
     }
     return NetworkResult.complete(combination, directory, TestResultsFile.read(directory.resolve(TestResultsFile.NAME)));

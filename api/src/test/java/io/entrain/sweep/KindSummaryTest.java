@@ -13,7 +13,7 @@ class KindSummaryTest {
     Combination combination = new Combination(List.of(SweptParameter.parse(settings, "--set").settings().getFirst(), Setting.seed(seed)));
     return Double.isNaN(explained)
         ? NetworkResult.incomplete(combination, Path.of("x"), State.FAILED, "diverged", 0)
-        : new NetworkResult(combination, Path.of("x"), State.COMPLETE, "", 10, 4, 3, 0.9, explained);
+        : new NetworkResult(combination, Path.of("x"), State.COMPLETE, "", 10, 4, 3, 0.9, explained, "0.7.0");
   }
 
   @Test

@@ -54,6 +54,7 @@ final class SweepOutput extends JobConsole {
     fields.put("rate_hz", result.rateHz());
     fields.put("correlation", result.correlation());
     fields.put("explained", result.explained());
+    fields.put("release", result.release());
     return fields;
   }
 

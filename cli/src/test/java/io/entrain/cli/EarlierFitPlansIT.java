@@ -2,6 +2,8 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.provenance.NetworkReleases;
+import io.entrain.provenance.Release;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
@@ -60,6 +62,7 @@ class EarlierFitPlansIT {
   @Test
   void shouldReachTheSameWeightsAfterTheCalibration() throws IOException {
     fit("calibrated");
+    assertThat(NetworkReleases.of(stored.resolve("calibrated"))).isEqualTo("0.5.0+" + Release.version());
     assertLastLoops("calibrated");
   }
 
@@ -67,6 +70,7 @@ class EarlierFitPlansIT {
   @Test
   void shouldCompleteAFitThatWasNotYetCalibrated() throws IOException {
     assertThat(fit("estimated")).contains("fold 2)");
+    assertThat(NetworkReleases.of(stored.resolve("estimated"))).isEqualTo("0.5.0+" + Release.version());
     assertThat(Double.parseDouble(columns("estimated/comparison-variance.csv", 5).getLast().getLast())).isGreaterThan(55);
   }
 
@@ -75,6 +79,8 @@ class EarlierFitPlansIT {
     Files.delete(stored.resolve("study/cross-validation.csv"));
     CommandRun.succeed("cross-validate", stored.resolve("study"), stored.resolve("session.h5"), "-n", 38, "-t", 1);
     assertThat(columns("study/cross-validation.csv", 10)).isEqualTo(columns("study.expected", 10));
+    assertThat(Files.readAllLines(stored.resolve("study/cross-validation.csv")).subList(1, 4)).allMatch(row -> row.endsWith(",0.5.0"));
+    assertThat(stored.resolve("study/cross-validation.json")).content().doesNotContain("Several releases");
   }
 
   /** The paragraph would describe the methods of today, which that release did not use. */
@@ -82,6 +88,6 @@ class EarlierFitPlansIT {
   void shouldReportACrossValidationWithoutAMethodsParagraph() throws IOException {
     CommandRun.succeed("report", stored.resolve("study"));
     assertThat(stored.resolve("study/report.html")).content().contains("\"directory\":\"fold1-seed5\"", "\"directory\":\"fold2-seed5\"")
-        .doesNotContain("\"score\":null", "\"methods\":");
+        .contains("\"release\":\"0.5.0\"").doesNotContain("Several releases", "\"score\":null", "\"methods\":");
   }
 }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.files.Directories;
+import io.entrain.files.Json;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,11 +85,19 @@ class StudyReportIT {
   }
 
   @Test
-  void shouldLeadWithTheDisagreementOfFolds() throws IOException, InterruptedException {
+  void shouldLeadWithTheDisagreementOfFoldsAndWithTheirReleases() throws IOException, InterruptedException {
     Path copy = copyOfStudy("disputed");
+    Path earlier = copy.resolve("fold1-seed1");
+    ProvenanceFile.replace(Json.read(Json.of(ProvenanceFile.read(earlier)).put("program", "entrain 0.6.0"), Provenance.class), earlier);
+    assertThat(CommandRun.succeed("cross-validate", copy, folder.resolve("session.h5"))).contains("Several releases", "0.6.0");
+    assertThat(CommandRun.succeed("perturb", copy, "--silence", "area == 'A'", "-n", 2)).contains("Several releases");
     Path effects = copy.resolve("perturbations").resolve(Directories.names(copy.resolve("perturbations")).getFirst());
+    assertThat(effects).content().contains(",release", ",0.6.0");
     Files.writeString(effects, Files.readString(effects).replaceFirst("doubted,\\w+", "supported,directed_influence"));
     try (Browser page = report(copy)) {
+      assertThat(text(page, "releases")).contains("0.6.0 (fold1-seed1)", Release.version() + " (fold2-seed1)");
+      assertThat(text(page, "folds")).contains("0.6.0", Release.version());
+      assertThat(text(page, "page")).containsOnlyOnce("Several releases");
       assertThat(text(page, "disagreement")).contains("differ in 1 of 1 effect");
       assertThat(text(page, "effects")).contains("disagree on the verdict", "consistent with the recording", "(1 of 2)");
     }

@@ -45,7 +45,7 @@ class SweepCommandIT {
         .anyMatch(line -> line.matches("L = 4 +2 of 2 +.*with seed [12]"))
         .contains("wrote " + data.resolve("sweep/sweep.svg"));
     assertThat(Files.readAllLines(data.resolve("sweep/sweep.csv"))).hasSize(5).first().asString()
-        .isEqualTo("network,L,seed,state,loops,trials,rate_hz,correlation,explained,reason");
+        .isEqualTo("network,L,seed,state,loops,trials,rate_hz,correlation,explained,reason,release");
     assertThat(data.resolve("sweep/sweep-summary.csv")).exists();
   }
 

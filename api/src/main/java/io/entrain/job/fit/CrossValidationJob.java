@@ -282,6 +282,7 @@ public final class CrossValidationJob {
     List<Fit> fits = plan.fits(directory).stream().filter(outcomes::containsKey).toList();
     List<FoldOutcome> ended = fits.stream().map(outcomes::get).toList();
     List<FoldScore> scores = ended.stream().map(FoldOutcome::score).toList();
+    reporter.warnIfReleasesDiffer(fits.stream().map(Fit::directory).toList());
     CrossValidationPlan.merge(fits, ended.stream().map(FoldOutcome::warnings).toList()).forEach(reporter::warn);
     long unknown = scores.stream().filter(score -> Double.isNaN(score.explained())).count();
     if (unknown > 0) {

@@ -105,7 +105,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     FitDesign design = design(config, couplings.estimateFor(config), rates);
     Provenance provenance = new Provenance(
         null, null, sources, new Provenance.Recording(estimates.recording().path(), plan.recording()), fold, spec,
-        new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null);
+        new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null, null);
     return new Draft(calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance), design);
   }
 

@@ -8,6 +8,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredResult;
@@ -31,7 +32,7 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
   /** Stores the outcome of a fit that is complete. */
   static FoldOutcome store(Fit fit, FitJob.Result result) {
     FoldScore score = described(score(fit, result), fit.directory());
-    FoldOutcome outcome = new FoldOutcome(FORMAT_VERSION, copy(score, Path.of("."), score.checked()), result.warnings());
+    FoldOutcome outcome = new FoldOutcome(FORMAT_VERSION, copy(score, Path.of("."), score.checked(), score.release()), result.warnings());
     AtomicFile.writeText(fit.directory().resolve(FILE), Json.exactText(outcome) + "\n");
     return outcome.with(score);
   }
@@ -60,7 +61,7 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
 
   /** Adds to a score what the other files of its fit say. The stored scores of releases before 0.7.0 lack this. */
   static FoldScore described(FoldScore score, Path directory) {
-    return copy(score, directory, score.determined() || wasChecked(directory));
+    return copy(score, directory, score.determined() || wasChecked(directory), NetworkReleases.of(directory));
   }
 
   private static boolean wasChecked(Path directory) {
@@ -72,10 +73,10 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
     }
   }
 
-  private static FoldScore copy(FoldScore score, Path directory, boolean checked) {
+  private static FoldScore copy(FoldScore score, Path directory, boolean checked, String release) {
     return new FoldScore(
         score.fold(), score.seed(), directory, score.checkpointLoop(), score.weightsDigest(), score.trials(), score.explained(),
-        score.error(), score.baseline(), score.determined(), score.denoisedBaseline(), checked);
+        score.error(), score.baseline(), score.determined(), score.denoisedBaseline(), checked, release);
   }
 
   private static FoldScore score(Fit fit, FitJob.Result result) {

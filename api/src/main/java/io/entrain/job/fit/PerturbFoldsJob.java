@@ -59,6 +59,7 @@ public final class PerturbFoldsJob {
       };
       results.add(PerturbJob.run(in(fit.directory(), request), recording, reporter.context().with(progress)));
     }
+    reporter.warnIfReleasesDiffer(fits.stream().map(Fit::directory).toList());
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
     List<FoldEffects> effects = new ArrayList<>();
     List<Path> files = new ArrayList<>();

@@ -120,6 +120,8 @@ public final class SweepJob implements SweepListener {
     reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
     others.distribute(new Networks(sweep, folder.path(), combinations.stream().map(Combination::name).toList(), threads));
     List<NetworkResult> results = sweep.run();
+    reporter.warnIfReleasesDiffer(
+        results.stream().filter(result -> result.state() == NetworkResult.State.COMPLETE).map(NetworkResult::directory).toList());
     return new Result(folder.path(), results, SweepTable.write(folder, results), reporter.warnings());
   }
 

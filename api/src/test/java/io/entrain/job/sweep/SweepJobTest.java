@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.entrain.files.Json;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
 import io.entrain.job.JobContext;
@@ -11,6 +12,9 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.JoiningProcess;
 import io.entrain.job.Warning;
+import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.Release;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.training.SmallExperiment;
@@ -107,5 +111,26 @@ class SweepJobTest {
     NetworkResult result = sweep(1, new JobContext(1, null, exhausted, JobListener.NONE, 1, null, process)).networks().getFirst();
     assertThat(result.state()).isEqualTo(NetworkResult.State.FAILED);
     assertThat(result.reason()).matches("out of memory: the heap is limited to \\d+ MiB; raise job-heap");
+  }
+
+  @Test
+  void shouldNameTheReleaseOfEachNetworkAndWarnIfThereAreSeveral() throws IOException {
+    new SmallExperiment(directory, "");
+    JobContext context = JobContext.local(1, JobListener.NONE);
+    sweep(2, context).networks().forEach(network -> backdate(network.directory()));
+    assertThat(sweep(2, context).warnings()).isEmpty();
+    Files.delete(directory.resolve("sweep/seed=2/test.h5"));
+    SweepJob.Result mixed = sweep(3, context);
+    String now = Release.version();
+    assertThat(mixed.networks()).extracting(NetworkResult::release).containsExactly("0.6.0", "0.6.0+" + now, now);
+    assertThat(mixed.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.UNKNOWN_PROVENANCE).map(Warning::message)
+        .singleElement().asString().contains("0.6.0 (seed=1)", "0.6.0+" + now + " (seed=2)", now + " (seed=3)", "methods can differ");
+    assertThat(Files.readAllLines(sweep(1, context).files().getFirst())).map(row -> row.substring(row.lastIndexOf(',') + 1))
+        .containsExactly("release", "0.6.0+" + now, now, "0.6.0");
+  }
+
+  /** Makes a network look as if release 0.6.0 had initialised it. */
+  private static void backdate(Path network) {
+    ProvenanceFile.replace(Json.read(Json.of(ProvenanceFile.read(network)).put("program", "entrain 0.6.0"), Provenance.class), network);
   }
 }
