@@ -284,6 +284,8 @@ final class JobLeader {
         }
         tasks.onTaskEnded(ended, now).ifPresent(this::fail);
       }
+      case JobProtocol.Ended(int _, boolean _, Failure failure) when failure != null && failure.kind() == FailureKind.OCCUPIED ->
+          onFailure(failure, now); // a command has locked the directory while the job had no process
       case JobProtocol.Ended(int process, boolean _, Failure failure) -> {
         // A process that fails without a task uses the retries of the job, or else it would be started without end.
         if (failure != null && (!failure.kind().retried() || (!tasks.isBusy(process) && isGivenUp(now)))) {

@@ -24,6 +24,7 @@ import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.files.Json;
+import io.entrain.files.RunLock;
 import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -94,7 +95,11 @@ class LostMessagesIT {
         TcpProxy spikes = proxy(dataPort);
         TestCluster cluster = new TestCluster(root, folder.resolve("token"), LossySerializer.SETTINGS)) {
       resetConnections(actors, spikes);
-      cluster.start("b", Map.of("links.spin", "0s", "port", actors.address().getPort(), "bind-port", port, "data-port", spikes.address().getPort(), "bind-data-port", dataPort));
+      cluster.start(
+          "b",
+          Map.of(
+              "links.spin", "0s", "port", actors.address().getPort(), "bind-port", port, "data-port", spikes.address().getPort(),
+              "bind-data-port", dataPort));
       node =
           cluster.start("a", Map.of("shards", 2, "links.spin", "0s"));
       trainPastADamagedCheckpoint();
@@ -183,8 +188,11 @@ class LostMessagesIT {
 
     assertThat(complete("net", new Job.Test(10, null, null, "all", null, true, null))).isEqualTo(JobResult.Tested.of(test));
     complete("net", new Job.Perturb(Map.of(), "net/changes.csv", null, null, 3, 0, null, null, true, null));
-    assertThat(complete("net", new Job.Sweep(List.of(), 3, 2, 2, null)))
-        .isInstanceOfSatisfying(JobResult.Swept.class, swept -> assertThat(swept.networks()).hasSize(3));
+    // A process of an earlier attempt that hangs would hold this lock.
+    try (RunLock _ = RunLock.shared(Files.createDirectory(remote.resolve("sweep")), _ -> {})) {
+      assertThat(complete("net", new Job.Sweep(List.of(), 3, 2, 2, null)))
+          .isInstanceOfSatisfying(JobResult.Swept.class, swept -> assertThat(swept.networks()).hasSize(3));
+    }
     assertThat(remote.resolve("events.jsonl")).content().containsPattern("trial \\d+ is repeated");
     assertSameFiles(remote, local, "(test|spikes)\\.h5", 2);
     assertSameFiles(remote, local, "perturbations/.*\\.h5", 3);

@@ -424,4 +424,12 @@ class JobLeaderTest {
     ended(false, null);
     assertThat(call(new JobProtocol.TaskEnded(1, 0, "task0", false, NO_MEMORY))).contains(new Effect.Tell(host, new JobProtocol.Done()));
   }
+
+  @Test
+  void shouldWaitIfACommandHasLockedTheDirectoryOfItsTasks() {
+    runTasks(2);
+    assertThat(ended(false, new Failure(FailureKind.OCCUPIED, "is in use", null)))
+        .contains(Action.RELEASE, new Effect.Wait(Timer.RETRY, JobLeader.OCCUPIED_WAIT));
+    assertThat(run.record().recoveries().total()).isZero();
+  }
 }
