@@ -129,6 +129,12 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
     return MEMORY_FACTOR * network.bytes() <= Runtime.getRuntime().maxMemory();
   }
 
+  /** A heap without the margin, which is a factor of two, is still worth trying. */
+  @Override
+  public String memoryAdvice(long neededBytes) {
+    return order.hardware().heaps().jobAdvice(order.node(), neededBytes / 2);
+  }
+
   @Override
   public boolean haveBegunJob() {
     return order.joining();

@@ -68,7 +68,7 @@ public record HeapBudget(long memoryBytes, int percent, long nodeHeapBytes, bool
   /**
    * Says how a job that has run out of memory on this node can get more, within the budget.
    *
-   * @param neededBytes the heap that it needs; 0: not known, so that the advice is the largest possible heap
+   * @param neededBytes the least heap that it needs; 0: not known, so that the advice is the largest possible heap
    */
   public String jobAdvice(String node, long neededBytes) {
     long most = budgetBytes() - (reserved ? nodeHeapBytes : Math.max(NeuronMemory.BASE, budgetBytes() / 8));
@@ -76,7 +76,7 @@ public record HeapBudget(long memoryBytes, int percent, long nodeHeapBytes, bool
       return "the memory of %s (%d MiB) allows no job-heap that suffices%s; use a machine with more memory, or a smaller network"
           .formatted(node, memoryBytes >> 20, reserved ? " beside the -Xmx of the node" : "");
     }
-    long advised = neededBytes == 0 ? most : Math.min(most, Math.max(neededBytes, 2 * jobHeapBytes()));
+    long advised = neededBytes == 0 ? most : Math.min(most, 2 * Math.max(neededBytes, jobHeapBytes()));
     return "start %s with a larger job-heap: ENTRAIN_JAVA_OPTS=-Dentrain.node.job-heap=%dM".formatted(node, advised >> 20);
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
@@ -43,7 +44,8 @@ class TaskRunnerTest {
   /** Runs a task, and returns the failure that is reported. The process must go on. */
   private Failure failure(long estimatedBytes, Runnable work) {
     Job job = new Job.Sweep(List.of(), 1, 1, 2, null);
-    JobOrder order = new JobOrder(1, "run", directory, job, 0, true, "a", new JobHardware(1, 0, List.of(), false, 0));
+    JobOrder order =
+        new JobOrder(1, "run", directory, job, 0, true, "a", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
     SupervisorClient supervisor = new SupervisorClient(order, reports::add);
     TaskRunner runner = new TaskRunner(order, new OneTask(directory, List.of("net"), 1, estimatedBytes, work), supervisor);
     runner.start(new JobProtocol.RunTask(0, 1));

@@ -25,7 +25,7 @@ class HeapBudgetTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 0, job-heap=7000M", "false, 3000, job-heap=3000M", "false, 9000, a smaller network", "true, 0, a smaller network"})
+  @CsvSource({"false, 0, job-heap=7000M", "false, 3000, job-heap=6000M", "false, 9000, a smaller network", "true, 0, a smaller network"})
   void shouldAdviseOnlyAJobHeapWithinTheBudget(boolean reserved, long needed, String advice) {
     assertThat(new HeapBudget(10_000L << 20, 80, 7500L << 20, reserved, 1000L << 20).jobAdvice("n1", needed << 20)).endsWith(advice);
   }
