@@ -35,10 +35,13 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Number of JVMs that run test classes side by side; most tests use one processor. -->
     <test.processes>2</test.processes>
-    <!-- Tests compile the kernels as the commands do. They do without aligned objects, with which the JVM starts more slowly. -->
+    <!--
+      Tests compile the kernels as the commands do. They do without aligned objects, with which the JVM starts more slowly. The two sizes,
+      here and in .mvn/jvm.config, save full collections: without the optimising compiler, the code cache has only 48 MiB by default.
+    -->
     <jvm.flags>
       --enable-native-access=ALL-UNNAMED -XX:+UseParallelGC "@${maven.multiModuleProjectDirectory}/cli/compute.options"
-      -XX:ObjectAlignmentInBytes=8
+      -XX:ObjectAlignmentInBytes=8 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m
     </jvm.flags>
     <!-- Unit tests end before the optimising compiler has paid for itself. Modules that test vector kernels need it, and set 4. -->
     <unit-test.compiler-level>1</unit-test.compiler-level>
