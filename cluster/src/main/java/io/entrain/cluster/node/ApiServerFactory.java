@@ -25,7 +25,7 @@ public final class ApiServerFactory {
             settings.address().bindHost(),
             settings.address().apiPort(),
             AccessList.beside(settings.access().token(), server.token()),
-            new HostCheck("entrain.node.host", List.of(settings.address().host())),
+            HostCheck.ofNode("entrain.node.host", settings.address().host(), server.tls()),
             server.tls(),
             ConfinedRoots.of("root", List.of(settings.runs().root())),
             Limits.DEFAULT);

@@ -9,12 +9,14 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -82,6 +84,18 @@ final class Certificates {
       return true;
     } catch (GeneralSecurityException _) {
       return false;
+    }
+  }
+
+  /** Names and addresses in a certificate, as {@code dns:NAME} and {@code ip:ADDRESS}. {@code source}: its place, for messages. */
+  static List<String> names(Path source, X509Certificate certificate) {
+    try {
+      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+      return names == null
+          ? List.of()
+          : names.stream().map(name -> NodeName.alternative((int) name.getFirst(), name.getLast())).flatMap(Optional::stream).toList();
+    } catch (CertificateParsingException e) {
+      throw new ConfigException(source + ": the names in its certificate are damaged: " + e.getMessage(), e);
     }
   }
 

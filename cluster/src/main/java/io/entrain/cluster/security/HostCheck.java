@@ -5,6 +5,7 @@ import io.entrain.files.SafeText;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,13 @@ public final class HostCheck {
             key + " = " + SafeText.printable(host) + ": must be the name or address of a host, without port, brackets or wildcard");
       }
     }
+  }
+
+  /** Accepts the host of a node, and the host names in its certificate. {@code key}: setting with the host, for messages. */
+  public static HostCheck ofNode(String key, String host, Optional<TlsMaterial> tls) {
+    Set<String> hosts = new HashSet<>(Set.of(host));
+    tls.ifPresent(material -> hosts.addAll(material.hostNames()));
+    return new HostCheck(key, hosts);
   }
 
   /**

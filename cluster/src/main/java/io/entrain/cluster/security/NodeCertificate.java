@@ -7,11 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,14 +47,7 @@ public record NodeCertificate(Path folder, X509Certificate certificate, Outcome 
 
   /** Names and addresses in the certificate, as {@code dns:NAME} and {@code ip:ADDRESS}. */
   public List<String> names() {
-    try {
-      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      return names == null
-          ? List.of()
-          : names.stream().map(name -> NodeName.alternative((int) name.getFirst(), name.getLast())).flatMap(Optional::stream).toList();
-    } catch (CertificateParsingException e) {
-      throw new ConfigException(folder + ": the names in its certificate are damaged: " + e.getMessage(), e);
-    }
+    return Certificates.names(folder, certificate);
   }
 
   /** End of the validity period. */

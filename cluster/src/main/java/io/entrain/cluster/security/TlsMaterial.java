@@ -73,6 +73,15 @@ public final class TlsMaterial {
     return certificate;
   }
 
+  /** The host names in the certificate, without addresses and wildcards. */
+  public List<String> hostNames() {
+    return Certificates.names(files.keyStore(), certificate).stream()
+        .filter(name -> name.startsWith("dns:"))
+        .map(name -> name.substring("dns:".length()))
+        .filter(Addresses::isName)
+        .toList();
+  }
+
   /** For links between nodes; {@link Tls13} creates engines from it. */
   public SSLContext context() {
     return context;

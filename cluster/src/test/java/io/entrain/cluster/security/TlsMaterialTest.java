@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ final class TlsMaterialTest {
   static void makeOnce() {
     NodeCertificate certificate =
         CertificateAuthority.openOrCreate(temporary.resolve("certs"), KeyAlgorithm.ECDSA_P256, Validity.AUTHORITY)
-            .issue(NodeName.parse("node-1"), Validity.NODE);
+            .issue(NodeName.parse("node-1,dns:entrain.default.svc,ip:127.0.0.2"), Validity.NODE);
     original = certificate.folder();
     expires = certificate.expires();
   }
@@ -57,6 +58,15 @@ final class TlsMaterialTest {
 
     assertThat(material.certificate().getSubjectX500Principal().getName()).isEqualTo("CN=node-1,O=Entrain");
     assertThat(material.warnings()).isEmpty();
+  }
+
+  @Test
+  void shouldLetANodeAcceptTheNamesOfItsCertificate() {
+    HostCheck check = HostCheck.ofNode("host", "n1", Optional.of(TlsMaterial.load(files)));
+
+    assertThat(check.accepts("n1")).isTrue();
+    assertThat(check.accepts("entrain.default.svc:25580")).isTrue();
+    assertThat(check.accepts("entrain.other.svc:25580")).isFalse();
   }
 
   @Test
