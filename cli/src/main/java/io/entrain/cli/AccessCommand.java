@@ -52,26 +52,34 @@ final class AccessCommand extends BaseCommand {
       description = "File with the token of the cluster (default: $ENTRAIN_TOKEN, or ~/.entrain/token).")
   private @Nullable Path token;
 
+  @Option(
+      names = "--people",
+      paramLabel = "FILE",
+      description = "File with the list of people, for nodes that have this option (default: 'people' beside the token).")
+  private @Nullable Path people;
+
   @Override
   public Integer call() {
     if (read && all) {
       throw new ParameterException(spec().commandLine(), "--read and --all: give only one of them");
     }
-    Path file = ClusterConnection.token(spec(), token);
+    Path file = people == null ? AccessList.fileBeside(ClusterConnection.token(spec(), token)) : people;
     if (remove) {
-      boolean removed = AccessList.dismiss(file, name);
+      boolean removed = AccessList.dismissFrom(file, name);
       err()
           .println("entrain: " + SafeText.printable(name) + (removed ? " has no access any more" : " has no access"));
       return removed ? ExitCode.OK : ExitCode.FAILED;
     }
-    AccessToken.readOrCreate(file);
+    if (people == null) {
+      AccessToken.readOrCreate(ClusterConnection.token(spec(), token));
+    }
     AccessToken created = AccessToken.random();
     if (saved == null) {
       out().println(created.reveal());
     } else {
       created.saveTo(saved);
     }
-    AccessList.admit(file, name, read ? Level.READ : all ? Level.COMMAND : Level.OWN, created);
+    AccessList.admitTo(file, name, read ? Level.READ : all ? Level.COMMAND : Level.OWN, created);
     return ExitCode.OK;
   }
 }

@@ -136,6 +136,12 @@ final class NodeCommand extends BaseCommand {
   private @Nullable Path token;
 
   @Option(
+      names = "--people",
+      paramLabel = "FILE",
+      description = "File in which 'entrain access' lists the people with personal tokens (default: 'people' beside the token).")
+  private @Nullable Path people;
+
+  @Option(
       names = "--plugins",
       paramLabel = "DIR",
       description = "Folder with the Java source files that runs may use as plugins (default: none).")
@@ -223,6 +229,7 @@ final class NodeCommand extends BaseCommand {
     put(given, "tls", tls);
     put(given, "insecure", insecure ? true : null);
     put(given, "token", token);
+    put(given, "people", people);
     put(given, "plugins", plugins);
     put(given, "min-nodes", minNodes);
     put(given, "notify", notify);

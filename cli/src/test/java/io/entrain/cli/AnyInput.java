@@ -20,8 +20,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * covered automatically. Leaves out commands that take long or listen on ports.
  */
 final class AnyInput {
-  /** These print help or stack traces, which messages must not contain. */
-  private static final Set<String> SKIPPED = Set.of("--help", "--version", "--debug");
+  /** These print help or stack traces, which messages must not contain, or would write to the working directory. */
+  private static final Set<String> SKIPPED = Set.of("--help", "--version", "--debug", "--people");
 
   /** Runs until it is interrupted. */
   private static final String ENDLESS = "page";

@@ -7,6 +7,7 @@ import io.entrain.cluster.control.ApiServerSetup;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.LocalNodeStatus;
 import io.entrain.cluster.security.AccessList;
+import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.HostCheck;
 import java.net.InetSocketAddress;
@@ -24,12 +25,16 @@ public final class ApiServerFactory {
         new ApiServerSetup(
             settings.address().bindHost(),
             settings.address().apiPort(),
-            AccessList.beside(settings.access().token(), server.token()),
+            accessList(settings.access(), server.token()),
             HostCheck.ofNode("entrain.node.host", settings.address().host(), server.tls()),
             server.tls(),
             ConfinedRoots.of("root", List.of(settings.runs().root())),
             Limits.DEFAULT);
     return ApiServer.open(server.system(), server.scheduler(), localStatus(server), setup).thenApply(ApiServer::address);
+  }
+
+  private static AccessList accessList(NodeSettings.Access access, AccessToken token) {
+    return access.people().map(file -> AccessList.in(file, token)).orElseGet(() -> AccessList.beside(access.token(), token));
   }
 
   private static LocalNodeStatus localStatus(EntrainNode.ServerContext server) {

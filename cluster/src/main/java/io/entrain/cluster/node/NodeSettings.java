@@ -66,10 +66,11 @@ public record NodeSettings(
    * Who may connect to the node.
    *
    * @param token file with the token
+   * @param people file that lists the people with personal tokens; empty: beside the token
    * @param tls folder with the certificates of the node
    * @param insecure whether the node may listen beyond loopback without certificates
    */
-  public record Access(Path token, Optional<Path> tls, boolean insecure) {}
+  public record Access(Path token, Optional<Path> people, Optional<Path> tls, boolean insecure) {}
 
   /**
    * How the node simulates its part of a network.
@@ -139,7 +140,7 @@ public record NodeSettings(
             duration(node, "alone-after"),
             duration(node, "grace"),
             duration(node, "closing")),
-        new Access(path(node, "token").orElseGet(AccessToken::defaultLocation), path(node, "tls"), node.getBoolean("insecure")),
+        access(node),
         simulation(node),
         runs(node),
         LinkSettings.DEFAULT
@@ -164,6 +165,14 @@ public record NodeSettings(
         bindHost.isBlank() ? host : Addresses.host(BLOCK + ".bind-host", bindHost),
         bindPort == 0 ? port : bindPort,
         bindDataPort == 0 ? dataPort : bindDataPort);
+  }
+
+  private static Access access(Config node) {
+    Optional<Path> people = path(node, "people");
+    if (people.isPresent() && (Files.isDirectory(people.get()) || !Files.isDirectory(people.get().resolveSibling(".")))) {
+      throw refuse("people", people.get(), "must name a file in an existing directory");
+    }
+    return new Access(path(node, "token").orElseGet(AccessToken::defaultLocation), people, path(node, "tls"), node.getBoolean("insecure"));
   }
 
   private static Simulation simulation(Config node) {

@@ -1,6 +1,7 @@
 package io.entrain.cluster.security;
 
 import io.entrain.config.ConfigException;
+import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
 import java.io.IOException;
@@ -14,14 +15,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may use the API of a node: whoever has the token of the cluster, and people with tokens of their own. These are listed in the file
- * {@code people} beside the token, one on each line, with a hash of their token. Changes of the file take effect at once. Thread-safe.
+ * Who may use the API of a node: whoever has the token of the cluster, and people with tokens of their own. These are listed in a file,
+ * by default {@code people} beside the token, one on each line, with a hash of their token. Changes of the file take effect at once.
+ * Thread-safe.
  */
 public final class AccessList {
   private static final String FILE = "people";
@@ -30,12 +33,14 @@ public final class AccessList {
 
   private final AccessToken token;
   private final Path file;
+  private final boolean followLinks;
   private @Nullable Object readVersion;
   private List<Person> people = List.of();
 
-  private AccessList(AccessToken token, Path file) {
+  private AccessList(AccessToken token, Path file, boolean followLinks) {
     this.token = token;
     this.file = file;
+    this.followLinks = followLinks;
   }
 
   /** What somebody may do. */
@@ -59,10 +64,19 @@ public final class AccessList {
 
   /** {@code tokenFile}: the file that contains {@code token}. */
   public static AccessList beside(Path tokenFile, AccessToken token) {
-    return new AccessList(token, fileBeside(tokenFile));
+    return new AccessList(token, fileBeside(tokenFile), false);
   }
 
-  private static Path fileBeside(Path tokenFile) {
+  /**
+   * Uses a file that the user has named. It may be a symbolic link, because Kubernetes mounts and updates secrets through links. The owner
+   * and the permissions of its target are checked.
+   */
+  public static AccessList in(Path file, AccessToken token) {
+    return new AccessList(token, file, true);
+  }
+
+  /** The default place of the list. */
+  public static Path fileBeside(Path tokenFile) {
     return tokenFile.toAbsolutePath().resolveSibling(FILE);
   }
 
@@ -92,10 +106,18 @@ public final class AccessList {
     if (now == null) {
       people = List.of();
     } else if (!now.equals(readVersion)) {
-      people = read(file);
+      people = read(followLinks ? target(file) : file);
     }
     readVersion = now;
     return people;
+  }
+
+  private static Path target(Path file) {
+    try {
+      return file.toRealPath();
+    } catch (IOException e) {
+      throw new ConfigException(file + ": cannot be read: " + IoFailures.reason(e), e);
+    }
   }
 
   /** Changes when the file is replaced or changed; null if there is none. */
@@ -119,40 +141,44 @@ public final class AccessList {
     }
   }
 
+  /** Like {@link #admitTo}, for the list beside a token. */
+  public static void admit(Path tokenFile, String name, Level level, AccessToken created) {
+    admitTo(fileBeside(tokenFile), name, level, created);
+  }
+
   /**
-   * Gives a person a token, which replaces an earlier one.
+   * Gives a person a token, which replaces an earlier one in the list {@code file}.
    *
    * @throws ConfigException if the name has another form, or the list cannot be read or written
    */
-  public static void admit(Path tokenFile, String name, Level level, AccessToken created) {
+  public static void admitTo(Path file, String name, Level level, AccessToken created) {
     requireName(name);
-    List<Person> others = others(tokenFile, name);
+    List<Person> others = others(file, name);
     others.add(new Person(new Caller(name, level), hash(created.reveal())));
-    write(tokenFile, others);
+    write(file, others);
   }
 
   /** Removes a person. Returns false if the person is not in the list. */
-  public static boolean dismiss(Path tokenFile, String name) {
-    Path file = fileBeside(tokenFile);
-    List<Person> others = others(tokenFile, name);
+  public static boolean dismissFrom(Path file, String name) {
+    List<Person> others = others(file, name);
     if (!Files.exists(file) || others.size() == read(file).size()) {
       return false;
     }
-    write(tokenFile, others);
+    write(file, others);
     return true;
   }
 
-  private static List<Person> others(Path tokenFile, String name) {
-    Path file = fileBeside(tokenFile);
+  private static List<Person> others(Path file, String name) {
     List<Person> people = new ArrayList<>(Files.exists(file) ? read(file) : List.of());
     people.removeIf(person -> person.caller().name().equals(name));
     return people;
   }
 
-  private static void write(Path tokenFile, List<Person> people) {
+  private static void write(Path file, List<Person> people) {
     StringBuilder text = new StringBuilder();
     people.forEach(person -> text.append(person.line()).append('\n'));
-    PrivateFile.replace(fileBeside(tokenFile), text.toString().getBytes(StandardCharsets.US_ASCII));
+    PrivateFile.createFolders(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    PrivateFile.replace(file.toAbsolutePath(), text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 
   private static List<Person> read(Path file) {

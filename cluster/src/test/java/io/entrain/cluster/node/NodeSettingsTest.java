@@ -44,6 +44,8 @@ class NodeSettingsTest {
         "entrain.node { gpus = 2, gpu-ids = [1] } | entrain.node.gpus = 2: must be at most the number of gpu-ids, 1",
         "entrain.node.threads-per-gpu = 0 | entrain.node.threads-per-gpu = 0: must be at least 1",
         "entrain.node.roles = [cook] | entrain.node.roles = [cook]: must be controller, worker, or both",
+        "entrain.node.people = . | entrain.node.people = .: must name a file in an existing directory",
+        "entrain.node.people = missing/people | people: must name a file in an existing directory",
         "entrain.node.grace = soon | grace",
         "entrain.node.grace = -5s | entrain.node.grace = -5s: must be 0 to 100 days",
         "entrain.node.recovery.longest-wait = 999 days | longest-wait = 999 days: must be 0 to 100 days",

@@ -9,8 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AccessListTest {
@@ -51,10 +54,10 @@ class AccessListTest {
     AccessToken second = admit("anna", Level.COMMAND);
     assertThat(access.find(first.reveal())).isEmpty();
     assertThat(access.includes(new Caller("anna", Level.COMMAND))).isTrue();
-    assertThat(AccessList.dismiss(tokenFile, "anna")).isTrue();
+    assertThat(AccessList.dismissFrom(folder.resolve("people"), "anna")).isTrue();
     assertThat(access.find(second.reveal())).isEmpty();
     assertThat(access.includes(new Caller("anna", Level.COMMAND))).isFalse();
-    assertThat(AccessList.dismiss(tokenFile, "anna")).isFalse();
+    assertThat(AccessList.dismissFrom(folder.resolve("people"), "anna")).isFalse();
   }
 
   @Test
@@ -69,5 +72,30 @@ class AccessListTest {
     Files.writeString(folder.resolve("people"), "ben everything\n", StandardOpenOption.APPEND);
     assertThatThrownBy(() -> access.find("x")).hasMessageContaining("people: line 2: must be a name");
     assertThatThrownBy(() -> admit("a b", Level.READ)).hasMessageContaining("name = a b: must have");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void shouldFollowTheUpdatesOfAMountedSecret() throws IOException {
+    AccessList mounted = AccessList.in(Files.createSymbolicLink(folder.resolve("people"), Path.of("..data/people")), token);
+    assertThat(mounted.find("x")).isEmpty();
+    String anna = mount("anna", "rw-r--r--");
+    assertThat(mounted.find(anna)).contains(new Caller("anna", Level.OWN));
+    assertThatThrownBy(() -> access.find(anna)).hasMessageContaining("is a symbolic link");
+    assertThat(mounted.find(mount("ben", "rw-r--r--"))).contains(new Caller("ben", Level.OWN));
+    assertThat(mounted.find(anna)).isEmpty();
+    String carl = mount("carl", "rw-rw-r--");
+    assertThatThrownBy(() -> mounted.find(carl)).hasMessageContaining("has permission 0664");
+  }
+
+  /** Replaces the list as Kubernetes does. Returns the token of its only person. */
+  private String mount(String name, String permissions) throws IOException {
+    AccessToken created = AccessToken.random();
+    Path version = Files.createDirectory(folder.resolve(name));
+    AccessList.admitTo(version.resolve("people"), name, Level.OWN, created);
+    Files.setPosixFilePermissions(version.resolve("people"), PosixFilePermissions.fromString(permissions));
+    Files.deleteIfExists(folder.resolve("..data"));
+    Files.createSymbolicLink(folder.resolve("..data"), version);
+    return created.reveal();
   }
 }
