@@ -6,6 +6,7 @@ import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.security.Addresses;
+import io.entrain.cluster.security.HostUnavailableException;
 import io.entrain.config.ConfigException;
 import io.entrain.job.SlowProcessor;
 import io.entrain.provenance.Release;
@@ -253,10 +254,26 @@ final class NodeCommand extends BaseCommand {
     /** Runs the node until it ends. Returns the exit code. */
     static int until(Config given, Screen screen) {
       if (TerminationSignals.EndSignal.received()) {
-        screen.notice("stopped before the node was started; nothing to save");
-        return ExitCode.OK;
+        return stoppedEarly(screen);
       }
-      EntrainNode node = EntrainNode.start(given, Release.version(), ApiServerFactory::open, screen::notice);
+      EntrainNode node;
+      try {
+        node = EntrainNode.start(given, Release.version(), ApiServerFactory::open, screen::notice, TerminationSignals.EndSignal::received);
+      } catch (CancellationException _) {
+        return stoppedEarly(screen);
+      } catch (HostUnavailableException e) {
+        screen.notice("the node could not start: " + e.getMessage());
+        return ExitCode.FAILED;
+      }
+      return run(node, screen);
+    }
+
+    private static int stoppedEarly(Screen screen) {
+      screen.notice("stopped before the node was started; nothing to save");
+      return ExitCode.OK;
+    }
+
+    private static int run(EntrainNode node, Screen screen) {
       TerminationSignals.EndSignal.whenReceived(node::leave);
       node.haltAfterLongSuspension(() -> {
         Logging.end();

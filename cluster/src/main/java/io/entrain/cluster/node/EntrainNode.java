@@ -19,6 +19,8 @@ import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.cluster.security.BindPolicy;
 import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.security.HostUnavailableException;
+import io.entrain.cluster.security.HostWait;
 import io.entrain.cluster.security.LoopbackCertificates;
 import io.entrain.cluster.security.TlsFiles;
 import io.entrain.cluster.security.TlsMaterial;
@@ -34,9 +36,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,8 +107,14 @@ public final class EntrainNode {
    * @param release version of Entrain, for clients
    * @param notices receives warnings for the user, each of one or more lines
    * @throws ConfigException if a setting is invalid or a port is not available
+   * @throws HostUnavailableException if the host does not become a name or an address of this machine in time
    */
   public static EntrainNode start(Config given, String release, ServerOpener opener, Consumer<String> notices) {
+    return start(given, release, opener, notices, () -> false);
+  }
+
+  /** Starts a node, but throws {@link CancellationException} if {@code cancelled} becomes true while it waits for its host. */
+  public static EntrainNode start(Config given, String release, ServerOpener opener, Consumer<String> notices, BooleanSupplier cancelled) {
     Config config = NodeConfig.complete(given);
     NodeSettings settings = NodeSettings.of(config);
     Optional<TlsMaterial> tls = settings.access().tls().map(folder -> TlsMaterial.load(TlsFiles.in(folder)));
@@ -114,6 +124,7 @@ public final class EntrainNode {
     AccessToken token = AccessToken.readOrCreate(settings.access().token());
     NodeHardware hardware = hardware(settings.simulation(), notices);
     settings.simulation().heaps().warning().ifPresent(notices);
+    awaitHost(settings.address(), notices, cancelled);
     LinkAcceptor acceptor = listen(settings, security(settings, tls, token));
     CompletableFuture<NodeFacts> started = new CompletableFuture<>();
     CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -211,6 +222,11 @@ public final class EntrainNode {
       return LinkSecurity.withMutualTls(key, tls.get().context());
     }
     return settings.access().insecure() ? LinkSecurity.insecure(key) : LinkSecurity.onLoopback(key);
+  }
+
+  private static void awaitHost(NodeSettings.Address address, Consumer<String> notices, BooleanSupplier cancelled) {
+    String key = address.bindHost().equals(address.host()) ? "entrain.node.host" : "entrain.node.bind-host";
+    new HostWait(address.hostTimeout()).await(new BindPolicy.Listener(key, address.bindHost()), notices, cancelled);
   }
 
   private static LinkAcceptor listen(NodeSettings settings, LinkSecurity security) {

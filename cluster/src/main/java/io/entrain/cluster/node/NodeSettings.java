@@ -48,8 +48,10 @@ public record NodeSettings(
    * @param bindHost host or address on which the node listens
    * @param bindPort port on which it listens for messages
    * @param bindDataPort port on which it listens for links
+   * @param hostTimeout longest wait until the node can listen at {@code bindHost}
    */
-  public record Address(String host, int port, int apiPort, int dataPort, String bindHost, int bindPort, int bindDataPort) {}
+  public record Address(
+      String host, int port, int apiPort, int dataPort, String bindHost, int bindPort, int bindDataPort, Duration hostTimeout) {}
 
   /**
    * How the node joins and leaves its cluster.
@@ -164,7 +166,8 @@ public record NodeSettings(
         dataPort,
         bindHost.isBlank() ? host : Addresses.host(BLOCK + ".bind-host", bindHost),
         bindPort == 0 ? port : bindPort,
-        bindDataPort == 0 ? dataPort : bindDataPort);
+        bindDataPort == 0 ? dataPort : bindDataPort,
+        duration(node, "host-timeout"));
   }
 
   private static Access access(Config node) {

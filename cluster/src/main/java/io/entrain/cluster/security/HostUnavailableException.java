@@ -1,0 +1,10 @@
+package io.entrain.cluster.security;
+
+/** A node cannot listen at its host. Unlike an invalid setting, this can pass, so the node should be started again. */
+public final class HostUnavailableException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  HostUnavailableException(String message) {
+    super(message);
+  }
+}
