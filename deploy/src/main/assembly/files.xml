@@ -18,7 +18,9 @@
         <include>Containerfile</include>
         <include>compose.yaml</include>
         <include>compose.gpu.yaml</include>
-        <include>k8s/**</include>
+        <include>k8s/entrain.yaml</include>
+        <include>k8s/kustomization.yaml</include>
+        <include>k8s/run-node.sh</include>
         <include>systemd/**</include>
       </includes>
     </fileSet>
@@ -93,6 +95,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>*.md</include>
+        <include>.dockerignore</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>
         <include>NOTICE</include>
