@@ -1,11 +1,20 @@
 # A cluster of three nodes. Build the image (deploy/Containerfile), and load it into the cluster, as with 'kind load docker-image entrain';
-# or push it to your registry, and write its name after both keys "image". Then create certificates, token and secrets:
-#   entrain certs certs --node entrain-0.entrain,dns:localhost --node entrain-1.entrain --node entrain-2.entrain
-#   (umask 077 && head -c 32 /dev/urandom | base64 | tr '+/' '-_' | tr -d '=' > token)
-#   kubectl create secret generic entrain-token --from-file=token
-#   for i in 0 1 2; do kubectl create secret generic entrain-tls-$i --from-file=certs/entrain-$i.entrain; done
+# or push it to your registry, and write its name after both keys "image". Then create certificates, token and secrets, in a
+# folder outside the source tree. Nodes answer to the names in their certificates; replace "default" if you use another namespace.
+#   secrets=~/.entrain/k8s service=entrain.default.svc
+#   (umask 077 && mkdir -p "$secrets" && set -C && head -c 32 /dev/urandom | base64 | tr '+/' '-_' | tr -d '=' > "$secrets/token")
+#   kubectl create secret generic entrain-token --from-file="$secrets/token"
+#   for i in 0 1 2; do
+#     names=entrain-$i.entrain,dns:entrain-$i.$service,dns:entrain-$i.$service.cluster.local
+#     entrain certs "$secrets/certs" --node "$names,dns:entrain,dns:${service%.svc},dns:$service,dns:$service.cluster.local,dns:localhost"
+#     kubectl create secret generic entrain-tls-$i --from-file="$secrets/certs/entrain-$i.entrain"
+#   done
 #   kubectl apply -f deploy/k8s/entrain.yaml
-# Clients: kubectl port-forward entrain-0 25580, then entrain nodes --address https://localhost:25580 --ca certs/ca/ca.pem --token token
+# Give a person a token, or withdraw it with --remove. Running pods see the change when Kubernetes refreshes their mounted secrets:
+#   entrain access anna --people "$secrets/people" --save "$secrets/anna.token"
+#   kubectl create secret generic entrain-people --from-file="$secrets/people" --dry-run=client -o yaml | kubectl apply -f -
+# Clients in pods use https://entrain.default.svc:25580. Others run 'kubectl port-forward entrain-0 25580', and then:
+#   entrain nodes --address https://localhost:25580 --ca "$secrets/certs/ca/ca.pem" --token "$secrets/anna.token"
 # Fewer nodes: kubectl scale statefulset entrain --replicas=2
 # After 'entrain drain', the pod stays without a node, and is not ready. To use it again, also before an update: kubectl delete pod NAME
 # To free a machine: kubectl drain MACHINE --ignore-daemonsets --delete-emptydir-data
@@ -98,6 +107,7 @@ spec:
             - --join=entrain-0.entrain:25520,entrain-1.entrain:25520,entrain-2.entrain:25520
             - --tls=/credentials
             - --token=/credentials/token
+            - --people=/people/people
             - --min-nodes=2
             - --grace=120s
           env:
@@ -133,6 +143,7 @@ spec:
           volumeMounts:
             - {name: runs, mountPath: /runs}
             - {name: credentials, mountPath: /credentials}
+            - {name: people, mountPath: /people, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: runs
@@ -143,6 +154,9 @@ spec:
           emptyDir: {}
         - name: token
           secret: {secretName: entrain-token}
+        # This secret has only hashes of tokens, so nodes read it where it is mounted, and see its changes.
+        - name: people
+          secret: {secretName: entrain-people, optional: true}
         - name: tls-0
           secret: {secretName: entrain-tls-0}
         - name: tls-1

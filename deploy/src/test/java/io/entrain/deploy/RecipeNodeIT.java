@@ -66,6 +66,7 @@ class RecipeNodeIT {
     return option
         .replace("=/runs", "=" + folder.resolve("runs"))
         .replace("=/run/secrets/token", "=" + folder.resolve("token"))
+        .replace("=/people/people", "=" + folder.resolve("people"))
         .replace("=/credentials/token", "=" + folder.resolve("token"))
         .replace("=/credentials", "=" + folder.resolve("certs").resolve(folderOfCertificate))
         .replace("=/certs/", "=" + folder.resolve("certs") + "/")
