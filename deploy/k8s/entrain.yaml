@@ -15,8 +15,11 @@
 #   kubectl create secret generic entrain-people --from-file="$secrets/people" --dry-run=client -o yaml | kubectl apply -f -
 # Clients in pods use https://entrain.default.svc:25580. Others run 'kubectl port-forward entrain-0 25580', and then:
 #   entrain nodes --address https://localhost:25580 --ca "$secrets/certs/ca/ca.pem" --token "$secrets/anna.token"
+# To update, write the new image after both keys "image", and replace all pods at once. Runs continue from their checkpoints:
+#   kubectl apply -f deploy/k8s/entrain.yaml
+#   kubectl delete pod -l app=entrain
 # Fewer nodes: kubectl scale statefulset entrain --replicas=2
-# After 'entrain drain', the pod stays without a node, and is not ready. To use it again, also before an update: kubectl delete pod NAME
+# After 'entrain drain', the pod stays without a node, and is not ready. To use it again: kubectl delete pod NAME
 # To free a machine: kubectl drain MACHINE --ignore-daemonsets --delete-emptydir-data
 apiVersion: v1
 kind: Service
@@ -52,6 +55,9 @@ spec:
   serviceName: entrain
   replicas: 3
   podManagementPolicy: Parallel
+  # A rolling update would never end, because nodes of different releases refuse each other. The null removes the default of a
+  # StatefulSet that exists already.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: entrain}
   template:
@@ -114,8 +120,9 @@ spec:
             - name: POD
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            # A node that listens on all addresses of its pod need not wait until DNS knows its name.
             - name: ENTRAIN_JAVA_OPTS
-              value: -XX:ActiveProcessorCount=4
+              value: -XX:ActiveProcessorCount=4 -Dentrain.node.bind-host=0.0.0.0
           ports:
             - {name: artery, containerPort: 25520}
             - {name: data, containerPort: 25530}

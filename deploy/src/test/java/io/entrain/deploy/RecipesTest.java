@@ -100,6 +100,11 @@ class RecipesTest {
     }
   }
 
+  @Test
+  void shouldNotUpdatePodsOneAfterTheOther() throws IOException {
+    assertThat(kind("StatefulSet").at("/spec/updateStrategy/type").asText()).isEqualTo("OnDelete");
+  }
+
   /** The service may write only to these directories. A node also creates its certificates beside the token. */
   @Test
   @DisabledOnOs(OS.WINDOWS)
