@@ -58,8 +58,8 @@ class RecipeNodeIT {
     List<String> arguments =
         StreamSupport.stream(options.spliterator(), false).map(option -> translated(option.asText(), folderOfCertificate)).toList();
     List<String> all = new ArrayList<>(arguments);
-    all.addAll(List.of("--port=" + port, "--api-port=" + apiPort, "--data-port=0", "--threads=1"));
-    node = entrain(List.of("-Djdk.net.hosts.file=" + hostsFile, "-Dentrain.node.alone-after=1s"), all);
+    all.addAll(List.of("--port=" + port, "--api-port=" + apiPort, "--data-port=0"));
+    node = entrain(List.of("-Djdk.net.hosts.file=" + hostsFile, "-Dentrain.node.alone-after=1s", "-Dentrain.node.threads=1"), all);
   }
 
   private String translated(String option, String folderOfCertificate) {
@@ -70,6 +70,7 @@ class RecipeNodeIT {
         .replace("=/credentials/token", "=" + folder.resolve("token"))
         .replace("=/credentials", "=" + folder.resolve("certs").resolve(folderOfCertificate))
         .replace("=/certs/", "=" + folder.resolve("certs") + "/")
+        .replace("${ENTRAIN_NODE_THREADS:-0}", "1")
         .replace("$(POD)", "entrain-0")
         .replace(":25520", ":" + port);
   }

@@ -105,6 +105,17 @@ class RecipesTest {
     assertThat(kind("StatefulSet").at("/spec/updateStrategy/type").asText()).isEqualTo("OnDelete");
   }
 
+  @Test
+  void shouldGiveEachServiceOfComposeItsOwnPortAndOnlyItsOwnKey() throws IOException {
+    JsonNode services = yaml("compose.yaml").getFirst().path("services");
+    assertThat(services.findValues("ports")).hasSize(services.size()).doesNotHaveDuplicates();
+    for (JsonNode service : services) {
+      String own = "/certs/" + service.path("hostname").asText();
+      List<String> volumes = service.path("volumes").valueStream().map(JsonNode::asText).toList();
+      assertThat(volumes).filteredOn(volume -> volume.contains("certs")).singleElement().asString().endsWith(own + ":" + own + ":ro");
+    }
+  }
+
   /** The service may write only to these directories. A node also creates its certificates beside the token. */
   @Test
   @DisabledOnOs(OS.WINDOWS)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class RunNodeScriptTest {
-  private static final String DRAINED = "this node is drained; delete its pod to use it again";
+  private static final String DRAINED = "this node is drained; delete its pod to use it again, or restart its service in Compose";
 
   @TempDir
   Path folder;
