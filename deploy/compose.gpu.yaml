@@ -4,7 +4,7 @@
 services:
   node1:
     environment:
-      ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=13 -Dentrain.node.gpus=1
+      ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=25 -Dentrain.node.heap-budget-percent=26 -Dentrain.node.gpus=1
     deploy:
       resources:
         reservations:
@@ -12,7 +12,7 @@ services:
             - {driver: nvidia, device_ids: ["0"], capabilities: [gpu]}
   node2:
     environment:
-      ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=13 -Dentrain.node.gpus=1
+      ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=25 -Dentrain.node.heap-budget-percent=26 -Dentrain.node.gpus=1
     deploy:
       resources:
         reservations:
@@ -20,7 +20,7 @@ services:
             - {driver: nvidia, device_ids: ["1"], capabilities: [gpu]}
   node3:
     environment:
-      ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=13 -Dentrain.node.gpus=1
+      ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=25 -Dentrain.node.heap-budget-percent=26 -Dentrain.node.gpus=1
     deploy:
       resources:
         reservations:

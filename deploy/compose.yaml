@@ -23,7 +23,7 @@ x-node: &node
   stop_grace_period: 120s
   # Three nodes and their jobs share the memory of this machine.
   environment:
-    ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=13
+    ENTRAIN_JAVA_OPTS: -XX:MaxRAMPercentage=25 -Dentrain.node.heap-budget-percent=26
   read_only: true
   # The library for GPUs is loaded from /tmp.
   tmpfs: ["/tmp:exec", /home/entrain]

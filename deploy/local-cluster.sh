@@ -84,7 +84,8 @@ start() {
   root=$(cd "$root" && pwd)
   "$entrain" --version >/dev/null # builds on first use, once
   # The nodes and their jobs share the memory of this machine.
-  export ENTRAIN_JAVA_OPTS="-XX:MaxRAMPercentage=$((nodes < 40 ? 40 / nodes : 1)) ${ENTRAIN_JAVA_OPTS:-}"
+  local heap=$((nodes < 75 ? 75 / nodes : 1)) budget=$((nodes < 80 ? 80 / nodes : 1))
+  export ENTRAIN_JAVA_OPTS="-XX:MaxRAMPercentage=$heap -Dentrain.node.heap-budget-percent=$budget ${ENTRAIN_JAVA_OPTS:-}"
   for i in $(seq "$nodes"); do
     join=$join${join:+,}127.0.0.1:$((25520 + i - 1))
   done

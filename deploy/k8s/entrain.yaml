@@ -127,7 +127,7 @@ spec:
             - {name: artery, containerPort: 25520}
             - {name: data, containerPort: 25530}
             - {name: api, containerPort: 25580}
-          # No CPU limit: all nodes wait for a throttled node in every time step. The node and its job each take 40 % of the memory
+          # No CPU limit: all nodes wait for a throttled node in every time step. The node and its job share 80 % of the memory
           # limit as their heap. Keep the sum if you change them, because Kubernetes ends both when they exceed the limit.
           resources:
             requests: {cpu: "4", memory: 8Gi}

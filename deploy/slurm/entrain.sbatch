@@ -15,8 +15,6 @@
 #SBATCH --open-mode=append
 #SBATCH --signal=B:USR1@300
 set -euo pipefail
-# These nodes only train, so they need not leave memory for the process of a fit.
-export ENTRAIN_JAVA_OPTS="-XX:MaxRAMPercentage=75 ${ENTRAIN_JAVA_OPTS:-}"
 
 if [ $# -ne 2 ]; then
   sed -n '2,9p' "$0" >&2

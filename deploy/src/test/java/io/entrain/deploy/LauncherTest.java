@@ -464,7 +464,8 @@ class LauncherTest {
 
   @Test
   void shouldEndANodeWithoutMemory() throws IOException, InterruptedException {
-    assertThat(start(Map.of(), "--debug", "node", "--port", "0")).contains(EXIT_WITHOUT_MEMORY, "-XX:MaxRAMPercentage=75", "-XX:+UseAdaptiveSizePolicyWithSystemGC");
+    assertThat(start(Map.of(), "--debug", "node", "--port", "0"))
+        .contains(EXIT_WITHOUT_MEMORY, "-XX:MaxRAMPercentage=75", "-XX:+UseAdaptiveSizePolicyWithSystemGC");
   }
 
   @Test

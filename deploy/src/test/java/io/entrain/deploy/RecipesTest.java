@@ -90,13 +90,15 @@ class RecipesTest {
     assertThat(kind("PodDisruptionBudget").path("spec").path("minAvailable").asInt()).isGreaterThan(set.path("replicas").asInt() / 2);
   }
 
-  /** A job gets as much heap as its node, and both may take 80 % of the memory. */
+  /** All nodes and their jobs together may take 80 % of the memory. */
   @Test
   void shouldLeaveMemoryForTheJobOfEachNode() throws IOException {
     assertThat(HERE.resolve("systemd/entrain@.service")).content().contains("\nOOMPolicy=continue", "\nKillMode=mixed");
     for (String file : List.of("compose.yaml", "compose.gpu.yaml")) {
-      int percent = Integer.parseInt(value(Files.readString(HERE.resolve(file)), "-XX:MaxRAMPercentage="));
-      assertThat(2 * percent * yaml(file).getFirst().path("services").size()).as(file).isLessThanOrEqualTo(80);
+      String recipe = Files.readString(HERE.resolve(file));
+      int nodes = yaml(file).getFirst().path("services").size();
+      assertThat(nodes * Integer.parseInt(value(recipe, "-XX:MaxRAMPercentage="))).as(file).isEqualTo(75);
+      assertThat(nodes * Integer.parseInt(value(recipe, "-Dentrain.node.heap-budget-percent="))).as(file).isLessThanOrEqualTo(80);
     }
   }
 
