@@ -107,7 +107,7 @@ public final class EntrainNode {
    * @param release version of Entrain, for clients
    * @param notices receives warnings for the user, each of one or more lines
    * @throws ConfigException if a setting is invalid or a port is not available
-   * @throws HostUnavailableException if the host does not become a name or an address of this machine in time
+   * @throws HostUnavailableException if DNS does not learn the name of the host in time
    */
   public static EntrainNode start(Config given, String release, ServerOpener opener, Consumer<String> notices) {
     return start(given, release, opener, notices, () -> false);

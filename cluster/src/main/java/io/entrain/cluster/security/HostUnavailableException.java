@@ -1,6 +1,6 @@
 package io.entrain.cluster.security;
 
-/** A node cannot listen at its host. Unlike an invalid setting, this can pass, so the node should be started again. */
+/** DNS does not know the host of a node. Unlike an invalid setting, this can pass, so the node should be started again. */
 public final class HostUnavailableException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

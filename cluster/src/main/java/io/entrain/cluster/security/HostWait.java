@@ -1,5 +1,6 @@
 package io.entrain.cluster.security;
 
+import io.entrain.config.ConfigException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -40,35 +41,42 @@ public final class HostWait {
    * Returns as soon as the host is an address of this machine, or a name of one.
    *
    * @param notices is told once if the node has to wait
-   * @throws HostUnavailableException after the timeout
+   * @throws HostUnavailableException if DNS does not know the name after the timeout
+   * @throws ConfigException if the address is still that of another machine then
    * @throws CancellationException if {@code cancelled} becomes true during the wait
    */
   public void await(BindPolicy.Listener listener, Consumer<String> notices, BooleanSupplier cancelled) {
     long began = System.nanoTime();
-    Optional<String> problem = problem(listener);
+    Optional<IOException> problem = problem(listener);
     if (problem.isPresent() && timeout.isPositive()) {
-      notices.accept(problem.get() + "; the node waits for up to " + timeout.toSeconds() + " s (entrain.node.host-timeout)");
+      notices.accept(
+          describe(listener, problem.get()) + "; the node waits for up to " + timeout.toSeconds() + " s (entrain.node.host-timeout)");
     }
     while (problem.isPresent()) {
       if (cancelled.getAsBoolean()) {
         throw new CancellationException();
       }
       if (System.nanoTime() - began >= timeout.toNanos()) {
-        throw new HostUnavailableException(problem.get() + "; it must be a name or an address of this machine");
+        String message = describe(listener, problem.get()) + "; it must be a name or an address of this machine";
+        throw problem.get() instanceof UnknownHostException ? new HostUnavailableException(message) : new ConfigException(message);
       }
       LockSupport.parkNanos(interval.toNanos());
       problem = problem(listener);
     }
   }
 
-  private Optional<String> problem(BindPolicy.Listener listener) {
+  private Optional<IOException> problem(BindPolicy.Listener listener) {
     try {
       probe.listen(listener.host());
       return Optional.empty();
-    } catch (UnknownHostException _) {
-      return Optional.of(listener + ": DNS does not know this name");
     } catch (IOException e) {
-      return Optional.of(listener + ": cannot listen at this host: " + e.getMessage());
+      return Optional.of(e);
     }
+  }
+
+  private static String describe(BindPolicy.Listener listener, IOException problem) {
+    return problem instanceof UnknownHostException
+        ? listener + ": DNS does not know this name"
+        : listener + ": cannot listen at this host: " + problem.getMessage();
   }
 }

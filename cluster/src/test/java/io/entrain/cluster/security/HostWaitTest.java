@@ -3,6 +3,7 @@ package io.entrain.cluster.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.config.ConfigException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.UnknownHostException;
@@ -50,5 +51,11 @@ class HostWaitTest {
   void shouldNotWaitForLoopback() {
     new HostWait(Duration.ofHours(1)).await(new BindPolicy.Listener("host", "127.0.0.1"), notices::add, () -> true);
     assertThat(notices).isEmpty();
+  }
+
+  @Test
+  void shouldTakeTheAddressOfAnotherMachineForAnInvalidSetting() {
+    failures.remove();
+    assertThatThrownBy(() -> await(Duration.ZERO, false)).isInstanceOf(ConfigException.class).hasMessageContaining("cannot listen");
   }
 }
