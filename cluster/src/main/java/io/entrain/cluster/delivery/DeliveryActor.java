@@ -4,6 +4,7 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.delivery.ProducerController;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -116,9 +117,9 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
 
   private void deliver(Envelope envelope) {
     try {
-      envelope.recipient().tell(envelope.open(getContext().getSystem()));
+      envelope.deliver(getContext().getSystem());
     } catch (Exception e) { // also checked ones, which Scala does not declare
-      getContext().getLog().error("a message {} for {} cannot be read", SafeText.printable(envelope.type()), envelope.recipient(), e);
+      getContext().getLog().error("a message {} cannot be read", SafeText.printable(envelope.type()), e);
     }
   }
 
@@ -132,10 +133,12 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
     if (member.equals(self) || byChannel.containsKey(outgoing)) {
       return;
     }
-    ActorRef<ConsumerController.Command<Envelope>> consumer = getContext().spawn(ConsumerController.create(), channel(member, self));
+    ActorRef<ConsumerController.Command<Envelope>> consumer =
+        getContext().spawn(ConsumerController.create(), channel(member, self), DispatcherSelector.sameAsParent());
     consumer.tell(new ConsumerController.Start<>(deliveries));
     ActorRef<ProducerController.Command<Envelope>> producer =
-        getContext().spawn(ProducerController.create(Envelope.class, outgoing, Optional.empty()), outgoing);
+        getContext()
+            .spawn(ProducerController.create(Envelope.class, outgoing, Optional.empty()), outgoing, DispatcherSelector.sameAsParent());
     producer.tell(new ProducerController.Start<>(demands));
     String otherEnd = producer.path().toStringWithAddress(member.address());
     producer.tell(new ProducerController.RegisterConsumer<>(ActorRefResolver.get(getContext().getSystem()).resolveActorRef(otherEnd)));

@@ -2,9 +2,9 @@ package io.entrain.cluster.delivery;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import akka.actor.typed.Props;
 import io.entrain.cluster.protocol.WireMessage;
 
 /**
@@ -23,7 +23,7 @@ public final class ReliableDelivery implements Extension {
   private final ActorRef<DeliveryActor.Command> actor;
 
   private ReliableDelivery(ActorSystem<?> system) {
-    actor = system.systemActorOf(DeliveryActor.create(), "delivery", Props.empty());
+    actor = system.systemActorOf(DeliveryActor.create(), "delivery", DispatcherSelector.fromConfig("entrain.delivery-dispatcher"));
   }
 
   /** Lets a node receive messages. Returns an actor to watch: the node cannot work without it. */

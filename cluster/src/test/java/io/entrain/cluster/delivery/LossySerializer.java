@@ -1,12 +1,7 @@
 package io.entrain.cluster.delivery;
 
-import akka.actor.ExtendedActorSystem;
-import akka.serialization.SerializationExtension;
-import akka.serialization.SerializerWithStringManifest;
-import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.protocol.WireMessage;
 import java.io.IOException;
-import java.io.NotSerializableException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,25 +12,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Makes the nodes of this process lose the first message of each kind: Akka drops a message whose serialisation fails. */
-public final class LossySerializer extends SerializerWithStringManifest {
+public final class LossySerializer extends EnvelopeSerializer {
   /** The settings of Akka that install this class and {@link UnreliableMessages}. */
   public static final String SETTINGS = """
-      akka.actor.serializers.lossy = "%s"
-      akka.actor.serialization-bindings { "%s" = lossy }
-      akka.serialization.jackson.allowed-class-prefix = ["%2$s"]
+      akka.actor.serializers.envelope = "%s"
       akka.remote.artery.advanced.instruments = ["%s"]
       akka.reliable-delivery.consumer-controller { resend-interval-min = 100ms, resend-interval-max = 100ms }
-      """.formatted(LossySerializer.class.getName(), Envelope.class.getName(), UnreliableMessages.class.getName());
+      """.formatted(LossySerializer.class.getName(), UnreliableMessages.class.getName());
 
   /** How often each kind was sent, including repetitions. */
   private static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
   private static final Map<Map.Entry<String, Integer>, Runnable> FAULTS = new ConcurrentHashMap<>();
-
-  private final ExtendedActorSystem system;
-
-  public LossySerializer(ExtendedActorSystem system) {
-    this.system = system;
-  }
 
   /** The names of the classes of which a message was lost. */
   public static Set<String> dropped() {
@@ -62,20 +49,6 @@ public final class LossySerializer extends SerializerWithStringManifest {
     return kinds;
   }
 
-  private SerializerWithStringManifest cbor() {
-    return (SerializerWithStringManifest) SerializationExtension.get(system).findSerializerFor(ShardProtocol.Idle.IDLE);
-  }
-
-  @Override
-  public int identifier() {
-    return 4711;
-  }
-
-  @Override
-  public String manifest(Object message) {
-    return cbor().manifest(message);
-  }
-
   @Override
   public byte[] toBinary(Object message) {
     String kind = ((Envelope) message).type();
@@ -84,11 +57,6 @@ public final class LossySerializer extends SerializerWithStringManifest {
     if (count == 1) {
       throw new IllegalStateException("this message is lost on purpose");
     }
-    return cbor().toBinary(message);
-  }
-
-  @Override
-  public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
-    return cbor().fromBinary(bytes, manifest);
+    return super.toBinary(message);
   }
 }

@@ -40,7 +40,7 @@ class ShardProtocolTest {
     ActorTestKit kit =
         ActorTestKit.create(
             node.withOnlyPath("akka.actor.serialization-bindings").withFallback(node.withOnlyPath("akka.serialization"))
-                .withFallback(ConfigFactory.load()));
+                .withFallback(node.withOnlyPath("akka.actor.serializers")).withFallback(ConfigFactory.load()));
     try {
       return kit.serializationTestKit().verifySerialization(sent, false);
     } finally {
