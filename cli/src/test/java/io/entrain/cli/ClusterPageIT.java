@@ -94,6 +94,7 @@ class ClusterPageIT {
       page.click("resume");
       page.awaitText("running");
       page.await("/(seconds?|minutes|hours) left/.test(document.body.innerText)");
+      page.awaitText("last progress ");
       assertThat(page.problems()).isEmpty();
     }
   }
@@ -137,6 +138,8 @@ class ClusterPageIT {
       page.click("study");
       page.awaitText("2 of 2 fits are complete");
       page.awaitText("2 of 2 tasks");
+      page.awaitText("the run is completed");
+      assertThat(page.evaluate("document.querySelector('#events tbody').innerText")).containsSubsequence("FOLD", "not possible", "mean");
       assertThat(page.evaluate("document.querySelector('#folds tbody').innerText")).containsPattern("fold2-seed1\\s+20\\s");
       assertThat(page.problems()).isEmpty();
     }
