@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Serves {@code /metrics}: runs and nodes as currently reported by the scheduler, and memory and threads of this process. */
 final class MetricsPage implements AutoCloseable {
@@ -118,12 +119,7 @@ final class MetricsPage implements AutoCloseable {
         rows("status", nodeViews.stream().collect(Collectors.groupingBy(NodeView::status, TreeMap::new, Collectors.counting()))), true);
     List<RunView> unfinished = runViews.stream().filter(run -> run.times().ended() == null).toList();
     descriptions.register(unfinished.stream().<MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(labels(run), 1)).toList(), true);
-    waits.register(
-        unfinished.stream()
-            .filter(run -> !run.sharing().waitingFor().isEmpty()).<
-                MultiGauge.Row<?>>map(run -> MultiGauge.Row.of(Tags.of("run", run.id(), "waiting_for", run.sharing().waitingFor()), 1))
-            .toList(),
-        true);
+    waits.register(unfinished.stream().flatMap(MetricsPage::waitRow).toList(), true);
     runGauges.forEach(gauge -> gauge.show(unfinished));
     return registry.scrape();
   }
@@ -136,6 +132,11 @@ final class MetricsPage implements AutoCloseable {
   private static double ofLoop(RunView.Progress run, Function<LoopView, Double> value) {
     Double result = run.lastLoopResult() == null ? null : value.apply(run.lastLoopResult());
     return result == null ? Double.NaN : result;
+  }
+
+  private static Stream<MultiGauge.Row<?>> waitRow(RunView run) {
+    String reason = run.sharing().waitingFor();
+    return reason.isEmpty() ? Stream.empty() : Stream.of(MultiGauge.Row.of(Tags.of("run", run.id(), "waiting_for", reason), 1));
   }
 
   private static Tags labels(RunView run) {

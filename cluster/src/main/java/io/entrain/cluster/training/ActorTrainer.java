@@ -171,18 +171,17 @@ public final class ActorTrainer {
         }
         case TrainingEvent.Failed(Failure failure) -> throw thrown(failure);
         case null -> {}
-        case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _ -> {}
-        case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _, TrainingEvent.JobAdvanced _,
-            TrainingEvent.StepCompleted _ -> {}
-            case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
-          }
-        }
-      }
-
-      private static RuntimeException thrown(Failure failure) {
-        return switch (failure.cause()) {
-          case RuntimeException cause when failure.message().equals(cause.getMessage()) -> cause;
-          case null, default -> new IllegalStateException(failure.message(), failure.cause());
-        };
+        case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _, TrainingEvent.StepCompleted _ -> {}
+        case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _, TrainingEvent.JobAdvanced _ -> {}
+        case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
       }
     }
+  }
+
+  private static RuntimeException thrown(Failure failure) {
+    return switch (failure.cause()) {
+      case RuntimeException cause when failure.message().equals(cause.getMessage()) -> cause;
+      case null, default -> new IllegalStateException(failure.message(), failure.cause());
+    };
+  }
+}
