@@ -12,8 +12,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import results
-from catalog import QUICK, RECORDINGS
-from fits import FOLDS, CommandError, Fit
+from catalog import FOLDS, QUICK, RECORDINGS
+from fits import CommandError, Fit
 
 ROOT = Path(__file__).resolve().parents[2]
 COMMITTED = Path(__file__).with_name("results.csv")
@@ -22,14 +22,14 @@ FIGURE = ROOT / "docs/figures/real-recordings.png"
 
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("data", type=Path, help="has the folders neuropixels, real and kinds; it is only read")
+    parser.add_argument("data", type=Path, help="has the folders neuropixels, real, kinds and light; it is only read")
     parser.add_argument("folder", type=Path, help="for converted recordings, networks and the table")
     which = parser.add_mutually_exclusive_group()
     which.add_argument("--only", nargs="+", choices=RECORDINGS, default=list(RECORDINGS), metavar="NAME", help="default: all recordings")
     which.add_argument("--quick", dest="only", action="store_const", const=QUICK, help="a subset that takes about five minutes")
     which.add_argument("--update", action="store_true", help="replaces the committed table and the figure; needs Matplotlib")
-    parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), default=1, help="the held-out fold (default: %(default)s)")
-    parser.add_argument("--seed", type=int, default=1, help="default: %(default)s")
+    parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), help="the held-out fold (default: each case has its own)")
+    parser.add_argument("--seed", type=int, help="default: each case has its own")
     parser.add_argument("--no-variability", dest="variability", action="store_false", help="fits without trial currents")
     parser.add_argument(
         "--design", nargs="+", default=[], metavar="NAME=VALUE",
@@ -45,8 +45,8 @@ def parse() -> argparse.Namespace:
         parser.error(f"--processes {options.processes}: must be at least 1")
     if wrong := [setting for setting in options.design if not re.fullmatch(r"\w+=[\w.+-]+", setting)]:
         parser.error(f"--design {wrong[0]}: must be NAME=VALUE")
-    if options.update and (options.design or not options.variability):
-        parser.error("--update: the committed table is that of the default method; leave out --design and --no-variability")
+    if options.update and (options.design or not options.variability or options.fold or options.seed is not None):
+        parser.error("--update: the committed table is that of the defaults; leave out --design, --no-variability, --fold and --seed")
     return options
 
 
@@ -61,8 +61,10 @@ def main() -> int:
     pool = ThreadPoolExecutor(options.processes)
     design = ",".join(sorted(options.design))
     fits = {
-        name: Fit(RECORDINGS[name], options.fold, options.seed, entrain, data, folder, options.variability, design)
-        for name in options.only}
+        each.name: Fit(
+            each, options.fold or each.fold, each.seed if options.seed is None else options.seed, entrain, data, folder,
+            options.variability, design)
+        for each in map(RECORDINGS.__getitem__, options.only)}
     try:
         for name, row in [(name, pool.submit(results.measure, fit)) for name, fit in fits.items()]:
             try:
@@ -72,7 +74,8 @@ def main() -> int:
                 print(error, file=sys.stderr)
     finally:
         pool.shutdown(cancel_futures=True)
-    path = folder / f"results-{fits[options.only[0]].network.name}.csv"
+    chosen = [f"{name}{value}" for name in ("fold", "seed") if (value := getattr(options, name)) is not None]
+    path = folder / ("-".join(["results", *chosen, *fits[options.only[0]].variant]) + ".csv")
     results.write(table, path)
     print(*results.summary(table, earlier), f"table: {path}", sep="\n")
     if len(table) < len(fits):

@@ -1,5 +1,6 @@
 """The recordings of the benchmark, and how each is converted. The manual credits their authors, in docs/explanation/real-recordings.md."""
 
+import zlib
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -10,6 +11,7 @@ from numpy.typing import NDArray
 
 Arrays = dict[str, NDArray[Any]]
 
+FOLDS = 5
 NEUROPIXELS = "--source-bin 10ms --bin 10ms --keep-silence --by"
 NEUROPIXELS_BIN_S = 0.01
 SESSIONS = {
@@ -26,6 +28,15 @@ class Recording:
     file: str
     options: str
     selection: Optional[Callable[[Arrays], Arrays]] = None
+
+    @property
+    def seed(self) -> int:
+        """Each case has a seed and a fold of its own, so that no lucky draw is shared. They follow from the name: nobody chooses them."""
+        return zlib.crc32(self.name.encode()) % 10_000
+
+    @property
+    def fold(self) -> int:
+        return self.seed % FOLDS + 1
 
     def source(self, data: Path, folder: Path) -> Path:
         """The file to be converted. A selection of units is written into the folder."""
@@ -66,6 +77,12 @@ RECORDINGS = {each.name: each for each in [
     Recording("pfc", "real/pfc-event.npz", "--source-bin 50ms --values rates --by condition --align target --window=-0.5s:1.2s"),
     Recording("it", "kinds/it.npz", "--by object --align image_onset --window=-0.5s:0.5s"),
     Recording("locust", "kinds/locust.npz", "--by odour"),
+    Recording(
+        "alm-delay", "light/alm-delay.mat",
+        "--dataset record_correct --trials light/alm-delay-trials.csv --align go_time --window=-3s:1.5s --by lick"),
+    Recording(
+        "human", "light/human.nwb",
+        "--trials light/human.nwb:/intervals/encoding_table --align boundary1_time --window=-0.5s:1s --by stimCategory"),
     *(Recording(f"{month}-{day:02}", f"neuropixels/{month}-{day:02}.npz", f"{NEUROPIXELS} contrast_right")
       for month, days in SESSIONS.items() for day in days)]}
 

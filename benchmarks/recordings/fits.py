@@ -10,9 +10,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from catalog import Recording
+from catalog import FOLDS, Recording
 
-FOLDS = 5
 MAX_RSS_BYTES = 1 if sys.platform == "darwin" else 1024
 
 
@@ -36,10 +35,13 @@ class Fit:
         return self.results / self.recording.name / "converted.h5"
 
     @property
+    def variant(self) -> list[str]:
+        """How the method differs from the default. It has no dot, because the files beside the network differ from it in their suffixes."""
+        return list(filter(None, ["" if self.variability else "no-variability", self.design.replace(".", "_")]))
+
+    @property
     def network(self) -> Path:
-        """The name has no dot, because the files beside the network differ from it in their suffixes."""
-        parts = [f"fold{self.fold}-seed{self.seed}", "" if self.variability else "no-variability", self.design.replace(".", "_")]
-        return self.converted.with_name("-".join(filter(None, parts)))
+        return self.converted.with_name("-".join([f"fold{self.fold}", f"seed{self.seed}", *self.variant]))
 
     def run(self) -> dict[str, Any]:
         """The result of `entrain fit`, and its cost. An interrupted fit begins again, so that all of its time is measured."""
