@@ -10,6 +10,9 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.RandomTrialInputs;
+import io.entrain.input.TimeCourse;
+import io.entrain.input.TrialCurrents;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.StimulusRows;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,22 +101,31 @@ public record ExportedNetwork(
     return new NeuronRange(0, neurons());
   }
 
-  /** The constant input of each neuron in this trial, with its trial current. */
+  /** The constant input of each neuron in this trial, with the constant part of its trial current. */
   double[] constantInput() {
     return inputs.constantInput(range()).orElse(constants.synapses().externalInput());
   }
 
-  /** What is needed to draw the constant input of other trials: arrays with a number for each neuron. Empty if it does not vary. */
+  /** What is needed to draw the trial currents of other trials: arrays with a number for each neuron. Empty if there are none. */
   Map<String, double[]> trialCurrents() {
     Map<String, double[]> arrays = new TreeMap<>();
     inputs.trialCurrents().ifPresent(currents -> {
+      TimeCourse course = currents.timeCourse();
       arrays.put("external_mean", constants.synapses().externalInput());
       arrays.put("external_group", Arrays.stream(currents.groups()).asDoubleStream().toArray());
-      arrays.put("external_private", currents.privateDeviations());
-      IntStream.range(0, currents.factors())
-          .forEach(k -> arrays.put("external_loading_" + k, Arrays.stream(currents.loadings()).mapToDouble(row -> row[k]).toArray()));
+      addPart(arrays, "external", currents, Math.sqrt(course.constantShare()));
+      if (!course.isConstant()) {
+        addPart(arrays, "fluctuating", currents, Math.sqrt(1 - course.constantShare()));
+        arrays.put("fluctuating_tau", all(neurons(), course.tauMs()));
+      }
     });
     return arrays;
+  }
+
+  private static void addPart(Map<String, double[]> arrays, String name, TrialCurrents currents, double scale) {
+    arrays.put(name + "_private", Arrays.stream(currents.privateDeviations()).map(deviation -> scale * deviation).toArray());
+    IntStream.range(0, currents.factors())
+        .forEach(k -> arrays.put(name + "_loading_" + k, Arrays.stream(currents.loadings()).mapToDouble(row -> scale * row[k]).toArray()));
   }
 
   /** Membrane potentials before the first step. */
@@ -122,14 +135,26 @@ public record ExportedNetwork(
     return potentials;
   }
 
-  /** Number of steps with a stimulus. The last step before stim_off has none. */
-  int stimulusSteps() {
-    return Math.max(0, time().stimulusRows() - 1);
-  }
+  /**
+   * The external input that changes within the trial.
+   *
+   * @param onStep the first row belongs to the step after this one
+   * @param row returns the input of all neurons; rows must be asked for in ascending order
+   */
+  record Stimulus(int onStep, double onMs, int rows, IntFunction<double[]> row) {}
 
-  /** The stimulus of all neurons; the first row belongs to the step after stim_on. */
-  StimulusRows stimulus() {
-    return inputs.stimulus(range());
+  /** The stimulus, which ends one step before stim_off. Fluctuating trial currents are added to it, and make it last the whole trial. */
+  Stimulus stimulus() {
+    StimulusRows source = inputs.stimulus(range());
+    int onStep = time().stimOnStep();
+    int rows = Math.max(0, time().stimulusRows() - 1);
+    IntFunction<double[]> alone =
+        row -> row >= 0 && row < rows ? NetworkArchive.values(source.row(row), source.column(), neurons()) : new double[neurons()];
+    return inputs.fluctuatingInput(range()).map(currents -> new Stimulus(0, 0, time().steps(), row -> {
+      double[] sum = alone.apply(row - onStep);
+      Vectors.addScaled(sum, currents.at(row + 1), 1);
+      return sum;
+    })).orElseGet(() -> new Stimulus(onStep, time().stimOnMs(), rows, alone));
   }
 
   FeedForwardTrain feedForwardSpikes() {

@@ -9,7 +9,6 @@ import io.entrain.linalg.RealArray;
 import io.entrain.metrics.NpzWriter;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import io.entrain.simulation.StimulusRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -125,11 +124,11 @@ final class NetworkArchive {
 
   private void writeInputs() throws IOException {
     numbers("v0", network.initialPotentials());
-    number("stim_on_step", network.time().stimOnStep());
-    npz.begin("stimulus", ElementType.FLOAT64, network.stimulusSteps(), network.neurons());
-    StimulusRows stimulus = network.stimulus();
-    for (int row = 0; row < network.stimulusSteps(); row++) {
-      npz.put(values(stimulus.row(row), stimulus.column(), network.neurons()));
+    ExportedNetwork.Stimulus stimulus = network.stimulus();
+    number("stim_on_step", stimulus.onStep());
+    npz.begin("stimulus", ElementType.FLOAT64, stimulus.rows(), network.neurons());
+    for (int row = 0; row < stimulus.rows(); row++) {
+      npz.put(stimulus.row().apply(row));
     }
     ExportedNetwork.FeedForwardTrain spikes = network.feedForwardSpikes();
     npz.begin("feedforward_step", ElementType.INT32, spikes.steps().length);

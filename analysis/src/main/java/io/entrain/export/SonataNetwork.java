@@ -10,7 +10,6 @@ import io.entrain.files.Json;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.simulation.StimulusRows;
 import io.entrain.synapse.SynapseConstants;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,14 +152,10 @@ final class SonataNetwork {
   }
 
   private void writeStimulus() {
-    StimulusRows stimulus = network.stimulus();
-    long[] shape = {network.stimulusSteps(), network.neurons()};
-    Hdf5Writer writer =
-        file(network)
-            .blocks(
-                "stimulus", ElementType.FLOAT64, shape, network.stimulusSteps(),
-                row -> NetworkArchive.values(stimulus.row(row), stimulus.column(), network.neurons()))
-            .attribute("stimulus", "start_ms", network.time().stimOnMs());
+    ExportedNetwork.Stimulus stimulus = network.stimulus();
+    long[] shape = {stimulus.rows(), network.neurons()};
+    Hdf5Writer writer = file(network).blocks("stimulus", ElementType.FLOAT64, shape, stimulus.rows(), stimulus.row()::apply)
+        .attribute("stimulus", "start_ms", stimulus.onMs());
     write("inputs/stimulus.h5", writer);
   }
 

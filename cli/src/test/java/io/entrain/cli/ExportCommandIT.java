@@ -2,11 +2,16 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.TrialCurrentsFile;
+import io.entrain.input.TimeCourse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +105,20 @@ class ExportCommandIT {
   void shouldFireTheSameSpikesInNumPy(String format, String model) throws IOException, InterruptedException {
     requirePackage("h5py");
     assertThat(equalSpikes(trained(cells(model)), format, 140)).isGreaterThan(50);
+  }
+
+  /** The file gives the network trial currents with one factor, beside its stimulus. */
+  @ParameterizedTest
+  @ValueSource(strings = {"npz", "sonata", "brian2"})
+  void shouldFireTheSameSpikesWithFluctuatingTrialCurrents(String format) throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("brian_preferences"), "codegen.target = 'numpy'\n");
+    Path data = TinyNetwork.in(folder.resolve("data"), cells("lif"));
+    assertSuccess(CommandRun.of("init", data));
+    TrialCurrentsFile.writer(ExperimentDirectory.open(data).files(), new TimeCourse(0.2, 30)).ints("group", new int[64])
+        .array("loadings", Collections.nCopies(64, new double[] {0.2}).toArray(double[][]::new))
+        .doubles("private", DoubleStream.generate(() -> 0.3).limit(64).toArray()).write(data.resolve("X_trial.h5"));
+    assertSuccess(CommandRun.of("test", data, "--spikes", "all", "--spikes-format", "npz", "--no-plot"));
+    assertThat(equalSpikes(data, format, 140)).isGreaterThan(50);
   }
 
   @Test

@@ -8,20 +8,24 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Currents that are constant within a trial and vary from trial to trial. A neuron receives the sum of some factors, which it shares with
- * its group, and of a private part. Each is a standard normal number that depends only on the trial and on the group or the neuron.
+ * Currents that vary from trial to trial. A neuron receives the sum of some factors, which it shares with its group, and of a private
+ * part. Each has a standard normal distribution at any time, and depends only on the trial and on the group or the neuron.
  *
  * @param groups the group of each neuron, such as the session in which it was recorded
  * @param loadings the current for each unit of a factor, {@code [neuron][factor]}, in units of the threshold
  * @param privateDeviations the standard deviation of the private part of each neuron
  */
-public record TrialCurrents(int[] groups, double[][] loadings, double[] privateDeviations) {
+public record TrialCurrents(int[] groups, double[][] loadings, double[] privateDeviations, TimeCourse timeCourse) {
   /** The number of factors of each group. */
   public int factors() {
     return loadings[0].length;
   }
 
-  /** Returns the current of each neuron of a range in a trial. {@code kind}: the kind of trial, which selects the random streams. */
+  /**
+   * Returns the part of each neuron's current that is constant within a trial. {@link FluctuatingCurrents} is the rest.
+   *
+   * @param kind the kind of trial, which selects the random streams
+   */
   public double[] draw(long seed, String kind, int trial, NeuronRange range) {
     RandomStream shared = RandomStream.of(seed, kind + "-shared-current");
     RandomStream own = RandomStream.of(seed, kind + "-private-current");
@@ -29,6 +33,6 @@ public record TrialCurrents(int[] groups, double[][] loadings, double[] privateD
     return IntStream.range(range.from(), range.to()).mapToDouble(neuron -> {
       double[] ofGroup = factors.computeIfAbsent(groups[neuron], group -> shared.normals(group, trial, factors()));
       return Vectors.dot(loadings[neuron], ofGroup) + privateDeviations[neuron] * own.sequence(neuron, trial).nextNormal();
-    }).toArray();
+    }).map(current -> Math.sqrt(timeCourse.constantShare()) * current).toArray();
   }
 }

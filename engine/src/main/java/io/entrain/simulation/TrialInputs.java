@@ -1,5 +1,6 @@
 package io.entrain.simulation;
 
+import io.entrain.input.FluctuatingCurrents;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.random.NoiseCounter;
@@ -33,6 +34,11 @@ public interface TrialInputs {
 
   /** The constant external input of each neuron of a range in this trial; empty if it is that of the model. */
   default Optional<double[]> constantInput(NeuronRange range) {
+    return Optional.empty();
+  }
+
+  /** What is added to the {@link #constantInput} of a range in each step, for use by one thread; empty: nothing. */
+  default Optional<FluctuatingCurrents> fluctuatingInput(NeuronRange range) {
     return Optional.empty();
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Neurons 0 and 1 share two factors. Neuron 2 has the loadings of neuron 0, but belongs to another group. */
 class TrialCurrentsTest {
   private static final TrialCurrents CURRENTS =
-      new TrialCurrents(new int[] {0, 0, 1}, new double[][] {{1, 1}, {-1, 0}, {1, 1}}, new double[] {0, 1, 0});
+      new TrialCurrents(new int[] {0, 0, 1}, new double[][] {{1, 1}, {-1, 0}, {1, 1}}, new double[] {0, 1, 0}, TimeCourse.CONSTANT);
 
   private static double[] draw(String kind, int trial) {
     return CURRENTS.draw(7, kind, trial, new NeuronRange(0, 3));

@@ -1,5 +1,6 @@
 package io.entrain.checkpoint;
 
+import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.SparseMatrix;
@@ -74,7 +75,10 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
 
   /** The digest of trial currents: that of a table with the group, the private part and the loadings of a neuron in each row. */
   public static long of(long firstRow, TrialCurrents currents) {
-    return Parallel.sum(currents.groups().length, neuron -> {
+    TimeCourse course = currents.timeCourse();
+    // Constant currents add nothing, so that networks that were stored without a time course keep their digest.
+    long ofCourse = course.isConstant() ? 0 : hash(bits(course.constantShare()), bits(course.tauMs()));
+    return ofCourse + Parallel.sum(currents.groups().length, neuron -> {
       double[] first = {currents.groups()[neuron], currents.privateDeviations()[neuron]};
       return ofRow(firstRow + neuron, 0, new RealArray.Float64(first))
           + ofRow(firstRow + neuron, first.length, new RealArray.Float64(currents.loadings()[neuron]));

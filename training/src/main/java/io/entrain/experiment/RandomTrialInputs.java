@@ -4,6 +4,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.TimeConfig;
+import io.entrain.input.FluctuatingCurrents;
 import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
@@ -130,10 +131,19 @@ public final class RandomTrialInputs implements TrialInputs {
   public Optional<double[]> constantInput(NeuronRange range) {
     return tables.trialCurrents().map(currents -> {
       double[] input = currents.draw(seed, kind, currentsTrial, range);
-      int sign = currentsTrial == trial ? 1 : -1;
-      Arrays.setAll(input, i -> constants.synapses().externalInput()[range.from() + i] + sign * input[i]);
+      Arrays.setAll(input, i -> constants.synapses().externalInput()[range.from() + i] + sign() * input[i]);
       return input;
     });
+  }
+
+  @Override
+  public Optional<FluctuatingCurrents> fluctuatingInput(NeuronRange range) {
+    return tables.trialCurrents().filter(currents -> !currents.timeCourse().isConstant())
+        .map(currents -> new FluctuatingCurrents(currents, seed, kind, currentsTrial, sign(), range, time.dtMs()));
+  }
+
+  private int sign() {
+    return currentsTrial == trial ? 1 : -1;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.entrain.fit.variability;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TaskTables;
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.SparseMatrix;
@@ -141,7 +142,7 @@ public final class VariabilityFit {
 
   /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */
   private TrialCurrents currents(List<AveragedTransfer> transfers) {
-    TrialCurrents currents = new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length]);
+    TrialCurrents currents = new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length], TimeCourse.CONSTANT);
     double[][] changesHz = new double[cells.length][FACTORS];
     Parallel.forEach(cells.length, i -> {
       double deviation = transfers.get(i).deviation();

@@ -31,7 +31,7 @@ public final class MemoryPlan {
   private static final int TRANSFER_ENTRY = 24;
 
   /** Arrays with a number of the state for each neuron: currents, their constants, potentials and errors. */
-  private static final int STATE_ARRAYS = 12;
+  private static final int STATE_ARRAYS = 11 + TrialSegments.EXTERNAL_ROWS;
 
   /** The same for the constants and the state of cells. A GLIF cell has more for each after-spike current. */
   private static final int LIF_ARRAYS = 2;

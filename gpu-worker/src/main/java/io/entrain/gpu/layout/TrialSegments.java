@@ -13,6 +13,9 @@ public final class TrialSegments {
   /** Updates of the weights for which the expected traces of feed-forward neurons are copied together. */
   public static final int EXPECTED_TRACES = 16;
 
+  /** Successive values of the fluctuating external input that are copied together. */
+  public static final int EXTERNAL_ROWS = 10;
+
   private TrialSegments() {}
 
   /** The last step of the segment that contains {@code step}. */

@@ -6,10 +6,9 @@ import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
+import io.entrain.simulation.TrialInputs;
 import io.entrain.synapse.SynapseConstants;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** Synaptic currents of a range of neurons, their constants, and the charge that will arrive. */
 final class DeviceCurrents {
@@ -26,11 +25,7 @@ final class DeviceCurrents {
   private final DeviceBuffer charge;
   private final DeviceBuffer leakP;
   private final DeviceBuffer gainP;
-  private final DeviceBuffer external;
-  private final double[] externalOfModel;
-
-  /** What {@link #external} contains. */
-  private double[] loadedExternal;
+  private final DeviceExternalInput external;
 
   DeviceCurrents(Device device, SynapseConstants constants, NeuronRange range) {
     this.device = device;
@@ -43,24 +38,22 @@ final class DeviceCurrents {
     charge = device.zeros((long) CHARGED * constants.delaySteps() * neurons);
     leakP = device.reals(neurons, i -> -constants.dtMs() / constants.tauPlasMs()[range.from() + i]);
     gainP = device.reals(neurons, i -> 1 / constants.tauPlasMs()[range.from() + i]);
-    externalOfModel = Arrays.copyOfRange(constants.externalInput(), range.from(), range.to());
-    external = device.reals(neurons, i -> externalOfModel[i]);
-    loadedExternal = externalOfModel;
+    external = new DeviceExternalInput(device, constants, range);
   }
 
-  /** Resets the state to that before step 1: no currents and no charge. {@code constantInput}: empty for that of the model. */
-  void begin(Optional<double[]> constantInput) {
-    double[] input = constantInput.orElse(externalOfModel);
-    if (!Arrays.equals(input, loadedExternal)) {
-      device.write(external, 0, RealArray.copyOf(device.precision(), input, neurons), 0, neurons);
-      loadedExternal = input;
-    }
+  /** Resets the state to that before step 1: no currents and no charge. */
+  void begin(TrialInputs inputs) {
+    external.begin(inputs);
     List.of(ue, ui, up, noise, charge).forEach(buffer -> buffer.fill(0));
+  }
+
+  DeviceExternalInput external() {
+    return external;
   }
 
   /** Adds the structure {@code Currents}. */
   void addTo(KernelArguments arguments) {
-    arguments.pointer(ue).pointer(ui).pointer(up).pointer(noise).pointer(charge).pointer(leakP).pointer(gainP).pointer(external);
+    arguments.pointer(ue).pointer(ui).pointer(up).pointer(noise).pointer(charge).pointer(leakP).pointer(gainP).int64(external.address());
     arguments.float64(-constants.dtMs() / constants.tauBaleMs()).float64(1 / constants.tauBaleMs());
     arguments.float64(-constants.dtMs() / constants.tauBaliMs()).float64(1 / constants.tauBaliMs());
     arguments.int32(neurons).int32(constants.delaySteps()).int32(constants.tauBaleMs() == constants.tauBaliMs() ? 1 : 0);

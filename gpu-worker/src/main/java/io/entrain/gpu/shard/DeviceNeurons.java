@@ -73,7 +73,7 @@ final class DeviceNeurons {
     double[] v0 = new double[range.size()];
     inputs.initialPotentials(range, v0);
     device.write(potentials, 0, RealArray.copyOf(device.precision(), v0, v0.length), 0, v0.length);
-    currents.begin(inputs.constantInput(range));
+    currents.begin(inputs);
     cells.begin();
     if (noise.isPresent()) {
       noise.begin(inputs.noise(range));

@@ -148,6 +148,7 @@ class DevicePartition implements Partition {
     int step = first;
     while (step <= last) {
       int end = endOfLaunch(step, Math.min(last, prepare(step)));
+      end = Math.min(end, neurons.currents().external().advanceTo(step));
       if (sampler != null) {
         end = sampler.prepare(step, end);
       }
