@@ -8,7 +8,6 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
-import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
@@ -21,6 +20,7 @@ import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.TrialKind;
 import io.entrain.training.ParallelTrials;
+import io.entrain.training.TrialBatch;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,10 +124,8 @@ public final class NetworkAnalyser {
     ResponseSums[][] spikes = new ResponseSums[tasks][2];
     Arrays.stream(spikes).forEach(halves -> Arrays.setAll(halves, _ -> ResponseSums.fromTheBeginning(model.time(), model.neurons())));
     new ParallelTrials(network, Math.min(threads, total)).run(total, (part, trial) -> {
-      TaskTables tables = experiment.tasks().get(trial % tasks);
-      int number = trial / tasks * complete.tasks().size() + trial % tasks; // as in a test
       part.run(
-          TrialKind.TEST, new RandomTrialInputs(experiment.config(), model.constants(), "test", number, tables),
+          TrialKind.TEST, TrialBatch.testInputs(complete, trial % tasks, trial / tasks),
           spikes[trial % tasks][trial / tasks % 2].trial());
       return trial + 1;
     }, done -> progress.advanced("trials", done, total));

@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The noise in the mean over trials is estimated from these changes, not from the differences between all trials. So neurons that slowly
  * change during a session, or are lost, do not count as noisy.
+ *
+ * <p>Antithetic trials have less noise in their mean than these changes suggest. It cancels in the product of two independent halves.
  *
  * <p>Each bin counts only the trials in which the neuron was observed then. A series has as many trials as its poorest bin, and the sums
  * and changes of the other bins are scaled to this number.
@@ -23,6 +26,9 @@ final class BinnedSpikes {
   private final int[][] observed;
   private final double[][] sums;
   private final double[][] last;
+
+  /** The sums of every second trial; null unless the trials are antithetic. */
+  private final double @Nullable [][] halfSums;
   /** For each series, sum of the mean square of the changes between successive trials, and of their variance. */
   private final double[] squaresOfChanges;
   private final double[] variancesOfChanges;
@@ -42,15 +48,21 @@ final class BinnedSpikes {
     Arrays.stream(last).forEach(ofBins -> Arrays.fill(ofBins, Double.NaN));
     squaresOfChanges = new double[tasks * neurons];
     variancesOfChanges = new double[tasks * neurons];
+    halfSums = withNoise && spikes.antithetic() ? new double[tasks * neurons][bins] : null;
     Parallel.forEach(tasks, task -> {
       double[][] counts = new double[neurons][bins];
-      spikes.trials().stream().filter(trial -> trial.task() == task).forEach(trial -> {
+      List<Trial> own = spikes.select(trial -> trial.task() == task).trials();
+      for (int index = 0; index < own.size(); index++) {
+        Trial trial = own.get(index);
         count(trial, counts, binMs, spikes.binMs());
-        addToSums(trial, counts, binMs);
+        addTo(sums, trial, counts, binMs);
         if (withNoise) {
           addChanges(trial, counts, binMs);
         }
-      });
+        if (halfSums != null && index % 2 == 1) {
+          addTo(halfSums, trial, counts, binMs);
+        }
+      }
     });
     for (int series = 0; series < sums.length; series++) {
       for (int bin = 0; bin < bins; bin++) {
@@ -88,9 +100,9 @@ final class BinnedSpikes {
     }
   }
 
-  private void addToSums(Trial trial, double[][] counts, double binMs) {
+  private void addTo(double[][] totals, Trial trial, double[][] counts, double binMs) {
     for (int neuron = 0; neuron < neurons; neuron++) {
-      double[] sum = sums[trial.task() * neurons + neuron];
+      double[] sum = totals[trial.task() * neurons + neuron];
       double[] ofNeuron = counts[neuron];
       int end = trial.endBin(neuron, binMs, sum.length);
       for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
@@ -219,6 +231,11 @@ final class BinnedSpikes {
   }
 
   private double meanSquare(int series) {
+    if (halfSums != null) {
+      double[] half = halfSums[series];
+      int inHalf = trials(series) / 2;
+      return (meanProduct(half, sums[series]) - meanProduct(half, half)) / inHalf / (trials(series) - inHalf);
+    }
     double squareOfMean = meanProduct(sums[series], sums[series]) / trials(series) / trials(series);
     return squareOfMean - noiseOfMean(squaresOfChanges, series);
   }

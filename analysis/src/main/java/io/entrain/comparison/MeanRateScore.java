@@ -8,6 +8,7 @@ import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +27,6 @@ import java.util.stream.IntStream;
 public record MeanRateScore(
     int task, String role, int neurons, double networkHz, double recordedHz, double explained, double explainedAroundMean,
     double correlation) {
-
   /**
    * Scores each task, and each role of the neurons that were recorded.
    *
@@ -58,6 +58,9 @@ public record MeanRateScore(
     private final int bins;
     private final int trials;
     private final double[][] counts;
+
+    /** The number of ordered pairs of independent trials. */
+    private final double pairs;
     /** For each neuron: the squares of the counts in bins, and those of the counts in whole trials. */
     private final double[] squares;
     private final double[] squaredTotals;
@@ -71,15 +74,21 @@ public record MeanRateScore(
       squaredTotals = new double[model.neurons()];
       List<SpikeTrains.Trial> own = model.select(trial -> trial.task() == task).trials();
       trials = own.size();
-      own.forEach(this::add);
+      Collection<List<SpikeTrains.Trial>> independent = IntStream.range(0, trials).boxed()
+          .collect(Collectors.groupingBy(i -> model.antithetic() ? i % 2 : i, Collectors.mapping(own::get, Collectors.toList()))).values();
+      independent.forEach(this::add);
+      pairs = independent.stream().mapToDouble(group -> (double) group.size() * (trials - group.size())).sum();
     }
 
-    private void add(SpikeTrains.Trial trial) {
+    /** Adds trials that are independent of all others. */
+    private void add(List<SpikeTrains.Trial> group) {
       double[][] own = new double[counts.length][bins];
-      for (int spike = 0; spike < trial.timesMs().length; spike++) {
-        int bin = (int) (trial.timesMs()[spike] / recorded.binMs());
-        if (bin < bins) {
-          own[trial.neurons()[spike]][bin]++;
+      for (SpikeTrains.Trial trial : group) {
+        for (int spike = 0; spike < trial.timesMs().length; spike++) {
+          int bin = (int) (trial.timesMs()[spike] / recorded.binMs());
+          if (bin < bins) {
+            own[trial.neurons()[spike]][bin]++;
+          }
         }
       }
       for (int neuron = 0; neuron < own.length; neuron++) {
@@ -90,9 +99,8 @@ public record MeanRateScore(
       }
     }
 
-    /** Squares of means over trials are estimated from products of different trials, in which their noise cancels. */
+    /** Squares of means over trials are estimated from products of independent trials, in which their noise cancels. */
     MeanRateScore score(String role, List<Integer> neurons) {
-      double pairs = trials * (trials - 1.0);
       double error = 0;
       double errorOfMeans = 0;
       double variance = 0;

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.SpikeDatasets;
+import io.entrain.metrics.SpikeFile;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.TrialActivity;
@@ -22,12 +23,18 @@ import java.util.stream.IntStream;
  *
  * @param periodMs length of the period that is compared, the same in all trials
  * @param binMs length of the bins in which the activity was recorded; 0: single spikes
+ * @param antithetic whether the trials of a task come in antithetic pairs, so that only the odd ones are independent of the even ones
  */
-public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial> trials) {
+public record SpikeTrains(int neurons, double periodMs, double binMs, boolean antithetic, List<Trial> trials) {
   private static final String STIM_OFF = "stim_off_ms";
 
   public SpikeTrains {
     trials = List.copyOf(trials);
+  }
+
+  /** Independent trials. */
+  public SpikeTrains(int neurons, double periodMs, double binMs, List<Trial> trials) {
+    this(neurons, periodMs, binMs, false, trials);
   }
 
   /** Single spikes. */
@@ -138,19 +145,19 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
   }
 
   public SpikeTrains select(Predicate<Trial> chosen) {
-    return new SpikeTrains(neurons, periodMs, binMs, trials.stream().filter(chosen).toList());
+    return new SpikeTrains(neurons, periodMs, binMs, antithetic, trials.stream().filter(chosen).toList());
   }
 
   /** The same trials with other numbers of tasks. */
   public SpikeTrains withTasks(IntUnaryOperator taskOf) {
-    return new SpikeTrains(neurons, periodMs, binMs, trials.stream().map(trial -> trial.ofTask(taskOf.applyAsInt(trial.task))).toList());
+    return new SpikeTrains(neurons, periodMs, binMs, antithetic, trials.stream().map(trial -> trial.ofTask(taskOf.applyAsInt(trial.task))).toList());
   }
 
   /** The part of the period that begins at a time, ms. */
   public SpikeTrains from(double beginMs) {
     return beginMs <= 0
         ? this
-        : new SpikeTrains(neurons, periodMs - beginMs, binMs, trials.stream().map(trial -> trial.from(beginMs)).toList());
+        : new SpikeTrains(neurons, periodMs - beginMs, binMs, antithetic, trials.stream().map(trial -> trial.from(beginMs)).toList());
   }
 
   /**
@@ -165,7 +172,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     int[] numbers = new int[neurons];
     Arrays.fill(numbers, -1);
     IntStream.range(0, chosen.length).filter(i -> chosen[i] >= 0).forEach(i -> numbers[chosen[i]] = i);
-    return new SpikeTrains(chosen.length, periodMs, binMs, Parallel.map(trials, trial -> {
+    return new SpikeTrains(chosen.length, periodMs, binMs, antithetic, Parallel.map(trials, trial -> {
       Trial kept = trial.only(spike -> numbers[trial.neurons[spike]] >= 0);
       return new Trial(trial.task, trial.fold, kept.timesMs, Arrays.stream(kept.neurons).map(old -> numbers[old]).toArray(), kept.counts);
     }));
@@ -184,7 +191,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     }
     List<Trial[]> parts = Parallel.map(trials, trial -> trial.split(sets.size() + 1, setOf, numbers));
     return IntStream.range(0, sets.size())
-        .mapToObj(set -> new SpikeTrains(sets.get(set).length, periodMs, parts.stream().map(trial -> trial[set]).toList())).toList();
+        .mapToObj(set -> new SpikeTrains(sets.get(set).length, periodMs, 0, antithetic, parts.stream().map(trial -> trial[set]).toList())).toList();
   }
 
   /** Every n-th neuron, with new numbers. */
@@ -192,7 +199,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
     return step == 1
         ? this
         : new SpikeTrains(
-            Math.ceilDiv(neurons, step), periodMs, binMs, Parallel.map(trials, trial -> trial.everyNth(step)));
+            Math.ceilDiv(neurons, step), periodMs, binMs, antithetic, Parallel.map(trials, trial -> trial.everyNth(step)));
   }
 
   /** Whether all neurons were observed throughout all trials. */
@@ -262,7 +269,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, List<Trial
       for (int trial = 0; trial < table.tasks().length; trial++) {
         trials.add(trial(spikes, trial, folds[trial], table.startMs()[trial] + skip + edge, period).observedOnly(observed.apply(trial)));
       }
-      return new SpikeTrains(spikes.neurons(), period, trials);
+      return new SpikeTrains(spikes.neurons(), period, 0, file.hasAttribute("/", SpikeFile.ANTITHETIC), trials);
     }
   }
 

@@ -17,6 +17,7 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.StimulusRows;
 import io.entrain.synapse.SpikeList;
+import io.entrain.training.TrialBatch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +59,7 @@ public record ExportedNetwork(
     }
     ConfigException.requireAtLeast(1, "trial", trial + 1);
     NeuronConstants constants = experiment.model().constants();
-    RandomTrialInputs inputs =
-        new RandomTrialInputs(
-            experiment.config(), constants, "test", Math.addExact(Math.multiplyExact(trial, tasks), task), experiment.tasks().get(task));
+    RandomTrialInputs inputs = TrialBatch.testInputs(experiment, task, trial);
     return new ExportedNetwork(
         experiment.config(), constants, generalised(constants.cell()), experiment.model().staticSynapses(), trained, inputs);
   }

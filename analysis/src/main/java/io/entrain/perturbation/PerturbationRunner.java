@@ -209,7 +209,8 @@ public final class PerturbationRunner {
       Spikes spikes = new Spikes(log, experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList());
       List<List<TrialResponse>> responses = respond(network, bins, 0, change, spikes);
       List<InputBalance> balances = network.balances(spikes.totals());
-      SpikeFile.Origin origin = new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances);
+      SpikeFile.Origin origin =
+          new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances, false);
       SpikeFile.write(file, format, log, origin, () -> NeuronAttributes.labels(directory, neurons));
       return responses;
     }
@@ -225,7 +226,8 @@ public final class PerturbationRunner {
     List<TrialBatch.Trial> trials = IntStream.range(0, options.trials() * tasks) // numbered as in a test without perturbation
         .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks))
         .toList();
-    TrialBatch batch = new TrialBatch(TestRunner.STREAM, trials, change.neurons(), change.feedForwardRates());
+    // The standard errors of effects need independent trials.
+    TrialBatch batch = new TrialBatch(TestRunner.STREAM, false, trials, change.neurons(), change.feedForwardRates());
     List<TrialResponse> responses = network.run(batch, (index, inputs, simulation) -> {
       int task = index % tasks;
       ResponseRecorder recorder =

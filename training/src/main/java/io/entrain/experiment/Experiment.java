@@ -242,6 +242,11 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return tasks.getFirst().trialCurrents();
   }
 
+  /** Whether pairs of test trials have opposite trial currents. The networks of release 0.6.0 keep their independent trials. */
+  public boolean hasAntitheticTests() {
+    return trialCurrents().filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+  }
+
   /** Whether a neuron has plastic synapses. It must be in the range that was read. */
   public boolean isTrained(int neuron) {
     SynapseTable plasticSynapses = model.plasticSynapses();

@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
  * spikes there are.
  */
 public final class SpikeFile {
+  /** The attribute of a file in which pairs of trials have opposite trial currents. */
+  public static final String ANTITHETIC = "antithetic";
+
   private final SpikeLog log;
   private final Origin origin;
   private final List<Chunk> chunks;
@@ -34,8 +37,10 @@ public final class SpikeFile {
    * @param trials number of trials of each task
    * @param stimOffMs end of the stimulus in each trial
    * @param balances excitation and inhibition in each task
+   * @param antithetic whether pairs of trials have opposite trial currents
    */
-  public record Origin(String parametersDigest, WeightsId weights, int trials, double stimOffMs, List<InputBalance> balances) {}
+  public record Origin(
+      String parametersDigest, WeightsId weights, int trials, double stimOffMs, List<InputBalance> balances, boolean antithetic) {}
 
   /**
    * What is known of the neurons and tasks, which an NWB file names.
@@ -74,11 +79,12 @@ public final class SpikeFile {
   }
 
   private Hdf5Writer header() {
-    return origin.weights().addTo(new Hdf5Writer(FileHeader.current(origin.parametersDigest())))
+    Hdf5Writer writer = origin.weights().addTo(new Hdf5Writer(FileHeader.current(origin.parametersDigest())))
         .attribute("/", SpikeDatasets.COUNT, log.chosen().length)
         .attribute("/", "trials", origin.trials())
         .attribute("/", "tasks", origin.balances().size())
         .attribute("/", "stim_off_ms", origin.stimOffMs());
+    return origin.antithetic() ? writer.attribute("/", ANTITHETIC, 1) : writer;
   }
 
   private Hdf5Writer sonata() {

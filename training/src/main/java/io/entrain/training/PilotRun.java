@@ -14,9 +14,6 @@ public final class PilotRun {
   /** The names of the random streams of pilot runs begin with this. */
   public static final String STREAM = "rehearsal";
 
-  /** The distance of antithetic pairs among the trials of a task. It leaves the odd trials independent of the even ones. */
-  public static final int PAIR_DISTANCE = 2;
-
   private PilotRun() {}
 
   /**
@@ -36,7 +33,7 @@ public final class PilotRun {
    */
   public static List<Spikes> simulate(LocalExperiment experiment, String stream, int trials, int threads, ProgressListener progress) {
     TestedNetwork network = TestedNetwork.open(experiment, new RestorePoint.Latest(), threads, progress::warn);
-    TrialBatch batch = TrialBatch.of(stream, trials, network.experiment().tasks().size());
+    TrialBatch batch = TrialBatch.of(stream, true, trials, network.experiment().tasks().size());
     AtomicInteger done = new AtomicInteger();
     return network.run(batch, (trial, _, simulation) -> {
       int task = batch.trials().get(trial).task();

@@ -90,7 +90,8 @@ public final class TestRunner {
       TestResults results = runTrials(listener);
       SpikeFile.Origin origin =
           new SpikeFile.Origin(
-              config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances());
+              config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(),
+              experiment.hasAntitheticTests());
       SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, config.population().neurons()));
       return results;
     }
@@ -157,7 +158,7 @@ public final class TestRunner {
     }
     List<TestCorrelations.Sums> sums = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     AtomicInteger finished = new AtomicInteger();
-    network.run(TrialBatch.of(stream(), CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
+    network.run(TrialBatch.of(stream(), experiment.hasAntitheticTests(), CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
       int[] _ = simulation.apply(recorder(new int[0], sums.get(trial % tasks)));
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
@@ -225,7 +226,7 @@ public final class TestRunner {
   /** Runs all trials of all tasks. Returns them in order of trial, then task. */
   private List<TimedTrial> runAll(TrainingListener listener) {
     int tasks = experiment.tasks().size();
-    TrialBatch batch = TrialBatch.of(stream(), options.trials(), tasks);
+    TrialBatch batch = TrialBatch.of(stream(), experiment.hasAntitheticTests(), options.trials(), tasks);
     AtomicInteger next = new AtomicInteger();
     return network.run(batch, (trial, inputs, simulation) -> {
       TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);

@@ -13,18 +13,28 @@ import org.jspecify.annotations.Nullable;
  * Trials without learning, described so that any process can create their inputs.
  *
  * @param stream selects the random numbers, such as {@code test}
+ * @param antithetic whether pairs of trials of a task have opposite trial currents
  * @param perturbation a change to some neurons in all trials; null: none
  * @param feedForwardRates those of each task, in place of the experiment's; empty: none are changed
  */
-public record TrialBatch(String stream, List<Trial> trials, @Nullable NeuronPerturbation perturbation, List<NeuronTable> feedForwardRates) {
+public record TrialBatch(
+    String stream, boolean antithetic, List<Trial> trials, @Nullable NeuronPerturbation perturbation, List<NeuronTable> feedForwardRates) {
+  /** The distance of antithetic pairs among the trials of a task. It leaves the odd trials independent of the even ones. */
+  public static final int PAIR_DISTANCE = 2;
+
   /** A trial with its number in the stream, and its task, both from 0. */
   public record Trial(int number, int task) {}
 
   /** This number of trials of each task, unperturbed. The tasks take turns. */
-  public static TrialBatch of(String stream, int trials, int tasks) {
-    return new TrialBatch(
-        stream, IntStream.range(0, Math.multiplyExact(trials, tasks)).mapToObj(trial -> new Trial(trial, trial % tasks)).toList(), null,
-        List.of());
+  public static TrialBatch of(String stream, boolean antithetic, int trials, int tasks) {
+    List<Trial> all = IntStream.range(0, Math.multiplyExact(trials, tasks)).mapToObj(trial -> new Trial(trial, trial % tasks)).toList();
+    return new TrialBatch(stream, antithetic, all, null, List.of());
+  }
+
+  /** The inputs of one trial of a test. {@code trial}: its number among those of its task, from 0. */
+  public static RandomTrialInputs testInputs(Experiment experiment, int task, int trial) {
+    Trial one = new Trial(Math.addExact(Math.multiplyExact(trial, experiment.tasks().size()), task), task);
+    return new TrialBatch(TestRunner.STREAM, experiment.hasAntitheticTests(), List.of(one), null, List.of()).inputs(experiment, 0);
   }
 
   /** The inputs of the trial with this index in the batch. */
@@ -35,6 +45,6 @@ public record TrialBatch(String stream, List<Trial> trials, @Nullable NeuronPert
     RandomTrialInputs inputs = perturbation == null
         ? new RandomTrialInputs(experiment.config(), experiment.model().constants(), stream, trial.number, tables)
         : new RandomTrialInputs(experiment.config(), experiment.model().constants(), stream, trial.number, tables, perturbation);
-    return stream.startsWith(PilotRun.STREAM) ? inputs.antithetic(PilotRun.PAIR_DISTANCE * experiment.tasks().size()) : inputs;
+    return antithetic ? inputs.antithetic(PAIR_DISTANCE * experiment.tasks().size()) : inputs;
   }
 }

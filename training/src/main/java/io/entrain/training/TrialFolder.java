@@ -73,6 +73,7 @@ final class TrialFolder {
     TrialBatch batch = order.batch;
     out.writeUTF(order.cut);
     out.writeUTF(batch.stream());
+    out.writeBoolean(batch.antithetic());
     writeLongs(out, batch.trials().stream().mapToLong(trial -> (long) trial.number() << Integer.SIZE | trial.task()).toArray());
     NeuronPerturbation change = batch.perturbation();
     out.writeBoolean(change != null);
@@ -95,6 +96,7 @@ final class TrialFolder {
     return read(ORDER, in -> {
       String cut = in.readUTF();
       String stream = in.readUTF();
+      boolean antithetic = in.readBoolean();
       List<TrialBatch.Trial> trials =
           Arrays.stream(readLongs(in)).mapToObj(both -> new TrialBatch.Trial((int) (both >>> Integer.SIZE), (int) both)).toList();
       NeuronPerturbation change = in.readBoolean()
@@ -110,7 +112,7 @@ final class TrialFolder {
         }
         rates.add(new NeuronTable(feedForward, rows));
       }
-      return new Order(new TrialBatch(stream, trials, change, rates), cut);
+      return new Order(new TrialBatch(stream, antithetic, trials, change, rates), cut);
     });
   }
 

@@ -19,6 +19,7 @@ import io.entrain.network.NeuronTable;
 import io.entrain.parallel.Lazy;
 import io.entrain.parallel.Parallel;
 import io.entrain.training.PilotRun;
+import io.entrain.training.TrialBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -143,7 +144,7 @@ public final class Calibration {
     }
     TrialBudget budget = design.pilot().trials();
     int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / transfers.length / (time.trainTimeMs() / 1000));
-    int block = variability.isPresent() ? 2 * PilotRun.PAIR_DISTANCE : 1;
+    int block = variability.isPresent() ? 2 * TrialBatch.PAIR_DISTANCE : 1;
     return block * Math.ceilDiv(Math.max(MIN_TRIALS_PER_TASK, total / targetHz.size()), block);
   }
 

@@ -159,9 +159,10 @@ class FitJobIT {
     Experiment network = Experiment.read(ExperimentDirectory.open(shared.resolve("network")));
     NeuronRange all = new NeuronRange(0, network.model().neurons());
     BiFunction<TrialBatch, Integer, double[]> input = (batch, trial) -> batch.inputs(network, trial).constantInput(all).orElseThrow();
-    TrialBatch test = TrialBatch.of("test", 4, 1);
-    TrialBatch perturbed = new TrialBatch("test", test.trials(), new NeuronPerturbation(1, 2, new double[10], new BitSet()), List.of());
-    TrialBatch pilot = TrialBatch.of(PilotRun.STREAM, 4, 1);
+    TrialBatch test = TrialBatch.of("test", false, 4, 1);
+    TrialBatch perturbed =
+        new TrialBatch("test", false, test.trials(), new NeuronPerturbation(1, 2, new double[10], new BitSet()), List.of());
+    TrialBatch pilot = TrialBatch.of(PilotRun.STREAM, true, 4, 1);
     double[] mean = new double[all.size()];
     IntStream.range(0, 4).forEach(trial -> Vectors.addScaled(mean, input.apply(pilot, trial), 0.25));
 
@@ -172,7 +173,7 @@ class FitJobIT {
   @Test
   void shouldExportTheTrialCurrentsOfATestTrialAndTheirModel() {
     Experiment network = Experiment.read(ExperimentDirectory.open(shared.resolve("network")));
-    double[] input = TrialBatch.of("test", 1, 1).inputs(network, 0).constantInput(new NeuronRange(0, 10)).orElseThrow();
+    double[] input = TrialBatch.of("test", false, 1, 1).inputs(network, 0).constantInput(new NeuronRange(0, 10)).orElseThrow();
 
     List<Path> files = Entrain.open(shared.resolve("network")).export(ExportOptions.to("sonata").into(temporary.resolve("exported")));
 
