@@ -27,7 +27,12 @@ public record CountResiduals(FactorAnalysis residuals, double[] means, double[] 
 
   /** The length of the windows for a recording: about {@value #WINDOW_MS} ms, in whole bins. */
   public static double windowMs(SpikeTrains recorded) {
-    double wholeBinsMs = recorded.binned() ? Math.max(1, Math.rint(WINDOW_MS / recorded.binMs())) * recorded.binMs() : WINDOW_MS;
+    return inWholeBins(WINDOW_MS, recorded);
+  }
+
+  /** The nearest window that has whole bins of a recording, and fits into its trials. */
+  public static double inWholeBins(double windowMs, SpikeTrains recorded) {
+    double wholeBinsMs = recorded.binned() ? Math.max(1, Math.rint(windowMs / recorded.binMs())) * recorded.binMs() : windowMs;
     return Math.min(recorded.periodMs(), wholeBinsMs);
   }
 

@@ -150,7 +150,8 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
 
   /** The same trials with other numbers of tasks. */
   public SpikeTrains withTasks(IntUnaryOperator taskOf) {
-    return new SpikeTrains(neurons, periodMs, binMs, antithetic, trials.stream().map(trial -> trial.ofTask(taskOf.applyAsInt(trial.task))).toList());
+    return new SpikeTrains(
+        neurons, periodMs, binMs, antithetic, trials.stream().map(trial -> trial.ofTask(taskOf.applyAsInt(trial.task))).toList());
   }
 
   /** The part of the period that begins at a time, ms. */
@@ -191,11 +192,12 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     }
     List<Trial[]> parts = Parallel.map(trials, trial -> trial.split(sets.size() + 1, setOf, numbers));
     return IntStream.range(0, sets.size())
-        .mapToObj(set -> new SpikeTrains(sets.get(set).length, periodMs, 0, antithetic, parts.stream().map(trial -> trial[set]).toList())).toList();
+        .mapToObj(set -> new SpikeTrains(sets.get(set).length, periodMs, 0, antithetic, parts.stream().map(trial -> trial[set]).toList()))
+        .toList();
   }
 
   /** Every n-th neuron, with new numbers. */
-  SpikeTrains everyNth(int step) {
+  public SpikeTrains everyNth(int step) {
     return step == 1
         ? this
         : new SpikeTrains(

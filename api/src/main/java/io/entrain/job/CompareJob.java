@@ -352,7 +352,7 @@ public final class CompareJob {
     double recorded = Quantiles.of(comparison.recorded().fano()).median();
     if (model > MAX_FANO_RATIO * Math.max(1, recorded)) {
       String excess = "Whole trials of the network vary more than recorded ones: the Fano factor of their spike counts is %.2f instead of "
-          + "%.2f. If it has trial currents, these match counts in 400 ms, but not in much longer windows.";
+          + "%.2f. Judge it by mean rates, not by their spread.";
       return Optional.of(new Warning(Warning.Kind.RUN, String.format(Locale.ROOT, excess, model, recorded)));
     }
     String message = String.format(

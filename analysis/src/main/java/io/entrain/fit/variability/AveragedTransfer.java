@@ -16,7 +16,7 @@ import org.hipparchus.analysis.solvers.BrentSolver;
  */
 record AveragedTransfer(RicciardiTransfer cell, double deviation) {
   /** With larger currents, a cell would be silent in many trials and burst in a few. */
-  private static final double MAX_DEVIATION = 0.45;
+  private static final double MAX_DEVIATION = 0.6;
 
   /** Averages are sums over whole standard deviations up to this one, which is accurate for smooth functions (trapezoidal rule). */
   private static final int REACH = 5;

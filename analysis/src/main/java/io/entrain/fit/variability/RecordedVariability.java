@@ -6,9 +6,9 @@ import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.hdf5.FileHeader;
+import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.input.TimeCourse;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.SessionPart;
 import java.nio.file.Files;
@@ -29,8 +29,9 @@ import java.util.stream.IntStream;
  * @param means the mean count of each neuron
  * @param variances the variance of its counts; 0 if it fires too seldom to tell
  * @param loadings the change of its count with each factor of its session, {@code [neuron][factor]}; 0 for factors that the session lacks
+ * @param timeCourse how long the fluctuations of the rates last
  */
-public record RecordedVariability(double windowMs, int[] sessions, double[] means, double[] variances, double[][] loadings) {
+public record RecordedVariability(double windowMs, int[] sessions, double[] means, double[] variances, double[][] loadings, TimeCourse timeCourse) {
   static final int FACTORS = FactorAnalysis.MAX_FACTORS;
 
   private static final double MIN_RATE_HZ = 0.5;
@@ -39,13 +40,21 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
   /** Measures the chosen trials of all sessions. Empty if none has enough of them. */
   public static Optional<RecordedVariability> of(List<SessionTrials> sessions, Predicate<Trial> chosen) {
     int neurons = sessions.stream().mapToInt(session -> session.part().neurons().length).sum();
+    SpikeTrains first = sessions.getFirst().read();
+    double[] windowsMs = FanoCurve.windowsMs(first);
     RecordedVariability all = new RecordedVariability(
-        CountResiduals.windowMs(sessions.getFirst().read()), new int[neurons], new double[neurons], new double[neurons],
-        new double[neurons][FACTORS]);
-    List<Boolean> measured = SessionPart.map(
-        IntStream.range(0, sessions.size()).boxed().toList(),
-        session -> all.measure(session, sessions.get(session).part().neurons(), sessions.get(session).read().select(chosen)));
-    return measured.contains(true) ? Optional.of(all) : Optional.empty();
+        CountResiduals.windowMs(first), new int[neurons], new double[neurons], new double[neurons], new double[neurons][FACTORS],
+        TimeCourse.CONSTANT);
+    List<List<double[]>> fanoFactors = SessionPart.map(IntStream.range(0, sessions.size()).boxed().toList(), session -> {
+      SpikeTrains trials = sessions.get(session).read().select(chosen);
+      boolean measured = all.measure(session, sessions.get(session).part().neurons(), trials);
+      return measured ? FanoCurve.measure(trials, windowsMs) : List.<double[]>of();
+    }).stream().filter(own -> !own.isEmpty()).toList();
+    return fanoFactors.isEmpty() ? Optional.empty() : Optional.of(all.with(FanoCurve.of(windowsMs, fanoFactors).timeCourse()));
+  }
+
+  private RecordedVariability with(TimeCourse course) {
+    return new RecordedVariability(windowMs, sessions, means, variances, loadings, course);
   }
 
   /** Fills in the neurons of a session, and returns whether any could be measured. */
@@ -97,7 +106,7 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
 
   /** Stores it with a network, so that sweeps do not need the recording. */
   public void write(ExperimentFiles files) {
-    new Hdf5Writer(FileHeader.current(files.config().digest())).attribute("/", "window_ms", windowMs).ints("session", sessions)
+    TrialCurrentsFile.writer(files, timeCourse).attribute("/", "window_ms", windowMs).ints("session", sessions)
         .doubles("mean", means).doubles("variance", variances).array("loadings", loadings)
         .write(files.path(ExperimentFiles.RECORDED_VARIABILITY));
   }
@@ -113,7 +122,8 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
       return Optional.of(
           new RecordedVariability(
               file.number("/", "window_ms"), sessions, file.array(double[].class, "mean", sessions.length),
-              file.array(double[].class, "variance", sessions.length), file.array(double[][].class, "loadings", sessions.length, FACTORS)));
+              file.array(double[].class, "variance", sessions.length), file.array(double[][].class, "loadings", sessions.length, FACTORS),
+              TrialCurrentsFile.timeCourse(file, path)));
     }
   }
 }

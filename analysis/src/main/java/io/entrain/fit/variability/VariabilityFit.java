@@ -3,7 +3,6 @@ package io.entrain.fit.variability;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TaskTables;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.SparseMatrix;
@@ -37,6 +36,8 @@ public final class VariabilityFit {
   private final RicciardiTransfer[] cells;
   /** The mean current of each synapse within a session, for each Hz of its source. Only those that are not 0 are stored. */
   private final SparseMatrix couplings;
+  
+  /** The standard deviation of a rate that gives its counts a standard deviation of 1, although a part of it averages out. */
   private final double hzPerCount;
 
   /** The input with which each cell has its mean rate. */
@@ -58,8 +59,8 @@ public final class VariabilityFit {
     this.recorded = recorded;
     this.cells = cells;
     couplings = couplings(synapses, retained, recorded.sessions());
-    hzPerCount = 1000 / recorded.windowMs();
-    inputs = ofNeurons(i -> cells[i].meanInput(Math.min(recorded.means()[i] * hzPerCount, cells[i].rate(MAX_INPUT))));
+    hzPerCount = 1000 / recorded.windowMs() / Math.sqrt(recorded.timeCourse().varianceInWindow(recorded.windowMs()));
+    inputs = ofNeurons(i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
     double[] own = ofNeurons(i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
     strengths = missingStrengths(own);
     variances = ofNeurons(i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));
@@ -142,7 +143,7 @@ public final class VariabilityFit {
 
   /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */
   private TrialCurrents currents(List<AveragedTransfer> transfers) {
-    TrialCurrents currents = new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length], TimeCourse.CONSTANT);
+    TrialCurrents currents = new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length], recorded.timeCourse());
     double[][] changesHz = new double[cells.length][FACTORS];
     Parallel.forEach(cells.length, i -> {
       double deviation = transfers.get(i).deviation();

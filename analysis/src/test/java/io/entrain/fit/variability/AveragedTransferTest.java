@@ -31,7 +31,7 @@ class AveragedTransferTest {
 
   @Test
   void shouldLimitTheCurrentAndLeaveTargetsAloneWithoutOne() {
-    assertThat(AveragedTransfer.withVariance(CELL, 0, 1e6).deviation()).isEqualTo(0.45);
+    assertThat(AveragedTransfer.withVariance(CELL, 0, 1e6).deviation()).isEqualTo(0.6);
     assertThat(AveragedTransfer.withVariance(CELL, 0, 0).compensated(new double[] {-0.33, Double.NaN})).containsExactly(-0.33, Double.NaN);
   }
 }
