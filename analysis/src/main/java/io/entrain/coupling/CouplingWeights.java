@@ -35,12 +35,20 @@ public final class CouplingWeights {
   private CouplingWeights() {}
 
   /**
+   * The limits on the loop gain.
+   *
+   * @param atRecordedRates holds for the slopes that the cells have when they fire together in the recording
+   * @param atHighRates holds for their steepest slopes. Above 1, a chance burst in a loop can sustain itself: a runaway
+   */
+  public record MaxLoopGain(double atRecordedRates, double atHighRates) {}
+
+  /**
    * Returns a weight for each coupling, in units of the threshold times ms.
    *
    * @param transfers rate of each cell of the network against its current
    * @param warnings receives a sentence if loops are weakened
    */
-  public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, double maxLoopGain, Consumer<String> warnings) {
+  public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain, Consumer<String> warnings) {
     Limited limited = limited(couplings, transfers, maxLoopGain);
     LoopGain loops = limited.loops;
     if (loops.weakenedNeurons() > 0) {
@@ -55,7 +63,7 @@ public final class CouplingWeights {
   }
 
   /** What the limit on the loop gain does to the couplings. */
-  public static WeakenedLoops weakenedLoops(Couplings couplings, RicciardiTransfer[] transfers, double maxLoopGain) {
+  public static WeakenedLoops weakenedLoops(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain) {
     return new WeakenedLoops(
         couplings.incoming().map((to, _, coupling) -> variationLimit(couplings, to) * coupling),
         limited(couplings, transfers, maxLoopGain).loops.factors(), couplings.tauMs());
@@ -67,7 +75,7 @@ public final class CouplingWeights {
     return Math.min(1, MAX_VARIATION * couplings.ratesHz()[neuron] / couplings.deviationsHz()[neuron]);
   }
 
-  private static Limited limited(Couplings couplings, RicciardiTransfer[] transfers, double maxLoopGain) {
+  private static Limited limited(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain) {
     int neurons = transfers.length;
     int[][] sources = couplings.incoming().columns();
     double[][] weights = new double[neurons][];
@@ -76,13 +84,16 @@ public final class CouplingWeights {
       double rateHz = couplings.ratesHz()[to];
       double scale = variationLimit(couplings, to) / slope(rateHz, transfers[to]);
       weights[to] = Arrays.stream(couplings.incoming().values()[to]).map(coupling -> scale * coupling).toArray();
+      double minSlope = maxLoopGain.atRecordedRates / maxLoopGain.atHighRates * slope(MAX_RATE_HZ, transfers[to]);
       // A loop is strongest when its neurons fire together, as in a response or a burst.
-      gains[to] = IntStream.range(0, sources[to].length)
-          .mapToDouble(i -> weights[to][i] * slope(rateHz * couplings.coincidence().get(to, sources[to][i]), transfers[to])).toArray();
+      gains[to] = IntStream.range(0, sources[to].length).mapToDouble(i -> {
+        double togetherHz = rateHz * couplings.coincidence().get(to, sources[to][i]);
+        return weights[to][i] * Math.max(minSlope, slope(togetherHz, transfers[to]));
+      }).toArray();
     });
     LoopGain loops = new LoopGain(sources, gains);
     double estimated = loops.value();
-    loops.limitTo(maxLoopGain);
+    loops.limitTo(maxLoopGain.atRecordedRates);
     for (int to = 0; to < neurons; to++) {
       for (int i = 0; i < sources[to].length; i++) {
         weights[to][i] *= loops.factors()[to][i];

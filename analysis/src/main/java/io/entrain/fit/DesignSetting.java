@@ -43,6 +43,9 @@ public enum DesignSetting {
   /** Loops amplify errors by 1 / (1 - gain). Slow fluctuations that recorded neurons share look like a loop with a gain of about 1. */
   MAX_LOOP_GAIN(0.6),
 
+  /** The slope of a cell grows with its rate. A loop whose gain then exceeds 1 runs away in some trials. */
+  MAX_LOOP_GAIN_AT_HIGH_RATES(1.0),
+
   /** The least number of trials after a pilot run, of all tasks together. */
   MIN_PILOT_TRIALS(100),
   /** The largest number of trials after a pilot run, unless there are many tasks. It takes precedence over the minimum. */

@@ -1,6 +1,7 @@
 package io.entrain.fit;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.entrain.coupling.CouplingWeights;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.training.TrainOptions;
 import java.util.OptionalInt;
@@ -28,7 +29,7 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
    * @param regression whether the input weights begin with a ridge regression of the target currents
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Start(boolean couplings, boolean surplus, double maxLoopGain, boolean inputsCarryResponses, boolean regression) {}
+  public record Start(boolean couplings, boolean surplus, CouplingWeights.MaxLoopGain maxLoopGain, boolean inputsCarryResponses, boolean regression) {}
 
   /**
    * The penalties of recursive least squares, as factors that {@link DesignSetting} explains.
@@ -80,9 +81,9 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
   public static FitDesign of(NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
     boolean regression = settings.isOn(DesignSetting.REGRESSION) && network.toldTheTask() && !network.balanced() && !network.bounded()
         && network.feedForward() <= MAX_REGRESSION_INPUTS;
-    Start start = new Start(
-        network.coupled(), settings.isOn(DesignSetting.SURPLUS), settings.number(DesignSetting.MAX_LOOP_GAIN), network.toldTheTask(),
-        regression);
+    CouplingWeights.MaxLoopGain maxLoopGain = new CouplingWeights.MaxLoopGain(
+        settings.number(DesignSetting.MAX_LOOP_GAIN), settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
+    Start start = new Start(network.coupled(), settings.isOn(DesignSetting.SURPLUS), maxLoopGain, network.toldTheTask(), regression);
     Penalties penalties = new Penalties(
         recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
         settings.number(DesignSetting.FLUCTUATION_PENALTY));

@@ -22,7 +22,8 @@ final class CouplingWeightsTest {
     Couplings couplings = new Couplings(
         40, incoming, new int[2], false, new double[] {10, secondHz}, incoming.map((_, _, _) -> coincidence),
         new double[] {1000 * TRACE_DEVIATION * backward, 1000 * TRACE_DEVIATION * forward}, _ -> incoming, 0.01, 0.001);
-    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, 0.6, warnings::add).toDense();
+    return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, new CouplingWeights.MaxLoopGain(0.6, 1), warnings::add)
+        .toDense();
   }
 
   /** By how much the rate of a cell changes with a small current, per Hz of the trace. */
@@ -33,7 +34,7 @@ final class CouplingWeightsTest {
 
   @Test
   void shouldGiveTheCurrentThatChangesTheRateAsTheCouplingDoes() {
-    assertThat(gain(weights(0.5, 0.5, 10, 1)[1][0], 10)).isCloseTo(0.5, within(0.005));
+    assertThat(gain(weights(0.5, 0.2, 10, 1)[1][0], 10)).isCloseTo(0.5, within(0.005));
     assertThat(warnings).isEmpty();
   }
 
@@ -53,6 +54,14 @@ final class CouplingWeightsTest {
   void shouldWeakenALoopThatIsUnstableWhileItsNeuronsFireTogether() {
     assertThat(gain(weights(0.5, 0.5, 10, 4)[1][0], 40)).isCloseTo(0.6, within(0.02));
     assertThat(warnings).singleElement().asString().contains("among 2 of the 2 neurons", "to 0.6", "too small");
+  }
+
+  /** The loop has a gain of 0.3 at the recorded rates, but the slopes of its cells are several times as steep in a burst. */
+  @Test
+  void shouldWeakenALoopThatWouldRunAwayAtHighRates() {
+    double[][] weights = weights(0.1, 0.9, 1, 1);
+    assertThat(Math.sqrt(gain(weights[1][0], 150) * gain(weights[0][1], 150))).isCloseTo(1, within(0.03));
+    assertThat(warnings).hasSize(1);
   }
 
   @Test

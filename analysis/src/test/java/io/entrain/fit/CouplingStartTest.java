@@ -63,7 +63,8 @@ class CouplingStartTest {
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
     SparseMatrix weights =
-        CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {});
+        CouplingWeights
+            .of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), DESIGN.start().maxLoopGain(), _ -> {});
     assertThat(end).isCloseTo(weights.get(0, 1), within(1e-12)).isPositive();
   }
 
@@ -73,7 +74,7 @@ class CouplingStartTest {
     FitDesign design = FitDesign.of(NetworkTraits.of(config, true, List.of()), DesignOverrides.parse("surplus=false"));
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     assertThat(CouplingStart.of(oneSession(COUPLINGS), config, design, 1, List.of(), _ -> {}).weights()[0])
-        .containsExactly(CouplingWeights.of(COUPLINGS, transfers, 0.6, _ -> {}).row(0));
+        .containsExactly(CouplingWeights.of(COUPLINGS, transfers, new CouplingWeights.MaxLoopGain(0.6, 1), _ -> {}).row(0));
   }
 
   @Test
@@ -117,7 +118,9 @@ class CouplingStartTest {
     InitialCouplings held =
         CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
     double[] estimated =
-        CouplingWeights.of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), 0.6, _ -> {}).row(0);
+        CouplingWeights
+            .of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), DESIGN.start().maxLoopGain(), _ -> {})
+            .row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
