@@ -15,9 +15,7 @@ import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.SharedPlasticWiring;
-import io.entrain.parallel.Parallel;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import java.nio.IntBuffer;
@@ -38,8 +36,9 @@ import java.util.stream.Stream;
  *
  * <p>Mean responses determine few directions of the weights. The fluctuations of single trials determine the others, but learning would
  * remove them: to the learning rule, all that differs from trial to trial is an error. So changes of the weights have a penalty along the
- * fluctuations, S times as strong as this effect, and the weights begin 1 + 1/S times as large as the couplings; both together end where
- * the couplings are. The mean responses are learned in the other directions.
+ * fluctuations, S times as strong as this effect, which leaves S / (S + 1) of the couplings. If tiled inputs carry the mean responses, S is
+ * so large that the couplings simply stay. Otherwise, the weights begin with a surplus of 1 / S, and learn the mean responses in the other
+ * directions.
  */
 public final class CouplingStart {
   private CouplingStart() {}
@@ -130,9 +129,8 @@ public final class CouplingStart {
     List<double[]> held = groups.stream().map(group -> meanTraces(group, couplings.ratesHz())).toList();
     Map<BitSet, int[]> shared = new HashMap<>();
     SparseMatrix initial =
-        weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new));
-    Parallel
-        .forEach(initial.size(), neuron -> addSurplus(initial.values()[neuron], initial.columns()[neuron], held, design.surplusFraction()));
+        weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new))
+            .map((_, _, weight) -> weight / design.retainedFraction());
     double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
     SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
     return new Block(initial, penalty(covariance, held, design.penalties().fluctuation() * updates), warnings);
@@ -153,19 +151,6 @@ public final class CouplingStart {
       }
       return penalty;
     }));
-  }
-
-  /** Increases the weights onto a neuron by what learning will remove. It cannot remove anything along mean traces that are held. */
-  private static void addSurplus(double[] weights, int[] inputs, List<double[]> held, double fraction) {
-    double[] surplus = Arrays.stream(weights).map(weight -> fraction * weight).toArray();
-    for (double[] traces : held) {
-      double[] received = Arrays.stream(inputs).mapToDouble(source -> traces[source]).toArray();
-      double squares = Vectors.dot(received, received);
-      if (squares > 0) {
-        Vectors.addScaled(surplus, received, -Vectors.dot(surplus, received) / squares);
-      }
-    }
-    Vectors.addScaled(weights, surplus, 1);
   }
 
   /**

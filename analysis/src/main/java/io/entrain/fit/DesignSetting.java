@@ -10,8 +10,6 @@ public enum DesignSetting {
   CALIBRATION(true),
   /** Whether the weights from tiled inputs begin with a ridge regression. */
   REGRESSION(true),
-  /** Whether the recurrent weights begin above their couplings, by the part that training is expected to remove. */
-  SURPLUS(true),
 
   /** The number of training loops of each task. */
   LOOPS(50),
@@ -38,8 +36,11 @@ public enum DesignSetting {
    * training would spoil the time course of the regression. With this factor, it still corrects the mean current of each neuron.
    */
   COUPLED_INPUT_PENALTY(5000.0),
-  /** S of {@link CouplingStart}. With 10, networks overshoot if the recorded neurons share strong changes of their gain. */
+  /** S of {@link CouplingStart} if the recurrent weights must learn the responses. With 10, strong shared fluctuations overshoot. */
   FLUCTUATION_PENALTY(5.0),
+
+  /** S of {@link CouplingStart} if tiled inputs carry the responses. Training then removes at most 2 % of the couplings. */
+  TILED_FLUCTUATION_PENALTY(50.0),
   /** Loops amplify errors by 1 / (1 - gain). Slow fluctuations that recorded neurons share look like a loop with a gain of about 1. */
   MAX_LOOP_GAIN(0.6),
 

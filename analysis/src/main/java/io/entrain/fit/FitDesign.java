@@ -22,14 +22,13 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
    * The initial weights.
    *
    * @param couplings whether the recurrent weights begin with the couplings of the recording
-   * @param surplus whether they begin above these couplings; see {@link CouplingStart}
    * @param maxLoopGain couplings in feedback loops are weakened to this gain
    * @param inputsCarryResponses whether the inputs can provide the mean responses. A network with couplings then needs no other recurrent
    *     synapses, and keeps the mean current from each area
    * @param regression whether the input weights begin with a ridge regression of the target currents
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Start(boolean couplings, boolean surplus, CouplingWeights.MaxLoopGain maxLoopGain, boolean inputsCarryResponses, boolean regression) {}
+  public record Start(boolean couplings, CouplingWeights.MaxLoopGain maxLoopGain, boolean inputsCarryResponses, boolean regression) {}
 
   /**
    * The penalties of recursive least squares, as factors that {@link DesignSetting} explains.
@@ -83,10 +82,10 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
         && network.feedForward() <= MAX_REGRESSION_INPUTS;
     CouplingWeights.MaxLoopGain maxLoopGain = new CouplingWeights.MaxLoopGain(
         settings.number(DesignSetting.MAX_LOOP_GAIN), settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
-    Start start = new Start(network.coupled(), settings.isOn(DesignSetting.SURPLUS), maxLoopGain, network.toldTheTask(), regression);
+    Start start = new Start(network.coupled(), maxLoopGain, network.toldTheTask(), regression);
     Penalties penalties = new Penalties(
         recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
-        settings.number(DesignSetting.FLUCTUATION_PENALTY));
+        settings.number(network.toldTheTask() ? DesignSetting.TILED_FLUCTUATION_PENALTY : DesignSetting.FLUCTUATION_PENALTY));
     // The regression knows nothing of stimulations, so training has to learn them from the beginning.
     int loops = settings.count(regression && !network.trainsStimulations() ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS);
     Training training = new Training(loopsPerTask.orElse(loops), loops, network.coupled() && network.toldTheTask());
@@ -154,13 +153,8 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
     return new TrainingSchedule(tasks, training.defaultLoopsPerTask).options(maxLoops, training.toLastLoop);
   }
 
-  /** The fraction of the couplings by which the initial weights exceed them. */
-  double surplusFraction() {
-    return start.surplus ? 1 / penalties.fluctuation : 0;
-  }
-
   /** The fraction of the initial recurrent weights that training is expected to leave. */
   public double retainedFraction() {
-    return start.surplus ? penalties.fluctuation / (penalties.fluctuation + 1) : 1;
+    return start.inputsCarryResponses ? 1 : penalties.fluctuation / (penalties.fluctuation + 1);
   }
 }

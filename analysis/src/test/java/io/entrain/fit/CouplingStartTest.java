@@ -37,6 +37,9 @@ class CouplingStartTest {
   private static final FitDesign DESIGN =
       FitDesign.of(NetworkTraits.of(config(ALL_INPUTS), true, List.of()), OptionalInt.of(30), DesignOverrides.NONE);
 
+  private static final FitDesign TILED =
+      FitDesign.of(NetworkTraits.generated(RecordedNetwork.Inputs.TILED, true), OptionalInt.of(30), DesignOverrides.NONE);
+
   private static Couplings couplings(SparseMatrix covariance) {
     return new Couplings(
         40, SparseMatrix.dense(INCOMING), new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, SparseMatrix.dense(COINCIDENCE),
@@ -69,12 +72,11 @@ class CouplingStartTest {
   }
 
   @Test
-  void shouldBeginAtTheCouplingsWithoutASurplus() {
+  void shouldBeginAtTheCouplingsIfInputsAreTiled() {
     ExperimentConfig config = config(ALL_INPUTS);
-    FitDesign design = FitDesign.of(NetworkTraits.of(config, true, List.of()), DesignOverrides.parse("surplus=false"));
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
-    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, design, 1, List.of(), _ -> {}).weights()[0])
-        .containsExactly(CouplingWeights.of(COUPLINGS, transfers, new CouplingWeights.MaxLoopGain(0.6, 1), _ -> {}).row(0));
+    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), _ -> {}).weights()[0])
+        .containsExactly(CouplingWeights.of(COUPLINGS, transfers, DESIGN.start().maxLoopGain(), _ -> {}).row(0));
   }
 
   @Test
@@ -114,15 +116,15 @@ class CouplingStartTest {
   @Test
   void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), _ -> {});
+    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), _ -> {});
     InitialCouplings held =
-        CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+        CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
     double[] estimated =
         CouplingWeights
             .of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), DESIGN.start().maxLoopGain(), _ -> {})
             .row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
-    assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(5 * 300 * 0.01 * 0.01, within(1e-9));
+    assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(50 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
   }
 

@@ -76,8 +76,8 @@ class FitDesignIT {
 
   @Test
   void shouldRefuseAnotherDesignForATrainedNetwork() {
-    FitJob.Request other = new FitJob.Request(network, recording, SPEC, DesignOverrides.parse("surplus=false"));
-    assertThatThrownBy(() -> FitJob.run(other, CONTEXT)).hasMessageContainingAll("surplus=false", "was fitted with " + ABLATION);
+    FitJob.Request other = new FitJob.Request(network, recording, SPEC, DesignOverrides.parse("regression=false"));
+    assertThatThrownBy(() -> FitJob.run(other, CONTEXT)).hasMessageContainingAll("regression=false", "was fitted with " + ABLATION);
   }
 
   @Test
