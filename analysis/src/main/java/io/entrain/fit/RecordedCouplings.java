@@ -90,7 +90,7 @@ public final class RecordedCouplings {
    */
   public List<String> candidates(
       RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory, DesignOverrides overrides) {
-    estimate(OptionalDouble.empty());
+    estimate(RecordedNetwork.requiredDecayMs(rates, inputs));
     if (determined.isEmpty() && excitatory == null) {
       outcomes.occurred(
           CouplingOutcome.SIGNS_UNKNOWN,

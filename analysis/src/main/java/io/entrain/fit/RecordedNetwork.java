@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
@@ -111,13 +112,23 @@ public final class RecordedNetwork {
     this.rates = rates;
     Inputs inputs = design.inputs();
     timescaleMs = Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
-    decayMs = couplings.map(SessionCouplings::tauMs).orElse(inputs == Inputs.CUES ? cueDecayMs : Math.min(2 * timescaleMs, LONGEST_MS));
+    decayMs = couplings.map(SessionCouplings::tauMs)
+        .orElse(inputs == Inputs.CUES ? cueDecayMs : requiredDecayMs(rates, inputs).orElse(Math.min(2 * timescaleMs, LONGEST_MS)));
     excitatory =
         couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
     sources = couplings.map(SessionCouplings::simultaneous).orElse(rates.neurons());
     maxInputs = couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
     penaltyFactor = design.penalties().recurrent();
+  }
+
+  /**
+   * The decay time that tiled inputs need to build brief responses; empty if the couplings may choose it. Inputs and couplings share one
+   * current, and slow synapses could make a brief peak only with large weights that cancel, and whose single spikes would be noise.
+   */
+  static OptionalDouble requiredDecayMs(RatesToLearn rates, Inputs inputs) {
+    boolean brief = inputs == Inputs.TILED && rates.undisturbed().timescaleMs() < SHORTEST_MS;
+    return brief ? OptionalDouble.of(SHORTEST_MS) : OptionalDouble.empty();
   }
 
   /** The parameter file of a network that learns these rates, with nothing known of its couplings. */

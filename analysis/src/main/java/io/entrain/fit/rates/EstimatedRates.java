@@ -46,8 +46,10 @@ public final class EstimatedRates implements RatesToLearn {
   /** Shorter rows would contain hardly more than noise. */
   private static final double SHORTEST_ROW_MS = 5;
 
-  /** Neurons follow a change of their current about this much later: half of their membrane time constant. */
-  private static final double RESPONSE_DELAY_MS = 5;
+  /** Neurons follow a change of their current about this much later. Their noise keeps some of them near the threshold. */
+  private static final double RESPONSE_DELAY_MS = 2.5;
+
+  private static final double DELAY_OF_EARLIER_RELEASES_MS = 5;
 
   /** The time step of generated networks, of which a row must be a multiple. */
   private static final double STEP_MS = 0.1;
@@ -374,7 +376,10 @@ public final class EstimatedRates implements RatesToLearn {
   public boolean isStoredIn(Path file) {
     Object[] stored = ConvertedRecording.rates(file).toArray();
     return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses)
-        .flatMap(estimate -> ratesHz(estimate, afterMs()).stream()).anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), stored));
+        .flatMap(
+            estimate -> Stream.of(DELAY_OF_EARLIER_RELEASES_MS, RESPONSE_DELAY_MS)
+                .flatMap(delayMs -> ratesHz(estimate, rowMs() / 2 + delayMs).stream()))
+        .anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), stored));
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */
