@@ -12,6 +12,7 @@ import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.LearnedRates;
 import io.entrain.comparison.MeanOfOtherTrials;
 import io.entrain.comparison.MeanRates;
+import io.entrain.comparison.Runaways;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SplitPsths;
@@ -322,6 +323,8 @@ public final class CompareJob {
     variability(responses.comparison()).ifPresent(reporter::warn);
     AttributeTable neurons = NeuronAttributes.ofRecorded(directory, compared.networkNeurons());
     wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation() == null).ifPresent(reporter::warn);
+    Runaways.warning(compared.map((part, model, recorded) -> Runaways.of(part.neurons(), model, recorded)), new UnitNames(neurons)::neuron)
+        .ifPresent(message -> reporter.warn(Warning.Kind.WRONG_RATES, message));
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
     List<VarianceShare> areaShares = areas.stream().distinct().count() < 2 ? List.of() : responses.scoredShares(areas);
     List<VarianceShare> shares = responses.shares(NeuronAttributes.roles(neurons)).stream().map(naming).toList();
