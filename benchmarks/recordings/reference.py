@@ -14,8 +14,6 @@ Array = NDArray[np.float64]
 SCORE_BIN_MS = 50
 SPIKE_BIN_MS = 10.0
 ROUNDING = 1e-6
-# A target is the rate at this time after the end of its row.
-TARGET_DELAY_MS = 5
 
 
 class Psth(NamedTuple):
@@ -50,8 +48,11 @@ class Trials:
         self.counts *= self.observed[:, None]
         self.bin_ms = self.duration_ms / self.counts.shape[1]
         self.centres_ms = (np.arange(self.counts.shape[1]) + 0.5) * self.bin_ms
-        starts = SCORE_BIN_MS * np.arange(int(self.duration_ms / SCORE_BIN_MS + ROUNDING) + 1)
-        self.rebinning = np.diff(((starts[:, None] - self.centres_ms) / self.bin_ms + 0.5).clip(0, 1), axis=0)
+
+    def rebinning(self, bin_ms: float) -> Array:
+        """The matrix that sums the counts in wider bins."""
+        starts = bin_ms * np.arange(int(self.duration_ms / bin_ms + ROUNDING) + 1)
+        return np.diff(((starts[:, None] - self.centres_ms) / self.bin_ms + 0.5).clip(0, 1), axis=0)
 
     def psth(self, chosen: NDArray[np.bool_]) -> Psth:
         groups = [chosen & (self.condition == condition) for condition in range(self.conditions)]
@@ -62,18 +63,19 @@ class Trials:
         weights = np.exp(-np.square(np.subtract.outer(self.centres_ms, self.centres_ms) / (width_ms + ROUNDING)).clip(0, 100) / 2)
         return np.asarray(weights / weights.sum(1)[:, None])
 
-    def score(self, expected: Array, fold: int) -> float:
-        """The noise-corrected R² in per cent, as docs/reference/model.md defines it."""
+    def score(self, first: Array, second: Array, fold: int, bin_ms: float = SCORE_BIN_MS) -> float:
+        """The noise-corrected R² in per cent, as docs/reference/model.md defines it, of two predictions with independent noise."""
+        rebinning = self.rebinning(bin_ms)
         signal = error = 0.0
-        for condition, predicted in enumerate(self.rebinning @ expected):
+        for condition, (one, other) in enumerate(zip(rebinning @ first, rebinning @ second)):
             chosen = (self.fold == fold) & (self.condition == condition)
-            counts = self.rebinning @ self.counts[chosen]
+            counts = rebinning @ self.counts[chosen]
             for unit, observed in enumerate(self.observed[chosen].T):
                 own = counts[observed, :, unit]
                 if len(own) > 1:
                     noise = np.diff(own, axis=0) / np.sqrt(2 * len(own))
                     signal += own.mean(0).var() - noise.var(1).mean()
-                    error += np.square(own.mean(0) - predicted[:, unit]).mean() - np.square(noise).mean()
+                    error += ((own.mean(0) - one[:, unit]) * (own.mean(0) - other[:, unit])).mean() - np.square(noise).mean()
         return 100 * (1 - error / signal)
 
 
@@ -110,6 +112,7 @@ def best_score(trials: Trials, fold: int) -> float:
     """Each method is tuned within the training trials. The best of them is then picked with hindsight, which no fit can do."""
     training = trials.fold != fold
     inner = [(trials.psth(training & (trials.fold != k)), trials.psth(trials.fold == k)) for k in np.unique(trials.fold[training])]
+    rebinning = trials.rebinning(SCORE_BIN_MS)
     kernels = {width: trials.gaussian(width) for width in METHODS[0].widths_ms}
 
     def estimate(method: Method, psth: Psth, width_ms: float, strength: float) -> Array:
@@ -117,21 +120,11 @@ def best_score(trials: Trials, fold: int) -> float:
 
     def tuned(method: Method) -> Array:
         losses = {
-            setting: sum(np.square(trials.rebinning @ (estimate(method, one, *setting) - other.counts)).sum() for one, other in inner)
+            setting: sum(np.square(rebinning @ (estimate(method, one, *setting) - other.counts)).sum() for one, other in inner)
             for setting in itertools.product(method.widths_ms, method.strengths)}
         return estimate(method, trials.psth(training), *min(losses, key=losses.__getitem__))
 
-    return max(trials.score(tuned(method), fold) for method in METHODS)
-
-
-def target_score(trials: Trials, network: Path, fold: int) -> float:
-    """The score of the rates that a network was given to learn."""
-    with h5py.File(network / "estimated-rates.h5") as file:
-        rates_hz = file["estimated_rates"][:]
-    rows = rates_hz.shape[1]
-    times_ms = np.arange(1, rows + 1) * trials.duration_ms / rows + TARGET_DELAY_MS
-    interpolation = np.stack([np.interp(trials.centres_ms, times_ms, row) for row in np.eye(rows)], 1)
-    return trials.score(interpolation @ rates_hz * trials.bin_ms / 1000, fold)
+    return max(trials.score(counts, counts, fold) for counts in map(tuned, METHODS))
 
 
 def rate_error(trials: Trials, model_hz: Array, fold: int) -> float:

@@ -10,6 +10,7 @@ from pathlib import Path
 import numpy as np
 
 import reference
+import spikes
 from fits import Fit
 
 Row = dict[str, float]
@@ -17,9 +18,12 @@ Table = dict[str, Row]
 
 DECIMALS = {
     "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
-    "error": 1, "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
+    "error": 1, "loss": 1, "fine_targets": 1, "fine_network": 1, "runaways": 0, "worst_fano": 2,
+    "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
     "seconds": 0, "cpu_seconds": 0, "memory_mb": 0}
-SHOWN = ("psth", "reference", "denoised", "targets", "network", "rate_error", "single_trials", "cpu_seconds", "memory_mb")
+SHOWN = ("reference", "targets", "network", "loss", "runaways", "worst_fano", "correlations", "single_trials", "cpu_seconds")
+MAX_GAP = 5
+MAX_FANO_RATIO = 1.25
 # The variability of a network matches that of its recording if all ratios are within these bounds.
 MATCHING = {"fano": (0.85, 1.15), "correlations": (0.75, math.inf), "shared": (0.6, 1.5)}
 NAME_WIDTH = 21
@@ -49,7 +53,7 @@ def scores(fit: Fit) -> Row:
     return {
         "fold": fit.fold, "seed": fit.seed, "units": len(model_hz), "conditions": trials.conditions, "trials": len(trials.fold),
         "psth": percent("explained_by_mean"), "reference": reference.best_score(trials, fit.fold),
-        "denoised": percent("explained_by_denoised"), "targets": reference.target_score(trials, fit.network, fit.fold),
+        "denoised": percent("explained_by_denoised"), **spikes.measure(trials, fit.network, fit.fold),
         "network": percent("explained"), "error": percent("explained", "error"),
         "rate_error": reference.rate_error(trials, model_hz, fit.fold),
         "single_trials": single_trials[-1]["network"] if single_trials else math.nan,
@@ -109,6 +113,13 @@ def summary(table: Table, earlier: Table) -> Iterable[str]:
         if gaps:
             worst = min(gaps, key=gaps.__getitem__)
             yield f"{column} minus reference: median {statistics.median(gaps.values()):+.1f}, lowest {gaps[worst]:+.1f} ({worst})"
+    faults = {
+        f"networks that are more than {MAX_GAP} points below their targets": [
+            name for name, row in table.items() if not row["network"] >= row["targets"] - MAX_GAP],
+        "networks with a runaway": [name for name, row in table.items() if row["runaways"] > 0],
+        f"Fano factors that are off by more than a factor of {MAX_FANO_RATIO}": [
+            name for name, row in table.items() if not 1 / MAX_FANO_RATIO <= row["worst_fano"] <= MAX_FANO_RATIO]}
+    yield from (f"{fault}: {', '.join(names) or 'none'}" for fault, names in faults.items())
     measured = [name for name in table if not math.isnan(table[name]["shared"])]
     other = [name for name in measured if not all(low <= table[name][column] <= high for column, (low, high) in MATCHING.items())]
     yield f"the variability matches in {len(measured) - len(other)} of {len(measured)} cases, but not in: {', '.join(other) or 'none'}"
