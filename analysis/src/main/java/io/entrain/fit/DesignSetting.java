@@ -8,6 +8,9 @@ import java.util.Set;
 public enum DesignSetting {
   /** Whether pilot runs correct the targets and the trial currents, and validate the couplings. */
   CALIBRATION(true),
+  /** Whether pilot runs after a regression simulate the initial weights, without training them. */
+  FROZEN_PILOTS(true),
+
   /** Whether the weights from tiled inputs begin with a ridge regression. */
   REGRESSION(true),
 
@@ -17,8 +20,6 @@ public enum DesignSetting {
   LOOPS_AFTER_REGRESSION(20),
   /** The number of loops of each task in a pilot run that is shorter than the training. */
   PILOT_LOOPS(20),
-  /** Without couplings or stimulations, a pilot run has little left to learn after a regression. */
-  PILOT_LOOPS_AFTER_REGRESSION(4),
   /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
   BALANCED_PILOT_LOOPS(50),
 
@@ -33,9 +34,9 @@ public enum DesignSetting {
   COUPLED_PENALTY(1000.0),
   /**
    * The factor of {@code penlamFF} after a regression in a network with couplings. These make the currents of single trials so noisy that
-   * training would spoil the time course of the regression. With this factor, it still corrects the mean current of each neuron.
+   * training would spoil the time course of the regression, and the mean rates that the pilot runs have calibrated.
    */
-  COUPLED_INPUT_PENALTY(5000.0),
+  COUPLED_INPUT_PENALTY(500_000.0),
   /** S of {@link CouplingStart} if the recurrent weights must learn the responses. With 10, strong shared fluctuations overshoot. */
   FLUCTUATION_PENALTY(5.0),
 

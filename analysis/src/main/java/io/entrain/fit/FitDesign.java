@@ -55,6 +55,7 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
   /**
    * The pilot runs of the calibration.
    *
+   * @param loopsPerTask 0 if the weights are frozen
    * @param trials limits the trials after each run, of all tasks together
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -65,8 +66,7 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
    *
    * @param plannedLoopsPerTask the number of loops for which penalties and pilot runs are made
    * @param defaultLoopsPerTask the number of loops if the user sets no limit, as when a short fit is continued
-   * @param toLastLoop whether pilot runs repeat the whole training, which must then not stop early. Weights that keep their couplings reach
-   *     them only in the last loop, so a shorter run would have other errors
+   * @param toLastLoop whether the training must not stop early. Validation would count the fluctuations that couplings cause as errors
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Training(int plannedLoopsPerTask, int defaultLoopsPerTask, boolean toLastLoop) {}
@@ -120,15 +120,13 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
   }
 
   private static int pilotLoops(NetworkTraits network, boolean regression, Training training, DesignOverrides settings) {
+    if (regression && !network.trainsStimulations() && settings.isOn(DesignSetting.FROZEN_PILOTS)) {
+      return 0;
+    }
     if (training.toLastLoop) {
       return training.plannedLoopsPerTask;
     }
-    DesignSetting limit = DesignSetting.PILOT_LOOPS;
-    if (network.balanced()) {
-      limit = DesignSetting.BALANCED_PILOT_LOOPS;
-    } else if (regression && network.stimulations().isEmpty()) {
-      limit = DesignSetting.PILOT_LOOPS_AFTER_REGRESSION;
-    }
+    DesignSetting limit = network.balanced() ? DesignSetting.BALANCED_PILOT_LOOPS : DesignSetting.PILOT_LOOPS;
     return Math.min(training.plannedLoopsPerTask, settings.count(limit));
   }
 

@@ -13,14 +13,15 @@
  * input neurons, and {@link io.entrain.fit.LongSteps} and {@link io.entrain.fit.ShortLeadIn} the times. With cues, pilot runs choose a
  * {@link io.entrain.fit.calibration.CandidateNetwork}.
  * <li><b>Recurrent weights.</b> {@link io.entrain.coupling.CouplingWeights} converts the couplings to weights and limits their loop gain.
- * {@link io.entrain.fit.CouplingStart} adds the surplus, and the penalty that keeps them.
+ * {@link io.entrain.fit.CouplingStart} adds the penalty that keeps them.
  * <li><b>Targets.</b> {@link io.entrain.experiment.TargetPlan} converts the rates to currents, by Ricciardi's formula.
  * <li><b>Variability.</b> {@link io.entrain.fit.variability.RecordedVariability} measures how single trials vary, and
  * {@link io.entrain.fit.variability.VariabilityFit} chooses trial currents that reproduce it.
  * <li><b>Input weights.</b> {@link io.entrain.fit.calibration.TonicWeights} provides the mean current of each neuron, and
  * {@link io.entrain.fit.calibration.RegressionStart} its time course, by ridge regression.
  * <li><b>Calibration.</b> {@link io.entrain.fit.calibration.Calibration} corrects the targets for the
- * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last two steps each time.
+ * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last two steps each time. After a
+ * regression, these runs have frozen weights.
  * {@link io.entrain.fit.calibration.CouplingFallback} removes couplings with which the network misses the responses.
  * <li><b>Training.</b> Recursive least squares runs for the loops of the {@link io.entrain.fit.TrainingSchedule}.
  * <li><b>Score.</b> {@link io.entrain.fit.ScoringTrials} says how many trials are simulated, and

@@ -95,6 +95,11 @@ public record Provenance(
     return program == null || program.matches("entrain 0\\.[0-5]\\..*");
   }
 
+  /** Whether the network was calibrated by an earlier method: before 0.6.0, or as a fit of that release. */
+  public boolean predatesFrozenPilots() {
+    return predatesDenoising() || (fit != null && "entrain 0.6.0".equals(program));
+  }
+
   /** The same with the version of this program, and the seed that the initialisation has used. */
   public Provenance created(long usedSeed) {
     List<String> all = program == null ? null : continued().releases; // another release may have written the draft of a calibration

@@ -36,8 +36,9 @@ class FitDesignTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      TILED | true  | ''                  | ''               | true  | 400  | 20 | 20
-      TILED | false | ''                  | ''               | true  | 2    | 4  | 20
+      TILED | true  | ''                  | ''               | true  | 400  | 0  | 20
+      TILED | true  | ''                  | frozen_pilots=false | true | 400 | 20 | 20
+      TILED | false | ''                  | ''               | true  | 2    | 0  | 20
       TILED | false | weight_bound = 9 ms | ''               | false | 2    | 20 | 50
       TILED | true  | LX = 4001           | ''               | false | 400  | 50 | 50
       TILED | true  | ''                  | regression=false | false | 1000 | 50 | 50
@@ -63,7 +64,7 @@ class FitDesignTest {
   @Test
   void shouldPlanForALimitButKeepTheDefaultForALaterFitWithoutOne() {
     FitDesign design = FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), OptionalInt.of(3), DesignOverrides.NONE);
-    assertThat(design.lastPilotLoop(2)).isEqualTo(6);
+    assertThat(design.training().plannedLoopsPerTask()).isEqualTo(3);
     assertThat(design.trainOptions(2, null).loops()).isEqualTo(40);
   }
 

@@ -43,8 +43,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run is
- * the ordinary training of a data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of
+ * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run has
+ * an ordinary data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of
  * one run at most. That folder also has the draft, from which these directories and the result are copied. The caller must hold the
  * lock of the data directory. An object reads the parameters once, so other parameters need a new one.
  */
@@ -67,13 +67,13 @@ public final class CalibrationStage {
     storedDraft = StoredNetwork.in(draft());
   }
 
-  /** Release 0.5.0 has given the draft this name. Its pilot runs have other names than the present ones, and are not used. */
+  /** Release 0.5.0 has given the draft this name. The pilot runs of earlier releases have other names, and are not used. */
   private Path draft() {
     return directory.resolve(FOLDER).resolve("pilot-1");
   }
 
   private Path pilot(int round) {
-    return directory.resolve(FOLDER).resolve("round-" + round);
+    return directory.resolve(FOLDER).resolve("run-" + round);
   }
 
   private ExperimentDirectory openTarget() {
@@ -191,21 +191,27 @@ public final class CalibrationStage {
     }
     ExperimentDirectory opened = ExperimentDirectory.open(pilot);
     JobContext context = reporter.context();
-    int lastLoop = calibration.lastLoop();
-    TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     JobContext quiet = context.with(new PilotListener(reporter));
-    if (!TrainJob.run(new TrainJob.Request(pilot, options, true), opened, quiet).complete()) {
-      throw new CancellationException("cancelled during this step: " + Reporter.PILOT_RUN);
+    if (calibration.lastLoop() > 0) {
+      train(opened, calibration.lastLoop(), quiet);
     }
     int sessions = ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(all -> SessionPart.of(all).size())
         .orElse(1);
+    int trials = calibration.trials(round, sessions);
     return calibration.errors(
         HardwareChoice.run(
-            HardwareChoice.backend(quiet, opened, calibration.trials(sessions)),
+            HardwareChoice.backend(quiet, opened, trials),
             backend -> PilotRun.simulate(
-                context.experiment(opened, backend), round.stream(), calibration.trials(sessions),
+                context.experiment(opened, backend), round.stream(), trials,
                 context.parallelism(), reporter),
             context));
+  }
+
+  private static void train(ExperimentDirectory pilot, int lastLoop, JobContext context) {
+    TrainOptions options = new TrainOptions(lastLoop, lastLoop, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
+    if (!TrainJob.run(new TrainJob.Request(pilot.path(), options, true), pilot, context).complete()) {
+      throw new CancellationException("cancelled during this step: " + Reporter.PILOT_RUN);
+    }
   }
 
   /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */

@@ -162,7 +162,7 @@ class FitOnGpuIT {
         }
       }
     }));
-    for (String phase : List.of("pilot run", "trials of the pilot run")) {
+    for (String phase : List.of("training", "trials of the pilot run")) {
       assertThat(simulated.get(phase)).as("work of the GPU during the " + phase).hasSizeGreaterThan(1);
     }
     for (String file : List.of("utarg.h5", "wpWeightIn.h5", variability ? "X_trial.h5" : "test.h5", "comparison-variance.csv")) {

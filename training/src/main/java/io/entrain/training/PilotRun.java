@@ -1,6 +1,5 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.simulation.RangeView;
@@ -9,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Trials without learning of a network that was trained for a short time. */
+/** Trials without learning of a network that is being calibrated. */
 public final class PilotRun {
   /** The names of the random streams of pilot runs begin with this. */
   public static final String STREAM = "rehearsal";
@@ -25,14 +24,14 @@ public final class PilotRun {
   public record Spikes(int task, double[] timesMs, int[] neurons) {}
 
   /**
-   * Simulates trials with the newest checkpoint of a data directory.
+   * Simulates trials with the newest checkpoint of a data directory, or with its initial weights if it has none.
    *
    * @param stream selects the random numbers
    * @param trials number of trials for each task
    * @param threads does not change the result
    */
   public static List<Spikes> simulate(LocalExperiment experiment, String stream, int trials, int threads, ProgressListener progress) {
-    TestedNetwork network = TestedNetwork.open(experiment, new RestorePoint.Latest(), threads, progress::warn);
+    TestedNetwork network = TestedNetwork.open(experiment, null, threads, _ -> {});
     TrialBatch batch = TrialBatch.of(stream, true, trials, network.experiment().tasks().size());
     AtomicInteger done = new AtomicInteger();
     return network.run(batch, (trial, _, simulation) -> {

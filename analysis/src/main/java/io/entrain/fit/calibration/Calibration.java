@@ -16,6 +16,7 @@ import io.entrain.fit.variability.VariabilityFit;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
+import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Lazy;
 import io.entrain.parallel.Parallel;
 import io.entrain.training.PilotRun;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
@@ -35,14 +37,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects targets for what a network makes of them. A trained network misses the recorded rates in a systematic way: penalties blunt sharp
- * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is trained in a pilot run, and
+ * Corrects targets for what a network makes of them. A network misses the recorded rates in a systematic way: penalties blunt sharp
+ * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is tried in a pilot run, and
  * each target moves by half of the difference between the current that the recorded rate needs and the one that the network's own rate
  * needs; the error of its mean rate is removed in full. This is repeated while the error is large and falls. Networks with static synapses
  * keep their targets, unless a recording is embedded in them; then there are two rounds.
  *
+ * <p>After a regression, training changes little, so pilot runs simulate the initial weights. A short run then removes most of the error,
+ * and a full one checks this correction.
+ *
  * <p>The pilot runs also validate the couplings, with the trials that are learned: see {@link CouplingFallback}. This class decides which
- * networks are tried; its caller trains them.
+ * networks are tried; its caller simulates them.
  */
 public final class Calibration {
   /** So many trials measure the variance that a trial current causes to about 10 %. */
@@ -56,6 +61,12 @@ public final class Calibration {
 
   /** Nor does one follow if the last correction has left more than this fraction of the loss: the rest is noise, or cannot be learned. */
   private static final double STALLED = 0.6;
+
+  /** If corrections have enlarged a large loss by this factor, they are taken back. */
+  private static final double DIVERGED = 1.5;
+
+  /** The fraction of the trials in the first run with frozen weights. */
+  private static final double SHORT_RUN = 0.25;
 
   private static final int MAX_CORRECTIONS = 4;
 
@@ -125,9 +136,13 @@ public final class Calibration {
     regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
   }
 
-  /** The last loop of a pilot run. */
+  /** The last loop of a pilot run; 0 if it is not trained. */
   public int lastLoop() {
     return design.lastPilotLoop(draft.trainedTasks().size());
+  }
+
+  private boolean isFrozen() {
+    return lastLoop() == 0;
   }
 
   private boolean isBalanced() {
@@ -135,7 +150,7 @@ public final class Calibration {
   }
 
   /** The number of trials of each task that follow a pilot run, for a recording of this number of sessions. */
-  public int trials(int sessions) {
+  public int trials(Round round, int sessions) {
     TimeConfig time = draft.config().time();
     BinnedTargets targets = new BinnedTargets(targetHz, transfers.length, time.learnEveryMs(), afterMs);
     double wanted = targets.totalHz() / (MEAN_RATE_NOISE * targets.varianceOverTime()) / (time.trainDurationMs() / 1000);
@@ -144,6 +159,9 @@ public final class Calibration {
     }
     TrialBudget budget = design.pilot().trials();
     int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / transfers.length / (time.trainTimeMs() / 1000));
+    if (isFrozen() && round.corrections == 0) {
+      total = (int) (SHORT_RUN * total);
+    }
     int block = variability.isPresent() ? 2 * TrialBatch.PAIR_DISTANCE : 1;
     return block * Math.ceilDiv(Math.max(MIN_TRIALS_PER_TASK, total / targetHz.size()), block);
   }
@@ -177,24 +195,29 @@ public final class Calibration {
       return new Result(network(Removal.NONE, List.of()), 0);
     }
     AtomicInteger rounds = new AtomicInteger();
-    CouplingFallback.Pilot counted = (removal, corrections) -> pilot.apply(
+    BiFunction<Removal, List<PilotErrors>, PilotErrors> counted = (removal, corrections) -> pilot.apply(
         new Round(
             rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), corrections.size(),
             () -> network(removal, corrections)));
     if (isBalanced()) {
-      Experiment once = network(Removal.NONE, List.of(counted.run(Removal.NONE, List.of())));
+      Experiment once = network(Removal.NONE, List.of(counted.apply(Removal.NONE, List.of())));
       // Only the mean rates are corrected again: the errors in single rows that are left cannot be learned, and would raise the rates.
       double[] biases = pilot.apply(new Round(2, "none", 1, () -> once)).biases();
-      return new Result(corrected(once, changes(targetHz.stream().map(rates -> new float[rates.length]).toList(), biases, _ -> 0)), 2);
+      List<float[]> ofMeans =
+          Parallel.map(
+              targetHz.size(),
+              task -> changes(task, withWholeBias(new float[targetHz.get(task).length], targetHz.get(task), biases, _ -> 0)));
+      return new Result(corrected(once, ofMeans), 2);
     }
+    CouplingFallback.Pilot calibrate = removal -> corrections(isFrozen() ? 2 : 1, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
-        ? CouplingFallback.Choice.of(Removal.NONE, counted)
-        : fallback.choose(counted);
-    return new Result(network(choice.removal(), choice.corrections()), rounds.get());
+        ? CouplingFallback.Choice.of(Removal.NONE, calibrate)
+        : fallback.choose(calibrate);
+    return new Result(network(choice.removal(), applied(choice.corrections())), rounds.get());
   }
 
   /** Repeats the pilot run of a network, which is given the errors so far, as long as this is worthwhile. Returns all errors. */
-  static List<PilotErrors> corrections(Function<List<PilotErrors>, PilotErrors> pilot) {
+  static List<PilotErrors> corrections(int minRuns, Function<List<PilotErrors>, PilotErrors> pilot) {
     List<PilotErrors> errors = new ArrayList<>();
     double before;
     double loss = Double.POSITIVE_INFINITY;
@@ -202,20 +225,28 @@ public final class Calibration {
       before = loss;
       errors.add(pilot.apply(List.copyOf(errors)));
       loss = errors.getLast().scoreLoss();
-    } while (loss > SMALL_LOSS && loss < STALLED * before && errors.size() < MAX_CORRECTIONS);
+    } while (errors.size() < minRuns || (loss > SMALL_LOSS && loss < STALLED * before && errors.size() < MAX_CORRECTIONS));
     return errors;
   }
 
+  /** The errors for which the result is corrected. If the last run was clearly worse, the result is the network of the run before it. */
+  static List<PilotErrors> applied(List<PilotErrors> errors) {
+    int before = Math.max(0, errors.size() - 2);
+    boolean diverged = errors.getLast().scoreLoss() > DIVERGED * Math.max(SMALL_LOSS, errors.get(before).scoreLoss());
+    return diverged ? errors.subList(0, before) : errors;
+  }
+
   private Experiment network(Removal removal, List<PilotErrors> corrections) {
-    Experiment network = draft.withPlasticSynapses(removal.applyTo(draft.model().plasticSynapses()));
+    SynapseTable plastic = removal.applyTo(draft.model().plasticSynapses());
+    Experiment network = draft.withPlasticSynapses(plastic);
     if (!isBalanced() && variability.isEmpty()) {
       network = TonicWeights.addTo(network, targetHz);
     }
     for (PilotErrors errors : corrections) {
-      network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors.excessHz(), errors.biases(), errors::measuredBias)));
+      network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors, plastic)));
     }
     if (variability.isPresent()) {
-      VariabilityFit fit = new VariabilityFit(variability.get(), transfers, network.model().plasticSynapses(), design.retainedFraction());
+      VariabilityFit fit = new VariabilityFit(variability.get(), transfers, plastic, design.retainedFraction());
       corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
       network = TonicWeights.addTo(fit.addTo(network), targetHz);
     }
@@ -230,24 +261,41 @@ public final class Calibration {
   }
 
   /** The changes of the targets of each task, {@code [row * neurons + neuron]}. */
-  private List<float[]> changes(List<float[]> excess, double[] biases, IntToDoubleFunction included) {
+  private List<float[]> changes(PilotErrors errors, SynapseTable plastic) {
+    double[] biases = errors.biases();
+    List<float[]> excessHz =
+        Parallel.map(targetHz.size(), task -> withWholeBias(errors.excessHz().get(task), targetHz.get(task), biases, errors::measuredBias));
+    List<float[]> all = IntStream.range(0, excessHz.size()).mapToObj(task -> changes(task, excessHz.get(task))).toList();
+    if (isFrozen()) {
+      // A part of each error has come through frozen couplings, and will vanish when its sources are corrected (Newton's method).
+      RecurrentCurrents passedOn = new RecurrentCurrents(draft.model(), excessHz, afterMs);
+      int rows = draft.config().time().targetRows();
+      Parallel.forEach(transfers.length, neuron -> {
+        double[] currents = passedOn.onto(neuron, plastic);
+        for (int i = 0; i < currents.length; i++) {
+          all.get(i / rows)[i % rows * transfers.length + neuron] +=
+              (float) Math.clamp(STEP_SIZE * currents[i], -MAX_CHANGE / 2, MAX_CHANGE / 2);
+        }
+      });
+    }
+    return all;
+  }
+
+  private float[] changes(int task, float[] excessHz) {
     int neurons = transfers.length;
     double[] external = draft.model().constants().synapses().externalInput();
     double[] lowest = Arrays.stream(transfers).mapToDouble(transfer -> transfer.meanInput(MIN_RATE_HZ)).toArray();
-    return IntStream.range(0, targetHz.size()).mapToObj(task -> {
-      NeuronTable targets = draft.tasks().get(task).targets();
-      float[] wantedHz = targetHz.get(task);
-      float[] excessHz = withWholeBias(excess.get(task), wantedHz, biases, included);
-      float[] result = new float[wantedHz.length];
-      Parallel.forEach(targets.rows().length, row -> {
-        for (int neuron = 0; neuron < neurons; neuron++) {
-          int i = row * neurons + neuron;
-          double needed = wantedHz[i] > MIN_RATE_HZ ? targets.get(row, neuron) + external[neuron] : lowest[neuron];
-          result[i] = (float) change(transfers[neuron], needed, lowest[neuron], wantedHz[i] + excessHz[i]);
-        }
-      });
-      return result;
-    }).toList();
+    NeuronTable targets = draft.tasks().get(task).targets();
+    float[] wantedHz = targetHz.get(task);
+    float[] result = new float[wantedHz.length];
+    Parallel.forEach(targets.rows().length, row -> {
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        int i = row * neurons + neuron;
+        double needed = wantedHz[i] > MIN_RATE_HZ ? targets.get(row, neuron) + external[neuron] : lowest[neuron];
+        result[i] = (float) change(transfers[neuron], needed, lowest[neuron], wantedHz[i] + excessHz[i]);
+      }
+    });
+    return result;
   }
 
   /**

@@ -63,11 +63,11 @@ public record CouplingFallback(CouplingOutcome.Listener outcomes) {
     }
   }
 
-  /** Runs a pilot of the network without some couplings. */
+  /** Calibrates the network without some couplings. */
   @FunctionalInterface
   interface Pilot {
-    /** {@code corrections}: the errors of the earlier runs of this network, for which its targets are corrected one after the other. */
-    PilotErrors run(Removal removal, List<PilotErrors> corrections);
+    /** Returns the errors of its pilot runs. */
+    List<PilotErrors> run(Removal removal);
   }
 
   /**
@@ -77,7 +77,7 @@ public record CouplingFallback(CouplingOutcome.Listener outcomes) {
    */
   record Choice(Removal removal, List<PilotErrors> corrections) {
     static Choice of(Removal removal, Pilot pilot) {
-      return new Choice(removal, Calibration.corrections(earlier -> pilot.run(removal, earlier)));
+      return new Choice(removal, pilot.run(removal));
     }
 
     double unexplained() {

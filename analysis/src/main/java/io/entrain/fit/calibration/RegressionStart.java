@@ -52,8 +52,7 @@ final class RegressionStart {
   private final int rows;
   /** Of each row of the targets, task after task. */
   private final List<Sample> samples;
-  /** The mean spike trace of each neuron of the network in these samples, 1/ms. */
-  private final List<double[]> recurrentTraces;
+  private final RecurrentCurrents recurrentCurrents;
   /** The inverse of the matrix of the normal equations. */
   private final double[][] inverse;
 
@@ -68,7 +67,7 @@ final class RegressionStart {
     NetworkModel model = draft.model();
     rows = model.time().targetRows();
     samples = Parallel.map(tasks, task -> samples(draft, task)).stream().flatMap(List::stream).toList();
-    recurrentTraces = Parallel.map(model.neurons(), neuron -> meanTrace(model, neuron, targetHz.subList(0, tasks.size()), afterMs));
+    recurrentCurrents = new RecurrentCurrents(model, targetHz.subList(0, tasks.size()), afterMs);
     inverse = invertNormalMatrix(samples, model.feedForward(), model.learning().penlamFF() / EQUIVALENT_LOOPS);
   }
 
@@ -84,27 +83,6 @@ final class RegressionStart {
       samples.add(new Sample(inputs, Arrays.stream(inputs).mapToDouble(input -> traces[input]).toArray()));
     }
     return samples;
-  }
-
-  /** Before the first row, the neuron has rested at the rate of that row. */
-  private static double[] meanTrace(NetworkModel model, int neuron, List<float[]> targetHz, double afterMs) {
-    int rows = model.time().targetRows();
-    double rowMs = model.time().learnEveryMs();
-    double kept = StrictMath.exp(-rowMs / model.constants().synapses().tauPlasMs()[neuron]);
-    double[] trace = new double[targetHz.size() * rows];
-    for (int task = 0; task < targetHz.size(); task++) {
-      float[] ratesHz = targetHz.get(task);
-      double filteredHz = ratesHz[neuron];
-      for (int row = 0; row < rows; row++) {
-        double centre = Math.clamp(row - afterMs / rowMs, 0, rows - 1);
-        int before = (int) centre;
-        double first = ratesHz[before * model.neurons() + neuron];
-        double second = ratesHz[Math.min(before + 1, rows - 1) * model.neurons() + neuron];
-        filteredHz = kept * filteredHz + (1 - kept) * (first + (centre - before) * (second - first));
-        trace[task * rows + row] = filteredHz / 1000;
-      }
-    }
-    return trace;
   }
 
   private static double[][] invertNormalMatrix(List<Sample> samples, int inputs, double ridge) {
@@ -143,12 +121,7 @@ final class RegressionStart {
   private double[] solve(Experiment network, int neuron, double[] weights) {
     SynapseTable plastic = network.model().plasticSynapses();
     int firstRecurrent = plastic.begin(neuron) + inverse.length;
-    double[] recurrent = new double[samples.size()];
-    for (int synapse = firstRecurrent; synapse < plastic.end(neuron); synapse++) {
-      if (weights[synapse] != 0) {
-        Vectors.addScaled(recurrent, recurrentTraces.get(plastic.partners()[synapse]), weights[synapse]);
-      }
-    }
+    double[] recurrent = recurrentCurrents.onto(neuron, plastic);
     double[] solution = Arrays.copyOfRange(weights, plastic.begin(neuron), firstRecurrent);
     double[] products = new double[solution.length];
     for (int i = 0; i < recurrent.length; i++) {

@@ -134,11 +134,25 @@ public final class VariabilityFit {
         Parallel.map(cells.length, i -> AveragedTransfer.withVariance(cells[i], inputs[i], variances[i] * hzPerCount * hzPerCount));
     TrialCurrents currents = currents(transfers);
     double[] external = network.model().constants().synapses().externalInput();
-    List<List<double[]>> columns = Parallel.map(cells.length, i -> compensated(network.tasks(), i, transfers.get(i), external[i]));
+    double[] tausMs = network.model().constants().synapses().tauPlasMs();
+    List<List<double[]>> columns = Parallel.map(cells.length, i -> {
+      double deviation = StrictMath.hypot(transfers.get(i).deviation(), shotNoise(i, tausMs[i]));
+      return compensated(network.tasks(), i, new AveragedTransfer(cells[i], deviation), external[i]);
+    });
     return new Experiment(network.config(), network.model(), Parallel.map(network.tasks().size(), task -> {
       TaskTables tables = network.tasks().get(task);
       return tables.with(currents).withTargets(withColumns(tables.targets(), columns.stream().map(own -> own.get(task)).toList()));
     }));
+  }
+
+  /** The standard deviation of the current that independent spikes cause through the couplings onto a neuron (Campbell's theorem). */
+  private double shotNoise(int neuron, double tauMs) {
+    double variance = 0;
+    for (int i = 0; i < couplings.columns()[neuron].length; i++) {
+      double weight = 1000 * couplings.values()[neuron][i];
+      variance += weight * weight * recorded.means()[couplings.columns()[neuron][i]] / recorded.windowMs() / (2 * tauMs);
+    }
+    return Math.sqrt(variance);
   }
 
   /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CalibrationTest {
@@ -23,7 +24,18 @@ class CalibrationTest {
   void shouldRepeatPilotRunsWhileALargeLossFalls(String losses) {
     List<Double> expected = Stream.of(losses.split(" ")).map(Double::valueOf).toList();
     double[] none = {};
-    assertThat(Calibration.corrections(earlier -> new PilotErrors(List.of(), none, expected.get(earlier.size()), none, none, 1)))
+    assertThat(Calibration.corrections(1, earlier -> new PilotErrors(List.of(), none, expected.get(earlier.size()), none, none, 1)))
         .map(PilotErrors::scoreLoss).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.02 0.05, 2", "0.3 0.35, 2", "0.05 0.5, 0", "0.5 0.2 0.4, 1"})
+  void shouldCheckTheFirstCorrectionAndTakeBackOneThatHasDoneHarm(String losses, int applied) {
+    List<Double> measured = Stream.of(losses.split(" ")).map(Double::valueOf).toList();
+    double[] none = {};
+    List<PilotErrors> errors =
+        Calibration.corrections(2, earlier -> new PilotErrors(List.of(), none, measured.get(earlier.size()), none, none, 1));
+    assertThat(errors).hasSameSizeAs(measured);
+    assertThat(Calibration.applied(errors)).isEqualTo(errors.subList(0, applied));
   }
 }

@@ -36,7 +36,7 @@ class CouplingFallbackTest {
     Choice choice = new CouplingFallback((outcome, message) -> {
       outcomes.add(outcome);
       warnings.add(message);
-    }).choose((_, _) -> errors(Double.parseDouble(runs.next())));
+    }).choose(_ -> Calibration.corrections(1, _ -> errors(Double.parseDouble(runs.next()))));
     assertThat(runs).isExhausted();
     return choice;
   }

@@ -162,7 +162,7 @@ public final class SweepJob implements SweepListener {
       options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
     }
     Provenance.Refinement pilotRun = provenance.pilotRun();
-    if (pilotRun != null && (pilotRun.rounds() == null || provenance.predatesDenoising())) {
+    if (pilotRun != null && (pilotRun.rounds() == null || provenance.predatesFrozenPilots())) {
       reporter.warn(
           Warning.Kind.UNKNOWN_PROVENANCE,
           ("an earlier release fitted %s, and calibrated its targets by another method. New networks of the sweep learn slightly different "

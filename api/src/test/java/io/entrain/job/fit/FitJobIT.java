@@ -11,6 +11,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.fit.FitSpec;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.CoupledRecording;
@@ -63,6 +64,8 @@ class FitJobIT {
   private static final FitSpec HAMPERED =
       new FitSpec(2, null, List.of(), List.of(), null, false, 4, 7L, List.of("penlamFF = 1000", "feedforward_rates.args.tonic = 0"));
 
+  private static final String PILOT_TRIALS = "trials of the pilot run";
+
   @TempDir
   static Path shared;
   private static Path recording;
@@ -73,6 +76,9 @@ class FitJobIT {
 
   /** The number of trainings that the trainer of the context has begun. */
   private final AtomicInteger trainings = new AtomicInteger();
+
+  /** The number of pilot runs whose trials have begun. */
+  private final AtomicInteger pilotRuns = new AtomicInteger();
 
   /** Stands for the end of the process: nothing is saved after it. */
   private static final class Kill extends Error {
@@ -98,7 +104,16 @@ class FitJobIT {
   }
 
   private FitJob.Result fit(FitSpec spec) {
-    return fit(network(), spec, JobListener.NONE);
+    return fit(network(), spec);
+  }
+
+  private FitJob.Result fit(Path directory, FitSpec spec) {
+    return fit(directory, spec, new JobListener() {
+      @Override
+      public void advanced(String phase, long done, long total) {
+        pilotRuns.addAndGet(phase.equals(PILOT_TRIALS) && done == 1 ? 1 : 0);
+      }
+    });
   }
 
   /** Kills a fit when it has reported a phase for this number of times. */
@@ -145,7 +160,7 @@ class FitJobIT {
 
   @Test
   void shouldKeepTheChoiceAgainstTrialCurrents() {
-    kill(SPEC.withLoops(2).withVariability(false), Reporter.PILOT_RUN, 1);
+    kill(SPEC.withLoops(2).withVariability(false), PILOT_TRIALS, 1);
 
     fit(FitSpec.DEFAULT);
 
@@ -158,7 +173,11 @@ class FitJobIT {
   void shouldGiveBothTrialsOfAPerturbationTheSameCurrentsAndPilotTrialsOppositeOnes() {
     Experiment network = Experiment.read(ExperimentDirectory.open(shared.resolve("network")));
     NeuronRange all = new NeuronRange(0, network.model().neurons());
-    BiFunction<TrialBatch, Integer, double[]> input = (batch, trial) -> batch.inputs(network, trial).constantInput(all).orElseThrow();
+    BiFunction<TrialBatch, Integer, double[]> input = (batch, trial) -> {
+      double[] sum = batch.inputs(network, trial).constantInput(all).orElseThrow();
+      Vectors.addScaled(sum, batch.inputs(network, trial).fluctuatingInput(all).orElseThrow().at(100), 1);
+      return sum;
+    };
     TrialBatch test = TrialBatch.of("test", false, 4, 1);
     TrialBatch perturbed =
         new TrialBatch("test", false, test.trials(), new NeuronPerturbation(1, 2, new double[10], new BitSet()), List.of());
@@ -178,33 +197,46 @@ class FitJobIT {
     List<Path> files = Entrain.open(shared.resolve("network")).export(ExportOptions.to("sonata").into(temporary.resolve("exported")));
 
     try (Hdf5File nodes = Hdf5File.open(files.stream().filter(file -> file.endsWith("nodes.h5")).findFirst().orElseThrow())) {
-      assertThat(nodes.doubles("nodes/network/0/dynamics_params/I_e")).isEqualTo(input)
-          .isNotEqualTo(nodes.doubles("nodes/network/0/external_mean"));
-      assertThat(nodes.doubles("nodes/network/0/external_private")).isEqualTo(network.trialCurrents().orElseThrow().privateDeviations());
+      String ofNeurons = "nodes/network/0/dynamics_params/I_e"; // left out if the currents have no constant part
+      assertThat(nodes.doubles(nodes.exists(ofNeurons) ? ofNeurons : "nodes/network/0/external_mean")).isEqualTo(input);
+      double[] constant = nodes.doubles("nodes/network/0/external_private");
+      double[] fluctuating = nodes.doubles("nodes/network/0/fluctuating_private");
+      assertThat(IntStream.range(0, 10).mapToDouble(i -> Math.hypot(constant[i], fluctuating[i])).toArray())
+          .containsExactly(network.trialCurrents().orElseThrow().privateDeviations(), within(1e-12));
+    }
+    try (Hdf5File file = Hdf5File.open(temporary.resolve("exported/inputs/stimulus.h5"))) {
+      double[] expected = TrialBatch.testInputs(network, 0, 0).fluctuatingInput(new NeuronRange(0, 10)).orElseThrow().at(100);
+      assertThat(file.array(double[][].class, "stimulus", network.config().time().steps(), 10)[99])
+          .containsExactly(expected, within(1e-12)).isNotEqualTo(new double[10]);
     }
   }
 
-  /** {@code repeated}: the trainings that are still needed; the first one is the pilot run. */
+  /** {@code repeated}: the pilot runs that are still needed. The first one has 20 trials. */
   @ParameterizedTest
   @CsvSource({
     "estimating the recorded rates, 1, 2",
     "initial pass, 1, 2",
-    "pilot run, 5, 2",
     "trials of the pilot run, 3, 2",
-    "writing the network, 1, 1",
-    "training, 5, 1",
-    "comparing with the recording, 1, 1"
+    "trials of the pilot run, 23, 1",
+    "writing the network, 1, 0",
+    "training, 5, 0",
+    "comparing with the recording, 1, 0"
   })
   void shouldContinueWithoutOptionsAfterAKillInEachStage(String phase, int times, int repeated) {
     kill(SPEC, phase, times);
     trainings.set(0);
     assertEqualTo(shared.resolve("network"), undisturbed, fit(FitSpec.DEFAULT));
-    assertThat(trainings).hasValue(repeated);
+    assertThat(pilotRuns).hasValue(repeated);
+    assertThat(trainings).hasValue(1);
     assertSweepHasTheSameTargets();
   }
 
+  /** Without inputs, there is no regression, so the pilot runs are trained. */
   @Test
   void shouldContinueAPilotRunThatWasCancelledFromItsCheckpoint() {
+    FitSpec spec = new FitSpec(2, RecordedNetwork.Inputs.NONE, List.of(), List.of(), null, true, 12, 7L, List.of()).withVariability(true);
+    FitJob.Result expected = fit(temporary.resolve("undisturbed"), spec);
+    int pilots = trainings.getAndSet(0) - 1;
     List<Long> loops = new ArrayList<>();
     JobListener listener = new JobListener() {
       @Override
@@ -219,21 +251,20 @@ class FitJobIT {
         return loops.size() == 5 && trainings.get() == 1;
       }
     };
-    assertThatThrownBy(() -> fit(network(), SPEC, listener)).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(() -> fit(network(), spec, listener)).isInstanceOf(CancellationException.class);
     trainings.incrementAndGet();
-    assertEqualTo(shared.resolve("network"), undisturbed, fit(network(), FitSpec.DEFAULT, listener));
-    assertThat(loops).isEqualTo(LongStream.rangeClosed(1, 12).boxed().toList());
+    assertEqualTo(temporary.resolve("undisturbed"), expected, fit(network(), FitSpec.DEFAULT, listener));
+    assertThat(loops).isEqualTo(LongStream.range(0, 12L * pilots).map(loop -> loop % 12 + 1).boxed().toList());
   }
 
   @Test
   void shouldLoseOnlyOneRoundOfACalibrationThatGivesUpCouplings() {
-    FitJob.Result expected = fit(temporary.resolve("undisturbed"), HAMPERED, JobListener.NONE);
+    FitJob.Result expected = fit(temporary.resolve("undisturbed"), HAMPERED);
     assertThat(expected.warnings()).anyMatch(warning -> warning.message().contains("are given up"));
-    int all = trainings.get();
-    kill(HAMPERED, Reporter.PILOT_RUN, 2 * 5 + 2);
-    trainings.set(0);
+    int all = pilotRuns.getAndSet(0);
+    kill(HAMPERED, PILOT_TRIALS, 20 + 40 + 2);
     assertEqualTo(temporary.resolve("undisturbed"), expected, fit(FitSpec.DEFAULT));
-    assertThat(trainings).hasValue(all - 2);
+    assertThat(pilotRuns).hasValue(all - 2);
     assertSweepHasTheSameTargets();
   }
 
@@ -262,7 +293,7 @@ class FitJobIT {
 
   @Test
   void shouldEstimateAgainIfTheUserHasEditedTheParameters() throws IOException {
-    kill(SPEC, Reporter.PILOT_RUN, 2);
+    kill(SPEC, PILOT_TRIALS, 2);
     Files.writeString(network().resolve("entrain.conf"), "penlamFF = 0.5\n", StandardOpenOption.APPEND);
     fit(FitSpec.DEFAULT);
     assertThat(Entrain.open(network()).config().dynamics().learning().penlamFF()).isEqualTo(0.5);
@@ -280,7 +311,7 @@ class FitJobIT {
     FitSpec wrong = new FitSpec(null, null, List.of("typo"), List.of(), null, false, null, null, List.of());
     assertThatThrownBy(() -> fit(wrong)).isInstanceOf(ConfigException.class);
     assertThat(network()).doesNotExist();
-    kill(SPEC, Reporter.PILOT_RUN, 2);
+    kill(SPEC, PILOT_TRIALS, 2);
     Map<Path, String> before = checksums();
     assertThatThrownBy(() -> fit(wrong)).isInstanceOf(ConfigException.class);
     assertThat(checksums()).isEqualTo(before);
