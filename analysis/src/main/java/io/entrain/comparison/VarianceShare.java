@@ -24,7 +24,7 @@ public record VarianceShare(
   private static final double MIN_OF_BASELINE = 0.7;
 
   /**
-   * A share of variance, over all neurons and tasks, and its standard error, which is estimated from the differences between neurons. NaN
+   * A share of variance, over all neurons and tasks, and its standard error, which is estimated from the pairs of a neuron and a task. NaN
    * if it is not defined: noise hides all variance, the network has only one trial, or no task was recorded more than once.
    */
   public record Share(double value, double error) {
@@ -57,6 +57,11 @@ public record VarianceShare(
   /** The share by which a network is judged: that of the denoised baseline, or of the mean if that is not known. */
   public Share baseline() {
     return explainedByDenoised.isKnown() ? explainedByDenoised : explainedByMean;
+  }
+
+  /** Whether the score says anything. A runaway makes its error large, so it also counts wherever the baseline is known. */
+  public boolean hasScore() {
+    return explained.isKnown() || (Double.isFinite(explained.value()) && baseline().isKnown());
   }
 
   /** Whether the network clearly explains much less of held-out trials than the baseline does. */

@@ -47,9 +47,9 @@ record StudySection(Path directory, List<FoldScore> scores) {
       return text(column).isEmpty() ? Double.NaN : Double.parseDouble(text(column));
     }
 
-    /** Whether the score of the network, which is in per cent, is certain enough to say anything. */
+    /** As {@link VarianceShare#hasScore}, for shares in per cent. */
     boolean hasScore() {
-      return new VarianceShare.Share(number("explained") / 100, number("explained_error") / 100).isKnown();
+      return SHARES.stream().anyMatch(column -> new VarianceShare.Share(number(column) / 100, number(column + "_error") / 100).isKnown());
     }
   }
 
@@ -100,6 +100,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
       ObjectNode table = json.withObjectProperty(kind);
       Stream.of("name", "neurons").forEach(column -> table.withArrayProperty(column).add(group.getFirst().text(column)));
       List<Row> known = group.stream().filter(Row::hasScore).toList();
+      table.withArrayProperty("scored_fits").add(known.size() + " of " + scores.size());
       for (String column : SHARES) {
         Estimate share = FoldScore.overFolds(known, Row::fold, row -> row.number(column));
         table.withArrayProperty(column).add(Objects.toString(Series.number(share.mean()), ""));

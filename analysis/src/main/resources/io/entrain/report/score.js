@@ -72,15 +72,19 @@ const Score = () => {
 /** The scores of each area, or of each session. */
 const GroupScores = ({ id, kind }) => {
   const table = data[id];
-  const share = (column, row) => !table[column]?.[row] || Number(table[column + "_error"][row]) >= MOST_ERROR ? "–"
-    : withError(table[column][row], table[column + "_error"][row]);
+  const columns = ["explained", "denoised_explained", "psth_explained"];
+  // A runaway makes the error of the network large. Its score must still be seen wherever a baseline is known.
+  const known = row => columns.some(column => table[column]?.[row] && Number(table[column + "_error"][row]) < MOST_ERROR);
+  const share = (column, row) => table[column]?.[row] && known(row) ? withError(table[column][row], table[column + "_error"][row]) : "–";
+  const counts = table.scored_fits ? [table.scored_fits] : [];
   return html`<section id=${id}><h2>Scores by ${kind}</h2>
-    <p class="soft">Noise-corrected R² ± standard error over ${data.fits ? "the folds in which it is known" : "neurons"}, in the same trials as
-      the main score. A dash means that it is not known,
-      or too uncertain.</p>
-    <${Table} columns=${[{ name: kind, wide: true }, ...numberColumns("neurons", "network", "denoised baseline", "PSTH baseline")]}
+    <p class="soft">Noise-corrected R² ± standard error over ${data.fits ? "folds" : "neurons and conditions"}, in the same trials as
+      the main score. A dash means that noise hides the responses.
+      ${data.fits && " A fit in whose held-out trials it does so is left out of the means."}</p>
+    <${Table} columns=${[{ name: kind, wide: true }, ...numberColumns("neurons", "network", "denoised baseline", "PSTH baseline"),
+      ...numberColumns(...counts.map(() => "fits in the means"))]}
       rows=${table.name.map((name, row) =>
-        [name, table.neurons[row], ...["explained", "denoised_explained", "psth_explained"].map(column => share(column, row))])} />
+        [name, table.neurons[row], ...columns.map(column => share(column, row)), ...counts.map(each => each[row])])} />
   </section>`;
 };
 

@@ -77,7 +77,8 @@ final class FitSummary {
 
   private static void printSessions(CompareJob.Result comparison, Screen screen) {
     Quantiles scores = Quantiles.of(
-        comparison.results().sessions().stream().map(VarianceShare::explained).filter(Share::isKnown).mapToDouble(Share::value).toArray());
+        comparison.results().sessions().stream().filter(VarianceShare::hasScore).mapToDouble(each -> each.explained().value())
+            .toArray());
     if (scores.count() > 1) {
       screen.text(
           String.format(
@@ -102,7 +103,7 @@ final class FitSummary {
       screen.text(
           "These " + score.trialCount()
               + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
-    } else if (score.explained().isKnown() || score.isPoor()) {
+    } else if (score.hasScore() || score.isPoor()) {
       String which = heldOut
           ? " in trials that it has not learned"
           : score.trials().equals("all")
