@@ -19,7 +19,7 @@ class CrossValidation:
     """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`CrossValidation.open`.
 
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
-    ``trials``, the fractions that the network has ``explained`` (with its ``error`` over neurons) and that the PSTH ``baseline`` and the
+    ``trials``, the fractions that the network has ``explained`` (with its standard ``error``) and that the PSTH ``baseline`` and the
     ``denoised_baseline`` have, and whether the connectivity check was possible (``checked``) and passed (``determined``).
     ``release`` is the version of Entrain that made the fit. Results that were stored before 0.7.0 lack it, and ``checked``.
     The attributes ``explained``, ``baseline``, ``difference``,

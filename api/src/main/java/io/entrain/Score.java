@@ -9,7 +9,7 @@ import io.entrain.comparison.VarianceShare;
  * @param neurons {@code all}, the role of the neurons in training, their area, or their session
  * @param explainable the share of the variance of the recorded mean responses that is not noise
  * @param explained the share of this explainable variance that the network explains
- * @param error the standard error of {@code explained}, over neurons
+ * @param error the standard error of {@code explained}, over neurons and conditions
  * @param baseline the share that is explained without a network, by the mean of the fitted trials
  * @param denoisedBaseline the same for their denoised estimate; judge the network by this one
  */

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param weightsDigest the digest of its weights
  * @param trials the number of held-out trials
  * @param explained the share that the network explains
- * @param error its standard error, over neurons
+ * @param error its standard error, over neurons and conditions
  * @param baseline the share that the PSTH of the training trials explains
  * @param determined whether the weights have passed the connectivity check
  * @param denoisedBaseline the share that the denoised estimate from the training trials explains

@@ -116,7 +116,7 @@ final class FitSummary {
       String trials = heldOut
           ? "Held-out trials (%d, fold %d)".formatted(score.trialCount(), heldOutFold)
           : "Recorded trials (%d)".formatted(score.trialCount());
-      TextTable table = new TextTable(trials, "noise-corrected R\u00b2 \u00b1 s.e. over neurons");
+      TextTable table = new TextTable(trials, "noise-corrected R\u00b2 \u00b1 s.e. over neurons and tasks");
       Share explained = score.explained();
       table.add("  Network", CompareOutput.percent(explained.isKnown() ? explained : new Share(explained.value(), Double.NaN)));
       if (score.explainedByMean().isKnown()) {

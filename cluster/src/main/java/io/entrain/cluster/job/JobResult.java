@@ -70,7 +70,7 @@ public sealed interface JobResult {
    *
    * @param fold the fold that was held out, from 1; 0: none
    * @param explained the share of the explainable variance that the network explains
-   * @param error its standard error, over neurons
+   * @param error its standard error, over neurons and conditions
    * @param baseline the share that the PSTH of the training trials explains
    * @param determined whether the weights have passed the connectivity check
    * @param denoisedBaseline the share that the denoised estimate from the training trials explains
