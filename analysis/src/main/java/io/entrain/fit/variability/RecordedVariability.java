@@ -30,8 +30,10 @@ import java.util.stream.IntStream;
  * @param variances the variance of its counts; 0 if it fires too seldom to tell
  * @param loadings the change of its count with each factor of its session, {@code [neuron][factor]}; 0 for factors that the session lacks
  * @param timeCourse how long the fluctuations of the rates last
+ * @param fano what pilot runs are compared with
  */
-public record RecordedVariability(double windowMs, int[] sessions, double[] means, double[] variances, double[][] loadings, TimeCourse timeCourse) {
+public record RecordedVariability(
+    double windowMs, int[] sessions, double[] means, double[] variances, double[][] loadings, TimeCourse timeCourse, MeanFanoFactors fano) {
   static final int FACTORS = FactorAnalysis.MAX_FACTORS;
 
   private static final double MIN_RATE_HZ = 0.5;
@@ -44,7 +46,7 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
     double[] windowsMs = FanoCurve.windowsMs(first);
     RecordedVariability all = new RecordedVariability(
         CountResiduals.windowMs(first), new int[neurons], new double[neurons], new double[neurons], new double[neurons][FACTORS],
-        TimeCourse.CONSTANT);
+        TimeCourse.CONSTANT, MeanFanoFactors.unknown(first, neurons));
     List<List<double[]>> fanoFactors = SessionPart.map(IntStream.range(0, sessions.size()).boxed().toList(), session -> {
       SpikeTrains trials = sessions.get(session).read().select(chosen);
       boolean measured = all.measure(session, sessions.get(session).part().neurons(), trials);
@@ -54,7 +56,7 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
   }
 
   private RecordedVariability with(TimeCourse course) {
-    return new RecordedVariability(windowMs, sessions, means, variances, loadings, course);
+    return new RecordedVariability(windowMs, sessions, means, variances, loadings, course, fano);
   }
 
   /** Fills in the neurons of a session, and returns whether any could be measured. */
@@ -67,8 +69,10 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
     int[] active = IntStream.range(0, neurons.length).filter(i -> 1000 * counts.means()[i] > MIN_RATE_HZ * windowMs).toArray();
     double[][] rows = Arrays.stream(active).mapToObj(i -> counts.residuals().standardised()[i]).toArray(double[][]::new);
     double[][] factors = new FactorAnalysis(rows).loadings(counts.degreesOfFreedom());
+    double[] fanoFactors = fano.measure(trials);
     for (int i = 0; i < active.length; i++) {
       int neuron = neurons[active[i]];
+      fano.values()[neuron] = fanoFactors[active[i]];
       means[neuron] = counts.means()[active[i]];
       variances[neuron] = counts.variances()[active[i]];
       for (int factor = 0; factor < factors.length; factor++) {
@@ -108,6 +112,7 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
   public void write(ExperimentFiles files) {
     TrialCurrentsFile.writer(files, timeCourse).attribute("/", "window_ms", windowMs).ints("session", sessions)
         .doubles("mean", means).doubles("variance", variances).array("loadings", loadings)
+        .doubles("fano_windows_ms", fano.windowsMs()).doubles("fano", fano.values())
         .write(files.path(ExperimentFiles.RECORDED_VARIABILITY));
   }
 
@@ -119,11 +124,16 @@ public record RecordedVariability(double windowMs, int[] sessions, double[] mean
     }
     try (Hdf5File file = Hdf5File.open(path)) {
       int[] sessions = file.ints("session");
-      return Optional.of(
-          new RecordedVariability(
-              file.number("/", "window_ms"), sessions, file.array(double[].class, "mean", sessions.length),
-              file.array(double[].class, "variance", sessions.length), file.array(double[][].class, "loadings", sessions.length, FACTORS),
-              TrialCurrentsFile.timeCourse(file, path)));
+      double windowMs = file.number("/", "window_ms");
+      double[] means = file.array(double[].class, "mean", sessions.length);
+      double[] variances = file.array(double[].class, "variance", sessions.length);
+      double[][] loadings = file.array(double[][].class, "loadings", sessions.length, FACTORS);
+      MeanFanoFactors fano = file.exists("fano") // release 0.6.0 has matched a single window
+          ? new MeanFanoFactors(file.doubles("fano_windows_ms"), file.array(double[].class, "fano", sessions.length))
+          : new MeanFanoFactors(
+              new double[] {windowMs}, IntStream.range(0, means.length).mapToDouble(i -> variances[i] / means[i]).toArray());
+      TimeCourse course = TrialCurrentsFile.timeCourse(file, path);
+      return Optional.of(new RecordedVariability(windowMs, sessions, means, variances, loadings, course, fano));
     }
   }
 }

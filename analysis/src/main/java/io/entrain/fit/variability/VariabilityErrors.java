@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /**
  * The variability of a pilot run, as ratios to that of the recording. A ratio that cannot be measured is 1.
  *
- * @param fano that of the Fano factor of each neuron
+ * @param fano that of the {@link MeanFanoFactors} of each neuron
  * @param factors that of the shared variance along each factor, {@code [session][factor]}
  */
 public record VariabilityErrors(double[] fano, double[][] factors) {
@@ -28,13 +28,16 @@ public record VariabilityErrors(double[] fano, double[][] factors) {
     Parallel.forEach(sessions.size(), session -> {
       int[] neurons = sessions.get(session);
       CountResiduals counts = recorded.count(parts.get(session));
+      double[] fano = recorded.fano().measure(parts.get(session));
+      double[] deviations = new double[neurons.length];
       for (int i = 0; i < neurons.length; i++) {
-        double ratio = counts.fano()[i] * recorded.means()[neurons[i]] / recorded.variances()[neurons[i]];
+        double ratio = fano[i] / recorded.fano().values()[neurons[i]];
         errors.fano[neurons[i]] = Double.isFinite(ratio) ? ratio : 1;
+        deviations[i] = counts.means()[i] > 0 ? Math.sqrt(counts.fano()[i] * recorded.means()[neurons[i]]) : 0;
       }
       errors.factors[session] = IntStream.range(0, RecordedVariability.FACTORS).mapToDouble(factor -> {
-        double[] weights = Arrays.stream(neurons)
-            .mapToDouble(i -> recorded.readout(i, factor) * Math.sqrt(errors.fano[i] * recorded.variances()[i])).toArray();
+        double[] weights = new double[neurons.length];
+        Arrays.setAll(weights, i -> recorded.readout(neurons[i], factor) * deviations[i]);
         return recorded.relativeToFactor(counts.residuals().sharedVariance(weights), neurons, factor);
       }).toArray();
     });

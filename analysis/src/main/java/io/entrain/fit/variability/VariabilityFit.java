@@ -29,6 +29,9 @@ public final class VariabilityFit {
   /** Fluctuations are followed through this number of synapses. */
   private static final int MAX_PATH_LENGTH = 10;
 
+  /** Cells cannot fire more regularly to make room for shared factors. These may raise a Fano factor by this fraction above its goal. */
+  private static final double MAX_EXCESS = 0.1;
+
   private static final double MAX_STRENGTH = 2;
   private static final double MAX_INPUT = 10;
 
@@ -36,7 +39,7 @@ public final class VariabilityFit {
   private final RicciardiTransfer[] cells;
   /** The mean current of each synapse within a session, for each Hz of its source. Only those that are not 0 are stored. */
   private final SparseMatrix couplings;
-  
+
   /** The standard deviation of a rate that gives its counts a standard deviation of 1, although a part of it averages out. */
   private final double hzPerCount;
 
@@ -124,8 +127,10 @@ public final class VariabilityFit {
         strengths[session][factor] = Math.clamp(corrected, 0, MAX_STRENGTH);
       }
     }
-    Arrays.setAll(
-        variances, i -> Math.max(squares(loadings(i)), variances[i] + recorded.variances()[i] * step.applyAsDouble(errors.fano()[i])));
+    for (int i = 0; i < variances.length; i++) {
+      double wanted = Math.max(0, variances[i] + recorded.variances()[i] * step.applyAsDouble(errors.fano()[i]));
+      variances[i] = Math.clamp(squares(loadings(i)), wanted, wanted + MAX_EXCESS * recorded.variances()[i]);
+    }
   }
 
   /** The same network with trial currents, and with targets that make up for them. */
@@ -157,7 +162,8 @@ public final class VariabilityFit {
 
   /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */
   private TrialCurrents currents(List<AveragedTransfer> transfers) {
-    TrialCurrents currents = new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length], recorded.timeCourse());
+    TrialCurrents currents =
+        new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length], recorded.timeCourse());
     double[][] changesHz = new double[cells.length][FACTORS];
     Parallel.forEach(cells.length, i -> {
       double deviation = transfers.get(i).deviation();
