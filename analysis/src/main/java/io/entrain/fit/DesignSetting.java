@@ -54,6 +54,9 @@ public enum DesignSetting {
   MAX_PILOT_TRIALS(1200),
   /** The budget for the trials after a pilot run; see {@link TrialBudget}. */
   PILOT_NEURON_SECONDS(1e6),
+  /** With so many simulated trials for each recorded one, the score varies between tests by about 0.3 of its standard error. */
+  TEST_TRIALS_PER_RECORDED(24),
+
   /** The least number of trials of each condition that are simulated for the score. */
   MIN_TEST_TRIALS(50),
   /** The largest number of trials of each condition that are simulated for the score. It takes precedence over the minimum. */

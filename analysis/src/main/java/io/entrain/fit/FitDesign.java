@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * steps of the fit only follow them.
  *
  * @param testTrials limits the trials of each condition that are simulated for the score
+ * @param testTrialsPerRecorded their number for each scored trial of the recording, within these limits
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials) {
+public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int testTrialsPerRecorded) {
   /** The normal equations of the regression are dense, and solved in one process. With this number of inputs, they take 256 MB. */
   private static final int MAX_REGRESSION_INPUTS = 4000;
 
@@ -96,7 +97,7 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
     TrialBudget testTrials = new TrialBudget(
         settings.count(DesignSetting.MIN_TEST_TRIALS), settings.count(DesignSetting.MAX_TEST_TRIALS),
         settings.number(DesignSetting.TEST_NEURON_SECONDS));
-    return new FitDesign(network.inputs(), start, penalties, pilot, training, testTrials);
+    return new FitDesign(network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.TEST_TRIALS_PER_RECORDED));
   }
 
   /**
@@ -133,7 +134,7 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
   /** The design for a network that was prepared for another default number of loops, as by an earlier release. */
   public FitDesign withPlannedLoopsAsDefault() {
     int loops = training.plannedLoopsPerTask;
-    return new FitDesign(inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials);
+    return new FitDesign(inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, testTrialsPerRecorded);
   }
 
   /** Whether the parameters of the network allow pilot runs and trial currents. */

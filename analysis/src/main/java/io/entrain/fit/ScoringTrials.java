@@ -11,13 +11,10 @@ import java.util.Arrays;
  * recording, its standard deviation is about sqrt(2 h / n) of its standard error.
  */
 public final class ScoringTrials {
-  /** With this many for each recorded trial, the standard deviation is about a third of the standard error. */
-  private static final int PER_RECORDED_TRIAL = 16;
-
   private ScoringTrials() {}
 
   /** {@code fold}: the fold that is scored, from 1; 0: all trials. */
-  public static int of(Session session, int fold, TrialBudget budget) {
+  public static int of(Session session, int fold, FitDesign design) {
     String column = fold > 0 ? "fold" : "task";
     long scored = session.trials().has(column)
         ? Arrays.stream(session.trials().numbers(column)).filter(value -> fold > 0 ? value == fold : !Double.isNaN(value)).count()
@@ -25,12 +22,12 @@ public final class ScoringTrials {
     int sessions = SessionPart.of(session).size();
     return of(
         scored / sessions, session.tasks().size(), session.neurons().rows(), session.timing().rows() * session.timing().binWidthS(),
-        sessions, budget);
+        sessions, design.testTrialsPerRecorded(), design.testTrials());
   }
 
   /** {@code scored}: number of scored trials of all conditions. {@code seconds}: duration of a trial. */
-  static int of(long scored, int conditions, int neurons, double seconds, int sessions, TrialBudget budget) {
-    double wanted = (double) PER_RECORDED_TRIAL * scored / conditions;
+  static int of(long scored, int conditions, int neurons, double seconds, int sessions, int perRecorded, TrialBudget budget) {
+    double wanted = (double) perRecorded * scored / conditions;
     double affordable = budget.neuronSecondsFor(sessions) / (seconds * neurons * conditions);
     return budget.trials(wanted, affordable);
   }

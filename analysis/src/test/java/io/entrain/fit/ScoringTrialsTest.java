@@ -11,18 +11,18 @@ final class ScoringTrialsTest {
 
   @Test
   void shouldSimulateSixteenTrialsForEachScoredOne() {
-    assertThat(ScoringTrials.of(22, 2, 61, 1, 1, BUDGET)).isEqualTo(176);
+    assertThat(ScoringTrials.of(22, 2, 61, 1, 1, 16, BUDGET)).isEqualTo(176);
   }
 
   @Test
   void shouldSimulateFewerTrialsOfLargeRecordings() {
-    assertThat(ScoringTrials.of(30, 2, 100, 2.5, 1, BUDGET)).isEqualTo(100);
+    assertThat(ScoringTrials.of(30, 2, 100, 2.5, 1, 16, BUDGET)).isEqualTo(100);
   }
 
   @Test
   void shouldStayWithinItsBounds() {
-    assertThat(ScoringTrials.of(60, 4, 10_000, 1, 1, BUDGET)).isEqualTo(50);
-    assertThat(ScoringTrials.of(0, 1, 10, 1, 1, BUDGET)).isEqualTo(50);
-    assertThat(ScoringTrials.of(1000, 1, 10, 1, 1, BUDGET)).isEqualTo(400);
+    assertThat(ScoringTrials.of(60, 4, 10_000, 1, 1, 16, BUDGET)).isEqualTo(50);
+    assertThat(ScoringTrials.of(0, 1, 10, 1, 1, 16, BUDGET)).isEqualTo(50);
+    assertThat(ScoringTrials.of(1000, 1, 10, 1, 1, 16, BUDGET)).isEqualTo(400);
   }
 }
