@@ -2,11 +2,14 @@ package io.entrain.report;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
+import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
+import io.entrain.input.TimeCourse;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredDesign;
@@ -25,6 +28,7 @@ final class FitMethods {
   private final Provenance provenance;
   private final FitSpec spec;
   private final LoadedConfig loaded;
+  private final ExperimentFiles files;
   private final StoredDesign stored;
 
   private FitMethods(StoredNetwork network) {
@@ -32,6 +36,7 @@ final class FitMethods {
     provenance = network.provenance();
     spec = Objects.requireNonNull(provenance.fit());
     loaded = network.directory().loaded();
+    files = network.directory().files();
     stored = StoredDesign.of(network);
   }
 
@@ -79,11 +84,19 @@ final class FitMethods {
         when(ExperimentFiles.stimulations(directory).stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
         when(!spec.predict().isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", spec.predict())),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)",
-        "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         when(
-            has(ExperimentFiles.TRIAL_CURRENTS),
-            "trial-to-trial variability was modelled by shared and private currents that were constant within a trial, and estimated "
-                + "from the spike counts of the training trials"));
+            stored.design().start().regression(),
+            "the regression gives most of such a fit, which predicts mean responses about as well as the PSTH that it learns, not better"),
+        "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
+        TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse())).orElse(""));
+  }
+
+  private static String variability(TimeCourse course) {
+    String kind = course.isConstant()
+        ? "were constant within a trial"
+        : "were the sum of a constant and an Ornstein-Uhlenbeck process with a time constant of " + ValueText.plain(course.tauMs()) + " ms";
+    return "trial-to-trial variability was modelled by shared and private currents that " + kind
+        + ", and estimated from the spike counts of the training trials";
   }
 
   /** The result of the connectivity check. */

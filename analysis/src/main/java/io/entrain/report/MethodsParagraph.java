@@ -20,6 +20,12 @@ final class MethodsParagraph {
     }
     List<String> clauses = merged(fits.stream().map(FitMethods::training).toList());
     clauses.add(scoring(fits));
+    if (fits.getFirst().heldOutFold() > 0) {
+      clauses.add("held-out trials that are interleaved with training trials do not test for drift during a session");
+    }
+    clauses.add(
+        "conditions can be easier to decode from simulated trials than from recorded ones, and the membrane potentials of the model are "
+            + "not physiological");
     clauses.add(
         "a connectivity check asked whether the weights predict the residuals of held-out single trials better than shuffled weights, "
             + "and than shared factors without connections");
