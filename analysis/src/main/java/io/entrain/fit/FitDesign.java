@@ -3,6 +3,7 @@ package io.entrain.fit;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.coupling.CouplingWeights;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.recording.Stimulation;
 import io.entrain.training.TrainOptions;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param testTrialsPerRecorded their number for each scored trial of the recording, within these limits
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int testTrialsPerRecorded) {
+public record FitDesign(
+    Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int testTrialsPerRecorded) {
   /** The normal equations of the regression are dense, and solved in one process. With this number of inputs, they take 256 MB. */
   private static final int MAX_REGRESSION_INPUTS = 4000;
 
@@ -81,9 +83,7 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
   public static FitDesign of(NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
     boolean regression = settings.isOn(DesignSetting.REGRESSION) && network.toldTheTask() && !network.balanced() && !network.bounded()
         && network.feedForward() <= MAX_REGRESSION_INPUTS;
-    CouplingWeights.MaxLoopGain maxLoopGain = new CouplingWeights.MaxLoopGain(
-        settings.number(DesignSetting.MAX_LOOP_GAIN), settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
-    Start start = new Start(network.coupled(), maxLoopGain, network.toldTheTask(), regression);
+    Start start = new Start(network.coupled(), maxLoopGain(network, settings), network.toldTheTask(), regression);
     Penalties penalties = new Penalties(
         recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
         settings.number(network.toldTheTask() ? DesignSetting.TILED_FLUCTUATION_PENALTY : DesignSetting.FLUCTUATION_PENALTY));
@@ -97,7 +97,16 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
     TrialBudget testTrials = new TrialBudget(
         settings.count(DesignSetting.MIN_TEST_TRIALS), settings.count(DesignSetting.MAX_TEST_TRIALS),
         settings.number(DesignSetting.TEST_NEURON_SECONDS));
-    return new FitDesign(network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.TEST_TRIALS_PER_RECORDED));
+    return new FitDesign(
+        network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.TEST_TRIALS_PER_RECORDED));
+  }
+
+  /** The limit at high rates would take a third from an effect that a stimulation has shown, so such a network risks a runaway instead. */
+  private static CouplingWeights.MaxLoopGain maxLoopGain(NetworkTraits network, DesignOverrides settings) {
+    boolean stimulated = network.stimulations().stream().anyMatch(Stimulation::learned);
+    return new CouplingWeights.MaxLoopGain(
+        settings.number(DesignSetting.MAX_LOOP_GAIN),
+        stimulated ? Double.MAX_VALUE : settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
   }
 
   /**
@@ -134,7 +143,8 @@ public record FitDesign(Inputs inputs, Start start, Penalties penalties, Pilot p
   /** The design for a network that was prepared for another default number of loops, as by an earlier release. */
   public FitDesign withPlannedLoopsAsDefault() {
     int loops = training.plannedLoopsPerTask;
-    return new FitDesign(inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, testTrialsPerRecorded);
+    return new FitDesign(
+        inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, testTrialsPerRecorded);
   }
 
   /** Whether the parameters of the network allow pilot runs and trial currents. */

@@ -92,4 +92,11 @@ class FitDesignTest {
         new StoredDesign(FitDesign.of(NetworkTraits.generated(Inputs.CUES, true), overrides), overrides, Set.of(CouplingOutcome.WEAKENED));
     assertThat(Json.read(Json.of(stored), StoredDesign.class)).isEqualTo(stored);
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void shouldLimitTheGainAtHighRatesUnlessAStimulationIsLearned(boolean learned, boolean limited) {
+    NetworkTraits traits = NetworkTraits.of(config(Inputs.TILED, ""), true, List.of(LIGHT.with(learned)));
+    assertThat(FitDesign.of(traits, DesignOverrides.NONE).start().maxLoopGain().atHighRates() <= 1).isEqualTo(limited);
+  }
 }
