@@ -8,7 +8,7 @@ import java.util.Set;
 public enum DesignSetting {
   /** Whether pilot runs correct the targets and the trial currents, and validate the couplings. */
   CALIBRATION(true),
-  /** Whether pilot runs after a regression simulate the initial weights, without training them. */
+  /** Whether pilot runs simulate the initial weights without training, if these are couplings and a regression. */
   FROZEN_PILOTS(true),
 
   /** Whether the weights from tiled inputs begin with a ridge regression. */
@@ -20,6 +20,9 @@ public enum DesignSetting {
   LOOPS_AFTER_REGRESSION(20),
   /** The number of loops of each task in a pilot run that is shorter than the training. */
   PILOT_LOOPS(20),
+  /** Without couplings, the recurrent weights are free to learn what a regression has left, so a pilot run trains them briefly. */
+  PILOT_LOOPS_AFTER_REGRESSION(4),
+
   /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
   BALANCED_PILOT_LOOPS(50),
 

@@ -130,13 +130,18 @@ public record FitDesign(
   }
 
   private static int pilotLoops(NetworkTraits network, boolean regression, Training training, DesignOverrides settings) {
-    if (regression && !network.trainsStimulations() && settings.isOn(DesignSetting.FROZEN_PILOTS)) {
+    if (regression && network.coupled() && settings.isOn(DesignSetting.FROZEN_PILOTS)) {
       return 0;
     }
     if (training.toLastLoop) {
       return training.plannedLoopsPerTask;
     }
-    DesignSetting limit = network.balanced() ? DesignSetting.BALANCED_PILOT_LOOPS : DesignSetting.PILOT_LOOPS;
+    DesignSetting limit = DesignSetting.PILOT_LOOPS;
+    if (network.balanced()) {
+      limit = DesignSetting.BALANCED_PILOT_LOOPS;
+    } else if (regression && network.stimulations().isEmpty()) {
+      limit = DesignSetting.PILOT_LOOPS_AFTER_REGRESSION;
+    }
     return Math.min(training.plannedLoopsPerTask, settings.count(limit));
   }
 

@@ -20,7 +20,7 @@
  * <li><b>Input weights.</b> {@link io.entrain.fit.calibration.TonicWeights} provides the mean current of each neuron, and
  * {@link io.entrain.fit.calibration.RegressionStart} its time course, by ridge regression.
  * <li><b>Calibration.</b> {@link io.entrain.fit.calibration.Calibration} corrects the targets for the
- * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last two steps each time. After a
+ * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last two steps each time. With couplings and a
  * regression, these runs have frozen weights.
  * {@link io.entrain.fit.calibration.CouplingFallback} removes couplings with which the network misses the responses.
  * <li><b>Training.</b> Recursive least squares runs for the loops of the {@link io.entrain.fit.TrainingSchedule}.

@@ -38,7 +38,7 @@ class FitDesignTest {
   @CsvSource(delimiter = '|', textBlock = """
       TILED | true  | ''                  | ''               | true  | 400  | 0  | 20
       TILED | true  | ''                  | frozen_pilots=false | true | 400 | 20 | 20
-      TILED | false | ''                  | ''               | true  | 2    | 0  | 20
+      TILED | false | ''                  | ''               | true  | 2    | 4  | 20
       TILED | false | weight_bound = 9 ms | ''               | false | 2    | 20 | 50
       TILED | true  | LX = 4001           | ''               | false | 400  | 50 | 50
       TILED | true  | ''                  | regression=false | false | 1000 | 50 | 50

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * needs; the error of its mean rate is removed in full. This is repeated while the error is large and falls. Networks with static synapses
  * keep their targets, unless a recording is embedded in them; then there are two rounds.
  *
- * <p>After a regression, training changes little, so pilot runs simulate the initial weights. A short run then removes most of the error,
- * and a full one checks this correction.
+ * <p>After a regression, a short run removes most of the error, and a full one checks this correction. With couplings, training then
+ * changes so little that these runs simulate the initial weights.
  *
  * <p>The pilot runs also validate the couplings, with the trials that are learned: see {@link CouplingFallback}. This class decides which
  * networks are tried; its caller simulates them.
@@ -65,7 +65,7 @@ public final class Calibration {
   /** If corrections have enlarged a large loss by this factor, they are taken back. */
   private static final double DIVERGED = 1.5;
 
-  /** The fraction of the trials in the first run with frozen weights. */
+  /** The fraction of the trials in the first run after a regression. */
   private static final double SHORT_RUN = 0.25;
 
   private static final int MAX_CORRECTIONS = 4;
@@ -159,7 +159,7 @@ public final class Calibration {
     }
     TrialBudget budget = design.pilot().trials();
     int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / transfers.length / (time.trainTimeMs() / 1000));
-    if (isFrozen() && round.corrections == 0) {
+    if (design.start().regression() && round.corrections == 0) {
       total = (int) (SHORT_RUN * total);
     }
     int block = variability.isPresent() ? 2 * TrialBatch.PAIR_DISTANCE : 1;
@@ -209,7 +209,8 @@ public final class Calibration {
               task -> changes(task, withWholeBias(new float[targetHz.get(task).length], targetHz.get(task), biases, _ -> 0)));
       return new Result(corrected(once, ofMeans), 2);
     }
-    CouplingFallback.Pilot calibrate = removal -> corrections(isFrozen() ? 2 : 1, earlier -> counted.apply(removal, earlier));
+    int minRuns = design.start().regression() ? 2 : 1;
+    CouplingFallback.Pilot calibrate = removal -> corrections(minRuns, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, calibrate)
         : fallback.choose(calibrate);
