@@ -57,8 +57,8 @@ public enum DesignSetting {
   MAX_PILOT_TRIALS(1200),
   /** The budget for the trials after a pilot run; see {@link TrialBudget}. */
   PILOT_NEURON_SECONDS(1e6),
-  /** With so many simulated trials for each recorded one, the score varies between tests by about 0.3 of its standard error. */
-  TEST_TRIALS_PER_RECORDED(24),
+  /** Weak responses are scored with this many times as many trials, and this many times the limits on them. */
+  WEAK_RESPONSE_FACTOR(3),
 
   /** The least number of trials of each condition that are simulated for the score. */
   MIN_TEST_TRIALS(50),

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * steps of the fit only follow them.
  *
  * @param testTrials limits the trials of each condition that are simulated for the score
- * @param testTrialsPerRecorded their number for each scored trial of the recording, within these limits
+ * @param weakResponseFactor multiplies their number if the responses are weak; see {@link ScoringTrials}
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record FitDesign(
-    Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int testTrialsPerRecorded) {
+    Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int weakResponseFactor) {
   /** The normal equations of the regression are dense, and solved in one process. With this number of inputs, they take 256 MB. */
   private static final int MAX_REGRESSION_INPUTS = 4000;
 
@@ -98,7 +98,7 @@ public record FitDesign(
         settings.count(DesignSetting.MIN_TEST_TRIALS), settings.count(DesignSetting.MAX_TEST_TRIALS),
         settings.number(DesignSetting.TEST_NEURON_SECONDS));
     return new FitDesign(
-        network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.TEST_TRIALS_PER_RECORDED));
+        network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.WEAK_RESPONSE_FACTOR));
   }
 
   /** The limit at high rates would take a third from an effect that a stimulation has shown, so such a network risks a runaway instead. */
@@ -149,7 +149,7 @@ public record FitDesign(
   public FitDesign withPlannedLoopsAsDefault() {
     int loops = training.plannedLoopsPerTask;
     return new FitDesign(
-        inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, testTrialsPerRecorded);
+        inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, weakResponseFactor);
   }
 
   /** Whether the parameters of the network allow pilot runs and trial currents. */

@@ -23,7 +23,7 @@ public final class EarlierDesigns {
   /** The settings of release 0.6.0 that still matter after a calibration. They must not follow later defaults. */
   private static final DesignOverrides SETTINGS = DesignOverrides.parse(
       "loops=50,loops_after_regression=20,max_loop_gain=0.6,max_loop_gain_at_high_rates=1e300,"
-          + "test_trials_per_recorded=16,min_test_trials=50,max_test_trials=400,test_neuron_seconds=250000");
+          + "weak_response_factor=1,min_test_trials=50,max_test_trials=400,test_neuron_seconds=250000");
 
   private static final int LOOPS_BEFORE_DENOISING = 50;
   private static final TrialBudget TEST_TRIALS_BEFORE_DENOISING = new TrialBudget(50, 400, 50_000);
@@ -54,7 +54,7 @@ public final class EarlierDesigns {
     return new FitDesign(
         design.inputs(), design.start(), design.penalties(), design.pilot(),
         new FitDesign.Training(planned == null ? loops : planned.loopsPerTask(), loops, provenance.needsLastLoop()),
-        provenance.predatesDenoising() ? TEST_TRIALS_BEFORE_DENOISING : design.testTrials(), design.testTrialsPerRecorded());
+        provenance.predatesDenoising() ? TEST_TRIALS_BEFORE_DENOISING : design.testTrials(), design.weakResponseFactor());
   }
 
   /** The outcomes that these warnings of an earlier release stand for. */

@@ -77,7 +77,7 @@ class FitDesignTest {
   @ParameterizedTest
   @EnumSource
   void shouldDependOnEverySetting(DesignSetting setting) {
-    String override = setting.key() + "=" + (setting.defaultText().equals("true") ? "false" : "3");
+    String override = setting.key() + "=" + (setting.defaultText().equals("true") ? "false" : "7");
     List<NetworkTraits> networks = List.of(
         NetworkTraits.generated(Inputs.TILED, true), NetworkTraits.generated(Inputs.TILED, false),
         NetworkTraits.generated(Inputs.CUES, false), new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.fit.RecordedNetwork.Inputs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ScoringTrialsTest {
   private static final TrialBudget BUDGET =
@@ -11,18 +13,25 @@ final class ScoringTrialsTest {
 
   @Test
   void shouldSimulateSixteenTrialsForEachScoredOne() {
-    assertThat(ScoringTrials.of(22, 2, 61, 1, 1, 16, BUDGET)).isEqualTo(176);
+    assertThat(ScoringTrials.of(22, 2, 61, 1, 1, BUDGET)).isEqualTo(176);
   }
 
   @Test
   void shouldSimulateFewerTrialsOfLargeRecordings() {
-    assertThat(ScoringTrials.of(30, 2, 100, 2.5, 1, 16, BUDGET)).isEqualTo(100);
+    assertThat(ScoringTrials.of(30, 2, 100, 2.5, 1, BUDGET)).isEqualTo(100);
   }
 
   @Test
   void shouldStayWithinItsBounds() {
-    assertThat(ScoringTrials.of(60, 4, 10_000, 1, 1, 16, BUDGET)).isEqualTo(50);
-    assertThat(ScoringTrials.of(0, 1, 10, 1, 1, 16, BUDGET)).isEqualTo(50);
-    assertThat(ScoringTrials.of(1000, 1, 10, 1, 1, 16, BUDGET)).isEqualTo(400);
+    assertThat(ScoringTrials.of(60, 4, 10_000, 1, 1, BUDGET)).isEqualTo(50);
+    assertThat(ScoringTrials.of(0, 1, 10, 1, 1, BUDGET)).isEqualTo(50);
+    assertThat(ScoringTrials.of(1000, 1, 10, 1, 1, BUDGET)).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"232, 463, 1.6, 696", "80, 10, 145, 80", "50, 10000, 4, 50"})
+  void shouldTripleTheTrialsOfWeakResponsesUnlessTheyAreLongOrTheNetworkIsLarge(int usual, int neurons, double seconds, int trials) {
+    FitDesign design = FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), DesignOverrides.NONE);
+    assertThat(ScoringTrials.forWeakResponses(usual, neurons, seconds, design)).isEqualTo(trials);
   }
 }

@@ -81,7 +81,7 @@ final class ResultsCommandIT {
     String digest = JSON.readTree(network.resolve("ckpt3.json").toFile()).path("weights_digest").asText();
     ResultInputs inputs = ResultInputs.ofComparison(network).orElseThrow();
     String checksum = Provenance.Recording.of(recording).sha256();
-    assertThat(inputs).isEqualTo(new ResultInputs(3, digest, checksum, 2, 192));
+    assertThat(inputs).isEqualTo(new ResultInputs(3, digest, checksum, 2, 128));
     assertThat(JSON.readTree(network.resolve("fit.json").toFile()).path("inputs")).isEqualTo(Json.of(inputs));
     assertThat(network.resolve("perturbations/silence-1-verdicts.csv")).content().contains(digest + "," + checksum + ",2");
     for (String name : List.of("test.h5", "spikes.h5", "comparison-rates.h5", "perturbations/silence-1.h5")) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class FewTrials implements BeforeAllCallback, AfterAllCallback {
   private static final String PROPERTY = "entrain.fit.design";
-  private static final String DESIGN = "max_pilot_trials=40,max_test_trials=20";
+  private static final String DESIGN = "max_pilot_trials=40,max_test_trials=20,weak_response_factor=1";
 
   /** The option that gives another JVM this design. */
   public static final String JVM_OPTION = "-D" + PROPERTY + "=" + DESIGN;

@@ -78,7 +78,7 @@ record FitEvaluation(
       return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
     }
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    int simulated = ScoringTrials.of(recording.session(), prepared.scoredFold(), design);
+    int simulated = ScoringTrials.of(recording, prepared.scoredFold(), CompareJob.DEFAULT_BIN_MS, design);
     return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
   }
 
