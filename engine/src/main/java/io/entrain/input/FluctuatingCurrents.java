@@ -5,6 +5,7 @@ import io.entrain.network.NeuronRange;
 import io.entrain.random.NormalField;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The part of the {@link TrialCurrents} that changes within one trial, for a range of neurons. Each factor and each private part is a
@@ -13,6 +14,9 @@ import java.util.Arrays;
 public final class FluctuatingCurrents {
   /** The membrane would smooth faster changes. */
   private static final double INTERVAL_MS = 10;
+
+  /** The whole current is clipped at this number of standard deviations. Beyond it, cells would burst faster than recorded ones ever do. */
+  private static final double MAX_DEVIATIONS = 3;
 
   /** {@link NormalField} draws numbers in batches of this size. */
   private static final int BATCH = 16;
@@ -32,6 +36,8 @@ public final class FluctuatingCurrents {
   private final int[] groupOfNeuron;
   private final double[][] factors;
   private final double[] privateParts;
+  private final double[] constants;
+  private final double[] limits;
   private final double[] currents;
   private final float[] normals;
   private int drawnRows;
@@ -55,6 +61,8 @@ public final class FluctuatingCurrents {
     groupOfNeuron = Arrays.stream(model.groups(), range.from(), range.to()).map(group -> Arrays.binarySearch(groups, group)).toArray();
     factors = new double[groups.length][model.factors()];
     privateParts = new double[range.size()];
+    constants = Arrays.stream(model.draw(seed, kind, trial, range)).map(constant -> sign * constant).toArray();
+    limits = IntStream.range(range.from(), range.to()).mapToDouble(neuron -> MAX_DEVIATIONS * model.deviation(neuron)).toArray();
     currents = new double[range.size()];
     normals = new float[Math.max(range.size(), model.factors()) + 2 * BATCH];
   }
@@ -83,7 +91,8 @@ public final class FluctuatingCurrents {
     advance(privateParts, innovation, skipped);
     for (int i = 0; i < currents.length; i++) {
       int neuron = range.from() + i;
-      currents[i] = Vectors.dot(model.loadings()[neuron], factors[groupOfNeuron[i]]) + model.privateDeviations()[neuron] * privateParts[i];
+      double sum = Vectors.dot(model.loadings()[neuron], factors[groupOfNeuron[i]]) + model.privateDeviations()[neuron] * privateParts[i];
+      currents[i] = Math.abs(constants[i] + sum) > limits[i] ? Math.copySign(limits[i], constants[i] + sum) - constants[i] : sum;
     }
   }
 

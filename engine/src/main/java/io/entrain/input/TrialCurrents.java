@@ -21,6 +21,11 @@ public record TrialCurrents(int[] groups, double[][] loadings, double[] privateD
     return loadings[0].length;
   }
 
+  /** The standard deviation of the current of a neuron. */
+  double deviation(int neuron) {
+    return Math.sqrt(Vectors.dot(loadings[neuron], loadings[neuron]) + privateDeviations[neuron] * privateDeviations[neuron]);
+  }
+
   /**
    * Returns the part of each neuron's current that is constant within a trial. {@link FluctuatingCurrents} is the rest.
    *

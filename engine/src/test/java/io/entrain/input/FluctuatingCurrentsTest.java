@@ -50,4 +50,12 @@ class FluctuatingCurrentsTest {
     assertThat(currents.at(39)).isEqualTo(first).isEqualTo(Arrays.stream(currents(3, -1, ALL).at(20)).map(value -> -value).toArray());
     assertThat(currents.at(40)).doesNotContain(first);
   }
+
+  @Test
+  void shouldClipTheWholeCurrentAtThreeStandardDeviations() {
+    double constant = MODEL.draw(7, "test", 3, ALL)[0];
+    FluctuatingCurrents currents = currents(3, 1, ALL);
+    assertThat(IntStream.range(0, 20_000).mapToDouble(row -> Math.abs(constant + currents.at(20 * row)[0])).max().orElseThrow())
+        .isCloseTo(3 * Math.sqrt(2), within(1e-12));
+  }
 }
