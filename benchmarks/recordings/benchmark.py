@@ -26,7 +26,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("folder", type=Path, help="for converted recordings, networks and the table")
     which = parser.add_mutually_exclusive_group()
     which.add_argument("--only", nargs="+", choices=RECORDINGS, default=list(RECORDINGS), metavar="NAME", help="default: all recordings")
-    which.add_argument("--quick", dest="only", action="store_const", const=QUICK, help="a subset that takes about five minutes")
+    which.add_argument("--quick", dest="only", action="store_const", const=QUICK, help="a subset that takes a few minutes")
     which.add_argument("--update", action="store_true", help="replaces the committed table and the figure; needs Matplotlib")
     parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), help="the held-out fold (default: each case has its own)")
     parser.add_argument("--seed", type=int, help="default: each case has its own")
