@@ -18,9 +18,6 @@ public final class FluctuatingCurrents {
   /** The whole current is clipped at this number of standard deviations. Beyond it, cells would burst faster than recorded ones ever do. */
   private static final double MAX_DEVIATIONS = 3;
 
-  /** {@link NormalField} draws numbers in batches of this size. */
-  private static final int BATCH = 16;
-
   private final TrialCurrents model;
   private final NeuronRange range;
   private final int trial;
@@ -64,7 +61,7 @@ public final class FluctuatingCurrents {
     constants = Arrays.stream(model.draw(seed, kind, trial, range)).map(constant -> sign * constant).toArray();
     limits = IntStream.range(range.from(), range.to()).mapToDouble(neuron -> MAX_DEVIATIONS * model.deviation(neuron)).toArray();
     currents = new double[range.size()];
-    normals = new float[Math.max(range.size(), model.factors()) + 2 * BATCH];
+    normals = new float[Math.max(range.size(), model.factors()) + 2 * NormalField.BATCH];
   }
 
   /** The last step that has the same currents as this one. */
@@ -86,7 +83,7 @@ public final class FluctuatingCurrents {
       sharedNoise.draw(trial, groups[group], row, 0, model.factors(), normals);
       advance(factors[group], innovation, 0);
     }
-    int skipped = range.from() % BATCH;
+    int skipped = range.from() % NormalField.BATCH;
     privateNoise.draw(trial, 0, row, range.from() - skipped, range.to(), normals);
     advance(privateParts, innovation, skipped);
     for (int i = 0; i < currents.length; i++) {

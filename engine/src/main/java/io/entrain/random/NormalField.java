@@ -11,6 +11,9 @@ public final class NormalField {
   /** Version of the numbers in double precision, and of all numbers of earlier releases. */
   public static final int FIRST_VERSION = 1;
 
+  /** Numbers in single precision are drawn in batches of this size. */
+  public static final int BATCH = SingleNormalKernel.BATCH;
+
   private static final int SINGLE_VERSION = 2;
   private static final int NEURONS_PER_BLOCK = NormalKernel.NUMBERS;
 
