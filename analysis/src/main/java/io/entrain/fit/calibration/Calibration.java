@@ -83,6 +83,8 @@ public final class Calibration {
   private final FitDesign design;
   private final double afterMs;
   private final RicciardiTransfer[] transfers;
+  /** The input of each neuron for the lowest rate that counts. */
+  private final double[] lowest;
   private final List<float[]> targetHz;
   private final Optional<RecordedVariability> variability;
   private final Lazy<RegressionStart> regression;
@@ -131,6 +133,7 @@ public final class Calibration {
     this.design = design;
     this.afterMs = afterMs;
     transfers = TargetPlan.transfers(draft.config(), sigmas);
+    lowest = Arrays.stream(transfers).mapToDouble(transfer -> transfer.meanInput(MIN_RATE_HZ)).toArray();
     double[] external = draft.model().constants().synapses().externalInput();
     targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
     regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
@@ -285,7 +288,6 @@ public final class Calibration {
   private float[] changes(int task, float[] excessHz) {
     int neurons = transfers.length;
     double[] external = draft.model().constants().synapses().externalInput();
-    double[] lowest = Arrays.stream(transfers).mapToDouble(transfer -> transfer.meanInput(MIN_RATE_HZ)).toArray();
     NeuronTable targets = draft.tasks().get(task).targets();
     float[] wantedHz = targetHz.get(task);
     float[] result = new float[wantedHz.length];
