@@ -64,7 +64,7 @@ final class FitSummary {
         }
       });
     });
-    first(warnings, Warning.Kind.WRONG_RATES).ifPresent(warning -> screen.text(warning.message()));
+    warnings.stream().filter(warning -> warning.kind() == Warning.Kind.WRONG_RATES).forEach(warning -> screen.text(warning.message()));
     Optional<Warning> doubt = first(warnings, Warning.Kind.UNDETERMINED_WEIGHTS);
     Optional<SingleTrialScore> singleTrials = evaluation.comparison().flatMap(CompareJob.Result::singleTrials);
     printConnectivity(singleTrials, doubt, first(warnings, Warning.Kind.FAILED_FIT).isPresent(), screen);
