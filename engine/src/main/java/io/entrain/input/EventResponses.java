@@ -4,7 +4,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.random.RandomStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +58,7 @@ public final class EventResponses implements FeedForwardRates {
   private static final double LONGEST_CUE_MS = 300;
 
   private final RandomStream random;
-  private final List<double[]> eventsMs = new ArrayList<>();
+  private final List<double[]> eventsMs;
 
   /** The number of neurons that respond to events. The others are tonic. */
   private final int neurons;
@@ -99,12 +98,7 @@ public final class EventResponses implements FeedForwardRates {
     require(
         widths.stream().allMatch(limits -> limits.narrowestMs() > 0 && limits.narrowestMs() <= widestMs),
         "narrowest = " + args.args().get("narrowest") + " ms: must be positive, and at most widest = " + widestMs + " ms");
-    for (String name : args.text("events").split(",")) {
-      require(
-          args.args().containsKey(name.strip()),
-          "events = " + args.text("events") + ": there is no argument " + name.strip() + " with its time");
-      eventsMs.add(args.numbers(name.strip()));
-    }
+    eventsMs = timesOfEvents(args);
     require(
         eventsMs.size() <= neurons || neurons == 0,
         "LX = %d: must be at least the number of events, %d".formatted(neurons, eventsMs.size()));
@@ -119,6 +113,14 @@ public final class EventResponses implements FeedForwardRates {
 
   private static List<String> eventNames(PluginConfig args) {
     return Arrays.stream(args.text("events").split(",")).map(String::strip).toList();
+  }
+
+  /** The times of each event that the arguments name. */
+  static List<double[]> timesOfEvents(PluginConfig args) {
+    return eventNames(args).stream().map(name -> {
+      require(args.args().containsKey(name), "events = " + args.text("events") + ": there is no argument " + name + " with its time");
+      return args.numbers(name);
+    }).toList();
   }
 
   private static int tonicNeurons(PluginConfig args, int all) {
@@ -153,7 +155,7 @@ public final class EventResponses implements FeedForwardRates {
     return oneHot ? eventsMs.get(event).length : 1;
   }
 
-  private static void require(boolean valid, String message) {
+  static void require(boolean valid, String message) {
     if (!valid) {
       throw new ConfigException("feedforward_rates.args: " + message);
     }

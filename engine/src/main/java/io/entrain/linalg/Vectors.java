@@ -1,5 +1,7 @@
 package io.entrain.linalg;
 
+import java.util.Arrays;
+
 /** Arithmetic with arrays of numbers. */
 public final class Vectors {
   private Vectors() {}
@@ -11,6 +13,16 @@ public final class Vectors {
       sum += x[i] * y[i];
     }
     return sum;
+  }
+
+  public static double mean(double[] values) {
+    return Arrays.stream(values).sum() / values.length;
+  }
+
+  /** The mean squared deviation from the mean. */
+  public static double variance(double[] values) {
+    double mean = mean(values);
+    return Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum() / values.length;
   }
 
   /** Adds {@code factor * values} to {@code sum}. */
