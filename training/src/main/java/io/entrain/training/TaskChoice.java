@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
  * @param guided the guided loops of each task
  */
 public record TaskChoice(int tasks, IntUnaryOperator order, GuidanceConfig guided) {
+  /** A network that was trained with no more guidance than this works without it. */
+  private static final double WEAK_GUIDANCE = 0.1;
+
   /** Without guided loops. */
   public TaskChoice(int tasks, IntUnaryOperator order) {
     this(tasks, order, GuidanceConfig.NONE);
@@ -72,7 +75,7 @@ public record TaskChoice(int tasks, IntUnaryOperator order, GuidanceConfig guide
   Optional<String> guidanceWarning(int lastLoop) {
     int enough = guided.loops() + Math.ceilDiv(guided.loops(), 2);
     boolean tooShort =
-        guidance(1) > 0
+        guidance(1) > WEAK_GUIDANCE
             && IntStream.range(0, tasks).map(task -> loopsBefore(lastLoop + 1, task, enough)).anyMatch(n -> n > 0 && n < enough);
     return tooShort
         ? Optional.of(
