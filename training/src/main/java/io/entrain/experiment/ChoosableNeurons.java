@@ -84,6 +84,10 @@ public final class ChoosableNeurons {
     chosen.set(first - 1, last);
   }
 
+  int feedForward() {
+    return population.feedForward();
+  }
+
   /** Which synapses exist for a condition on their two neurons. */
   SynapseCondition synapses(String option, String condition) {
     ConnectionRule rule = ConnectionRule.of(option, table, condition);

@@ -12,6 +12,8 @@ import java.util.function.IntConsumer;
 public final class SynapseCut {
   private final String text;
   private final ChoosableNeurons.SynapseCondition condition;
+  private final double[] tonicWeights;
+  private final int tonicInput;
 
   /**
    * Finds the synapses for which a condition on their two neurons holds.
@@ -19,13 +21,24 @@ public final class SynapseCut {
    * @throws ConfigException if it is not a condition on what is known of the neurons
    */
   public SynapseCut(String text, ChoosableNeurons neurons) {
+    this(text, neurons, new double[0]);
+  }
+
+  /** {@code tonicWeights}: what each neuron adds to its weight from the last feed-forward neuron, to make up for the cut; may be empty. */
+  public SynapseCut(String text, ChoosableNeurons neurons, double[] tonicWeights) {
     this.text = text;
+    this.tonicWeights = tonicWeights;
+    tonicInput = neurons.feedForward() - 1;
     condition = neurons.synapses("--cut", text);
   }
 
   /** The condition as the user wrote it. */
   public String text() {
     return text;
+  }
+
+  public double[] tonicWeights() {
+    return tonicWeights;
   }
 
   /** The fraction of the targets to which a neuron may have no synapse. */
@@ -83,6 +96,9 @@ public final class SynapseCut {
         if (condition.holds(plastic.partners()[plastic.begin(to) + i], to)) {
           row.set(i, 0);
         }
+      }
+      if (tonicWeights.length > 0) {
+        row.set(tonicInput, row.get(tonicInput) + tonicWeights[to]);
       }
       target.set(to, row, 0, row.length());
     }

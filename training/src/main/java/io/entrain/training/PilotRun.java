@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Trials without learning of a network that is being calibrated. */
+/** Trials without learning of a network that is being calibrated or ablated, of which only the spikes are kept. */
 public final class PilotRun {
   /** The names of the random streams of pilot runs begin with this. */
   public static final String STREAM = "rehearsal";
@@ -32,13 +32,17 @@ public final class PilotRun {
    */
   public static List<Spikes> simulate(LocalExperiment experiment, String stream, int trials, int threads, ProgressListener progress) {
     TestedNetwork network = TestedNetwork.open(experiment, null, threads, _ -> {});
-    TrialBatch batch = TrialBatch.of(stream, true, trials, network.experiment().tasks().size());
+    return simulate(network, TrialBatch.of(stream, true, trials, network.experiment().tasks().size()), "trials of the pilot run", progress);
+  }
+
+  /** Simulates any trials. {@code phase}: their name for the listener. */
+  public static List<Spikes> simulate(TestedNetwork network, TrialBatch batch, String phase, ProgressListener progress) {
     AtomicInteger done = new AtomicInteger();
     return network.run(batch, (trial, _, simulation) -> {
       int task = batch.trials().get(trial).task();
-      Recorder recorder = new Recorder(experiment.config());
+      Recorder recorder = new Recorder(network.experiment().config());
       int[] _ = simulation.apply(_ -> recorder);
-      progress.advanced("trials of the pilot run", done.incrementAndGet(), batch.trials().size());
+      progress.advanced(phase, done.incrementAndGet(), batch.trials().size());
       return recorder.spikes(task);
     }, _ -> {});
   }

@@ -50,7 +50,8 @@ public final class ShardTrials {
     SynapseCut cut = order.cut().isEmpty()
         ? null
         : new SynapseCut(
-            order.cut(), new ChoosableNeurons(NeuronAttributes.read(directory, config.population().neurons()), config.population()));
+            order.cut(), new ChoosableNeurons(NeuronAttributes.read(directory, config.population().neurons()), config.population()),
+            order.tonicWeights());
     NetworkModel model = cut == null ? experiment.model() : cut.applyTo(experiment.model());
     network = LocalNetworkPart.withoutLearning(backend, model, shards.partitions(), remote);
     if (request.checkpoint() != null) {

@@ -154,11 +154,16 @@ public final class TestedNetwork {
 
   /** Excitation and inhibition in each task, from the spikes in its trials. */
   public List<InputBalance> balances(List<SpikeTotals> tasks) {
+    return balancesAt(tasks.stream().map(SpikeTotals::ratesPerMs).toList());
+  }
+
+  /** The same from the rates of all neurons in each task, spikes per ms, the feed-forward neurons last. */
+  public List<InputBalance> balancesAt(List<double[]> tasks) {
     int neurons = experiment.model().neurons();
     List<InputBalance> balances = tasks.stream().map(_ -> new InputBalance(new double[neurons], new double[neurons])).toList();
     slices(source, experiment).map(slice -> cut == null ? slice.model() : cut.applyTo(slice.model())).forEach(model -> {
       for (int task = 0; task < tasks.size(); task++) {
-        balances.get(task).copy(InputBalance.of(model, weights(), tasks.get(task).ratesPerMs()), model.plasticSynapses().rows());
+        balances.get(task).copy(InputBalance.of(model, weights(), tasks.get(task)), model.plasticSynapses().rows());
       }
     });
     return balances;
@@ -193,7 +198,8 @@ public final class TestedNetwork {
         ? null
         : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId.loop()), _ -> {})
             .getFirst();
-    TrialFolder folder = TrialFolder.create(directory, new TrialFolder.Order(batch, cut == null ? "" : cut.text()));
+    TrialFolder folder = TrialFolder
+        .create(directory, new TrialFolder.Order(batch, cut == null ? "" : cut.text(), cut == null ? new double[0] : cut.tonicWeights()));
     List<T> results = new ArrayList<>();
     shards.simulate(new RemoteTrials.Request(directory.toString(), folder.name(), checkpoint, batch.trials().size()), recorded -> {
       int index = results.size();

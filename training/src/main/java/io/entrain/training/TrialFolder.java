@@ -34,8 +34,8 @@ final class TrialFolder {
 
   private final Path folder;
 
-  /** {@code cut}: the condition on the synapses that are cut; empty: none. */
-  record Order(TrialBatch batch, String cut) {}
+  /** {@code cut}: the condition on the synapses that are cut; empty: none. {@code tonicWeights}: those of the cut. */
+  record Order(TrialBatch batch, String cut, double[] tonicWeights) {}
 
   @FunctionalInterface
   private interface Writing {
@@ -72,6 +72,7 @@ final class TrialFolder {
   private static void writeOrder(Order order, DataOutputStream out) throws IOException {
     TrialBatch batch = order.batch;
     out.writeUTF(order.cut);
+    writeDoubles(out, order.tonicWeights);
     out.writeUTF(batch.stream());
     out.writeBoolean(batch.antithetic());
     writeLongs(out, batch.trials().stream().mapToLong(trial -> (long) trial.number() << Integer.SIZE | trial.task()).toArray());
@@ -95,6 +96,7 @@ final class TrialFolder {
   Order readOrder(ExperimentConfig config) {
     return read(ORDER, in -> {
       String cut = in.readUTF();
+      double[] tonicWeights = readDoubles(in);
       String stream = in.readUTF();
       boolean antithetic = in.readBoolean();
       List<TrialBatch.Trial> trials =
@@ -112,7 +114,7 @@ final class TrialFolder {
         }
         rates.add(new NeuronTable(feedForward, rows));
       }
-      return new Order(new TrialBatch(stream, antithetic, trials, change, rates), cut);
+      return new Order(new TrialBatch(stream, antithetic, trials, change, rates), cut, tonicWeights);
     });
   }
 
