@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TaskTables;
@@ -179,7 +180,7 @@ public final class NetworkAnalyser {
       } else if (attributes.has(column)) {
         groupOf[neuron] = attributes.textOr(column, neuron, "unknown");
       } else {
-        groupOf[neuron] = population.isExcitatory(neuron) ? "excitatory" : "inhibitory";
+        groupOf[neuron] = HiddenNeurons.population(experiment.config(), neuron);
       }
     }
     List<String> groups = Arrays.stream(groupOf).distinct().sorted().toList();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.metrics.ExplainedVariance;
@@ -83,7 +84,7 @@ final class TestSection {
     }
   }
 
-  /** Columns of the table of neurons. Measures are means over tasks. */
+  /** Columns of the table of neurons, which has no hidden ones. Measures are means over tasks. */
   private ObjectNode neurons() {
     double[] explained = mean(task -> task.explained().map(ExplainedVariance::shares).orElseGet(() -> new double[0]));
     double[] correlation = mean(TestCorrelations::meanOfTrials);
@@ -108,7 +109,9 @@ final class TestSection {
 
   private double[] mean(java.util.function.Function<TestCorrelations, double[]> measure) {
     List<double[]> tasks = results.correlations().stream().map(measure).toList();
-    double[] mean = new double[tasks.stream().mapToInt(values -> values.length).min().orElse(0)];
+    int neurons = tasks.stream().mapToInt(values -> values.length).min().orElse(0);
+    double[] mean =
+        new double[(int) IntStream.range(0, neurons).filter(neuron -> !NeuronRole.isHidden(results.attributes(), neuron)).count()];
     Arrays.setAll(mean, neuron -> tasks.stream().mapToDouble(values -> values[neuron]).average().orElse(Double.NaN));
     return mean;
   }

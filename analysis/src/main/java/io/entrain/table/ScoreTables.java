@@ -1,5 +1,6 @@
 package io.entrain.table;
 
+import io.entrain.attributes.NeuronRole;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.TestCorrelations;
@@ -72,7 +73,7 @@ public final class ScoreTables {
         area);
   }
 
-  /** One row for each task and neuron. */
+  /** One row for each task and neuron, except hidden ones. */
   private static CsvTable neurons(TestResults results) {
     CsvTable table = new CsvTable(
         "task", "neuron", "correlation_trial", "correlation_mean", "explained", "excitation", "inhibition", "id", "area");
@@ -81,7 +82,7 @@ public final class ScoreTables {
       double[] explained = correlations.explained().map(ExplainedVariance::shares).orElse(new double[0]);
       int neurons = correlations.singleTrials().length;
       InputBalance balance = InputBalance.mean(results.balances().stream().skip(task).limit(1).toList(), neurons);
-      for (int neuron = 0; neuron < neurons; neuron++) {
+      for (int neuron = 0; neuron < neurons && !NeuronRole.isHidden(results.attributes(), neuron); neuron++) {
         table.add(
             task + 1, neuron + 1, correlations.singleTrials()[neuron], correlations.meanOfTrials()[neuron],
             neuron < explained.length ? explained[neuron] : Double.NaN, balance.excitation()[neuron], balance.inhibition()[neuron],

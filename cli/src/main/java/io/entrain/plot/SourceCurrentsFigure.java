@@ -36,7 +36,7 @@ final class SourceCurrentsFigure {
 
   /** A group of neurons as it is named in a sentence. Areas have names of their own. */
   static String named(String group) {
-    return Set.of("excitatory", "inhibitory", "feed-forward").contains(group) ? group + " neurons" : group;
+    return Set.of("excitatory", "inhibitory", "recorded", "hidden", "feed-forward").contains(group) ? group + " neurons" : group;
   }
 
   /** The areas with the strongest currents, and the sum of the others if there are more than colours. */

@@ -10,6 +10,12 @@ public final class NeuronRole {
   public static final String HELD_OUT = "held out";
 
   public static final String UNTRAINED = "untrained";
+  /** The neuron was not recorded. It learns a target that was made up from the recorded activity. */
+  public static final String HIDDEN = "hidden";
 
   private NeuronRole() {}
+
+  public static boolean isHidden(AttributeTable neurons, int neuron) {
+    return neurons.textOr(COLUMN, neuron, "").equals(HIDDEN);
+  }
 }

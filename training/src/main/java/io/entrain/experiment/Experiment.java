@@ -4,6 +4,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.TimeConfig;
 import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
@@ -18,6 +19,7 @@ import io.entrain.plugin.PluginLoader;
 import io.entrain.random.NormalField;
 import io.entrain.recording.Stimulation;
 import io.entrain.simulation.Backend;
+import io.entrain.simulation.ExpectedTraces;
 import io.entrain.simulation.NetworkModel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -245,6 +247,19 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
   /** Whether pairs of test trials have opposite trial currents. The networks of release 0.6.0 keep their independent trials. */
   public boolean hasAntitheticTests() {
     return trialCurrents().filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+  }
+
+  /** The mean spike traces of the feed-forward neurons at each update of the weights in a task, 1/ms. */
+  public List<double[]> expectedInputTraces(TaskTables task) {
+    TimeConfig time = config.time();
+    RandomTrialInputs trial = new RandomTrialInputs(config, model.constants(), "expected", 0, task);
+    ExpectedTraces expected = new ExpectedTraces(model);
+    expected.begin();
+    List<double[]> traces = new ArrayList<>();
+    for (int step = time.nextUpdate(0); step <= time.steps(); step = time.nextUpdate(step)) {
+      traces.add(expected.advanceTo(step, trial).clone());
+    }
+    return traces;
   }
 
   /** Whether a neuron has plastic synapses. It must be in the range that was read. */

@@ -28,7 +28,7 @@ public final class NeuronAttributes {
   /** Name of the file in a data directory. It has a row for each neuron. */
   public static final String FILE = "neurons.csv";
 
-  /** Column with the number of the recorded neuron, from 1, that a neuron was matched to. Only embedded recordings have it. */
+  /** Column with the number of the recorded neuron, from 1, that a neuron was matched to. It is empty if it was not recorded. */
   public static final String RECORDED = "recorded_neuron";
   private static final String NUMBER = "neuron";
 
@@ -74,7 +74,7 @@ public final class NeuronAttributes {
   }
 
   private static AttributeTable ordered(AttributeTable table) {
-    if (!table.has(NUMBER)) {
+    if (!table.has(NUMBER) || table.rows() == 0) {
       return table;
     }
     double[] numbers = table.numbers(NUMBER);
@@ -95,7 +95,15 @@ public final class NeuronAttributes {
         recording.map(TargetPlan.Recording::source).map(TargetSource::files).flatMap(files -> ConvertedRecording.neurons(files.getFirst()));
     return recorded.isPresent()
         ? recorded.get().select(recording.orElseThrow().tables().columnOfNeuron())
-        : read(directory, neurons, notes).without(RECORDED);
+        : withoutHidden(directory).filter(table -> table.rows() == neurons).orElseGet(() -> read(directory, neurons, notes))
+            .without(RECORDED);
+  }
+
+  /** The rows of the recorded neurons, if an earlier initialisation has added hidden ones to the file. */
+  private static Optional<AttributeTable> withoutHidden(Path directory) {
+    AttributeTable all = stored(directory);
+    int[] recorded = IntStream.range(0, all.rows()).filter(neuron -> !NeuronRole.isHidden(all, neuron)).toArray();
+    return recorded.length < all.rows() ? Optional.of(all.select(recorded)) : Optional.empty();
   }
 
   /**
@@ -210,6 +218,9 @@ public final class NeuronAttributes {
       return Optional.empty();
     }
     long trained = IntStream.range(0, neurons.rows()).filter(neuron -> isTrained(neurons, neuron)).count();
+    if (NeuronRole.isHidden(neurons, neurons.rows() - 1)) {
+      return Optional.of("%d of %d neurons were recorded; the others are hidden neurons".formatted(trained, neurons.rows()));
+    }
     return Optional.of(String.format(Locale.ROOT, "%d of %d neurons are trained; the others have no target", trained, neurons.rows()));
   }
 }

@@ -61,7 +61,7 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
 
   /** Reads and checks the target files. To be called first, so that errors are reported before long computations. */
   public static TargetPlan read(ExperimentConfig config, TargetSource source) {
-    return read(config, source, config.population().neurons());
+    return read(config, source, HiddenNeurons.first(config));
   }
 
   /** The same for the first {@code neurons} neurons of the network only. */
@@ -80,7 +80,7 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
   }
 
   /**
-   * The same targets, but only for some neurons.
+   * The same targets, but only for some neurons. Hidden neurons get none.
    *
    * @param neurons what is known of the neurons, with their roles; see {@link NeuronAttributes#withRoles}
    * @throws ConfigException if there are roles, but the targets were not recorded
@@ -91,13 +91,15 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     }
     Recording all = recording.orElseThrow(
         () -> new ConfigException("--train-only, --hold-out-neurons: need recorded activity, given with --rates or --targets"));
-    int[] columns = all.recordedColumn().clone();
+    int[] recorded = Arrays.copyOf(all.recordedColumn(), neurons.rows());
+    Arrays.fill(recorded, all.recordedColumn().length, recorded.length, -1);
+    int[] columns = recorded.clone();
     for (int neuron = 0; neuron < columns.length; neuron++) {
       columns[neuron] = NeuronAttributes.isTrained(neurons, neuron) ? columns[neuron] : -1;
     }
     RecordedTables tables = all.tables();
     RecordedTables fewer = new RecordedTables(tables.rows(), tables.columns(), tables.tables(), columns, tables.notes());
-    return new TargetPlan(tasks, Optional.of(new Recording(fewer, all.source(), all.recordedColumn())));
+    return new TargetPlan(tasks, Optional.of(new Recording(fewer, all.source(), recorded)));
   }
 
   /** The origin of the targets for messages: the files or the plugin. */

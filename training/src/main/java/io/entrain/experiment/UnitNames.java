@@ -1,6 +1,7 @@
 package io.entrain.experiment;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
 import io.entrain.files.SafeText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ public final class UnitNames {
 
   /** {@code neurons}: a row for each neuron. */
   public UnitNames(AttributeTable neurons) {
-    List<String> all = IntStream.range(0, neurons.rows()).mapToObj(row -> neurons.textOr("id", row, String.valueOf(row + 1))).toList();
+    List<String> all = IntStream.range(0, neurons.rows()).takeWhile(row -> !NeuronRole.isHidden(neurons, row))
+        .mapToObj(row -> neurons.textOr("id", row, String.valueOf(row + 1))).toList();
     ids = IntStream.range(0, all.size()).allMatch(row -> all.get(row).equals(String.valueOf(row + 1))) ? List.of() : all;
   }
 
@@ -32,7 +34,7 @@ public final class UnitNames {
 
   /** Such as {@code neuron 2 = unit 14}. {@code index}: from 0. */
   public String neuron(int index) {
-    return "neuron " + (index + 1) + (ids.isEmpty() ? "" : " = unit " + SafeText.printable(ids.get(index)));
+    return "neuron " + (index + 1) + (index >= ids.size() ? "" : " = unit " + SafeText.printable(ids.get(index)));
   }
 
   /** Turns {@code silence 12,2} into {@code silence 12,2 (units 14, 2)}. Other perturbations stay as they are. */

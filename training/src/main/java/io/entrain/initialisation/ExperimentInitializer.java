@@ -11,12 +11,14 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.ExperimentGenerator;
 import io.entrain.experiment.FeedForwardPlan;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.SharedInputs;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.experiment.TargetRowsCheck;
 import io.entrain.experiment.TaskStimulus;
+import io.entrain.input.EventPulses;
 import io.entrain.input.TargetCurrents;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
@@ -65,11 +67,13 @@ public final class ExperimentInitializer {
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
     TargetPlan all = plan(options, inputs.tables());
     List<String> notes = new ArrayList<>();
-    AttributeTable known = NeuronAttributes.of(directory.path(), all, config.population().neurons(), notes::add);
+    AttributeTable known = NeuronAttributes.of(directory.path(), all, HiddenNeurons.first(config), notes::add);
     if (options.neurons().embedded()) {
       known = NeuronAttributes.withRecorded(known, all.recording().orElseThrow().recordedColumn());
     }
-    AttributeTable neurons = NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
+    AttributeTable neurons = EventPulses.areInputsOf(config)
+        ? HiddenNeurons.appendTo(known, HiddenNeurons.count(config))
+        : NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
     ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
     return new ExperimentInitializer(directory, chosen, progress)
         .run(options, all.restrictedTo(neurons), inputs, neurons, notes, otherFiles);

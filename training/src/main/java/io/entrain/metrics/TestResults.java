@@ -106,26 +106,28 @@ public record TestResults(
 
   /**
    * The name of a neuron in figures: its number, from 1, and, as far as they are known, its name in the recording, its area, and whether it
-   * was held out.
+   * was held out or is hidden.
    */
   public String name(int neuron) {
     String number = Integer.toString(neurons[neuron] + 1);
     String id = attributes.textOr(ID, neurons[neuron], number);
     String area = attributes.textOr(AREA, neurons[neuron], "");
     String role = attributes.textOr(NeuronRole.COLUMN, neurons[neuron], "");
-    boolean ownNames =
-        attributes.has(ID) && IntStream.range(0, attributes.rows()).anyMatch(row -> !attributes.text(ID, row).equals("" + (row + 1)));
+    boolean hidden = role.equals(NeuronRole.HIDDEN);
+    boolean ownNames = !hidden && attributes.has(ID) && IntStream.range(0, attributes.rows())
+        .anyMatch(row -> !NeuronRole.isHidden(attributes, row) && !attributes.text(ID, row).equals("" + (row + 1)));
     String known =
-        Stream.of(ownNames ? "unit " + id : "", area, role.equals(NeuronRole.HELD_OUT) ? role : "")
+        Stream.of(ownNames ? "unit " + id : "", area, hidden || role.equals(NeuronRole.HELD_OUT) ? role : "")
             .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
     return "neuron " + number + (known.isEmpty() ? "" : " (" + known + ")");
   }
 
-  /** The neurons of each area, in alphabetical order; empty if there are not at least two areas. */
+  /** The neurons of each area, without hidden ones, in alphabetical order; empty if there are not at least two areas. */
   public SortedMap<String, int[]> areas() {
     SortedMap<String, int[]> areas = new TreeMap<>();
     if (attributes.has(AREA)) {
-      IntStream.range(0, attributes.rows()).boxed().collect(Collectors.groupingBy(neuron -> attributes.text(AREA, neuron)))
+      IntStream.range(0, attributes.rows()).filter(neuron -> !NeuronRole.isHidden(attributes, neuron)).boxed()
+          .collect(Collectors.groupingBy(neuron -> attributes.text(AREA, neuron)))
           .forEach((area, members) -> areas.put(area, members.stream().mapToInt(Integer::intValue).toArray()));
       areas.remove("");
     }

@@ -2,6 +2,7 @@ package io.entrain.training;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.TargetRates;
 import io.entrain.learning.LearnedRows;
 import io.entrain.metrics.GroupWeights;
@@ -31,7 +32,7 @@ final class OverviewRecorder {
   OverviewRecorder(TestedNetwork network) {
     this.network = network;
     experiment = network.experiment();
-    int neurons = experiment.config().population().neurons();
+    int neurons = HiddenNeurons.first(experiment.config());
     int count = Math.min(MOST_NEURONS, neurons);
     sample = IntStream.range(0, count).map(i -> (int) ((long) i * neurons / count)).toArray();
     responses = experiment.tasks().stream().map(_ -> new ResponseSums(experiment.config().time(), sample)).toList();
@@ -54,7 +55,7 @@ final class OverviewRecorder {
         Optional.of(weights(network.weights(), neurons)));
   }
 
-  /** The weights between areas; between excitatory and inhibitory neurons if no areas are known. */
+  /** The weights between areas; between the two populations if no areas are known. */
   private GroupWeights weights(LearnedRows weights, AttributeTable attributes) {
     int neurons = experiment.config().population().neurons();
     int feedForward = experiment.model().feedForward();
@@ -62,8 +63,8 @@ final class OverviewRecorder {
     String[] names = new String[neurons + feedForward];
     Arrays.fill(names, FEED_FORWARD);
     for (int neuron = 0; neuron < neurons; neuron++) {
-      boolean excitatory = experiment.config().population().isExcitatory(neuron);
-      names[neuron] = areas ? attributes.textOr(TestResults.AREA, neuron, "unknown") : excitatory ? "excitatory" : "inhibitory";
+      names[neuron] =
+          areas ? attributes.textOr(TestResults.AREA, neuron, "unknown") : HiddenNeurons.population(experiment.config(), neuron);
     }
     List<String> groups = Stream.concat(
         Arrays.stream(names, 0, neurons).distinct().sorted(), Arrays.stream(names, neurons, names.length).distinct()).distinct().toList();

@@ -7,6 +7,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
@@ -174,9 +175,10 @@ public final class TestRunner {
     return ShownNeurons.choose(mean, attributes, config.seed());
   }
 
-  /** The neurons whose currents follow their targets all the time. */
+  /** The neurons whose currents follow their targets all the time. Hidden neurons are not scored. */
   private IntPredicate followers(int task) {
-    return neuron -> experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
+    int firstHidden = HiddenNeurons.first(config);
+    return neuron -> neuron < firstHidden && experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
   }
 
   private TrialRecorder recorder(int[] neurons, TestCorrelations.Sums sums) {
@@ -205,7 +207,7 @@ public final class TestRunner {
     int neurons = config.population().neurons();
     int[] chosen = options.neurons();
     if (chosen == null) {
-      chosen = new int[Math.min(config.samples().examples(), neurons)];
+      chosen = new int[Math.min(config.samples().examples(), HiddenNeurons.first(config))];
       Arrays.setAll(chosen, neuron -> neuron);
     }
     return required(chosen, neurons);

@@ -1,0 +1,47 @@
+package io.entrain.experiment;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.input.EventPulses;
+import io.entrain.metrics.TestResults;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The neurons that stand for the unrecorded circuit in a network with pulses. They are its second population, and follow the recorded
+ * neurons. Like the unrecorded neurons around an embedded recording, they have no {@value NeuronAttributes#RECORDED}.
+ */
+public final class HiddenNeurons {
+  private HiddenNeurons() {}
+
+  /** The number of neurons before the first hidden one, which are all neurons in a network without pulses. */
+  public static int first(ExperimentConfig config) {
+    return EventPulses.areInputsOf(config) ? config.population().excitatory() : config.population().neurons();
+  }
+
+  public static int count(ExperimentConfig config) {
+    return config.population().neurons() - first(config);
+  }
+
+  /** The name of the population of a neuron, for tables and figures. */
+  public static String population(ExperimentConfig config, int neuron) {
+    if (EventPulses.areInputsOf(config)) {
+      return neuron < first(config) ? "recorded" : NeuronRole.HIDDEN;
+    }
+    return config.population().isExcitatory(neuron) ? "excitatory" : "inhibitory";
+  }
+
+  /** Appends hidden neurons to the table of the recorded ones. Each area gets a share in proportion to its number of units. */
+  public static AttributeTable appendTo(AttributeTable recorded, int hidden) {
+    int units = recorded.rows();
+    AttributeTable added = AttributeTable.ofRows(hidden).withConstant(NeuronRole.COLUMN, NeuronRole.HIDDEN);
+    if (recorded.has(TestResults.AREA)) {
+      List<String> areas = IntStream.range(0, units).mapToObj(unit -> recorded.text(TestResults.AREA, unit)).sorted().toList();
+      added = added.with(
+          TestResults.AREA, IntStream.range(0, hidden).mapToObj(i -> areas.get((int) ((i + 0.5) * units / hidden))).toArray(String[]::new));
+    }
+    AttributeTable numbered = NeuronAttributes.withRecorded(recorded, IntStream.range(0, units).toArray());
+    return AttributeTable.concatenate(List.of(numbered.withConstant(NeuronRole.COLUMN, NeuronRole.TRAINED), added));
+  }
+}
