@@ -22,6 +22,7 @@ public final class FitOptions {
   private @Nullable String excitatory;
   private boolean noCouplings;
   private @Nullable Boolean variability;
+  private @Nullable Integer hidden;
   private @Nullable Integer loops;
   private @Nullable Long seed;
   private final List<String> settings = new ArrayList<>();
@@ -41,9 +42,15 @@ public final class FitOptions {
     return this;
   }
 
-  /** What tells the network the time and the condition: {@code tiled} (the default), {@code cues} or {@code none}. */
+  /** What tells the network the time and the condition: {@code tiled} (the default), {@code pulses}, {@code cues} or {@code none}. */
   public FitOptions inputs(String kind) {
     inputs = Inputs.parse(kind);
+    return this;
+  }
+
+  /** The number of hidden neurons of a network with the inputs {@code pulses}; by default, it follows from the recording. */
+  public FitOptions hidden(int number) {
+    hidden = number;
     return this;
   }
 
@@ -77,7 +84,7 @@ public final class FitOptions {
     return this;
   }
 
-  /** Trains at most up to this loop; by default, 20 to 50 loops for each task. */
+  /** Trains at most up to this loop; by default, 10 to 50 loops for each task. */
   public FitOptions loops(int number) {
     loops = number;
     return this;
@@ -109,7 +116,7 @@ public final class FitOptions {
   }
 
   private FitSpec spec() {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, settings, false, variability);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, settings, false, variability, hidden);
   }
 
   FitJob.Result run(Path directory, Path recording) {

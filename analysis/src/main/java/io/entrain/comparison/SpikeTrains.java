@@ -1,6 +1,7 @@
 package io.entrain.comparison;
 
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.SpikeDatasets;
@@ -8,6 +9,7 @@ import io.entrain.metrics.SpikeFile;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.TrialActivity;
+import io.entrain.training.PilotRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -142,6 +144,12 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     public double count(int index) {
       return counts.length == 0 ? 1 : counts[index];
     }
+  }
+
+  /** The simulated trials of a network with these parameters. */
+  public static SpikeTrains of(List<PilotRun.Spikes> simulated, ExperimentConfig config) {
+    List<Trial> trials = simulated.stream().map(spikes -> new Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
+    return new SpikeTrains(config.population().neurons(), config.time().trainDurationMs(), trials);
   }
 
   public SpikeTrains select(Predicate<Trial> chosen) {

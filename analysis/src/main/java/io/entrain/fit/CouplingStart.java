@@ -11,6 +11,7 @@ import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.initialisation.InitialCouplings;
+import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.BitSets;
@@ -46,14 +47,14 @@ public final class CouplingStart {
   /**
    * The time constant of the spike traces for which couplings are needed, ms; empty if a network cannot begin with couplings: its neurons
    * cannot have all others of their session as plastic inputs, with weights that begin at 0, as {@link RecordedNetwork} chooses it, it does
-   * not keep covariances, or it bridges cues with slow synapses.
+   * not keep covariances, it has pulses, or it bridges cues with slow synapses.
    *
    * @param simultaneous the number of neurons in the largest session
    */
   public static OptionalDouble tauMs(ExperimentConfig config, int simultaneous) {
     CellConfig cell = config.dynamics().cell();
     boolean possible =
-        hasAllInputs(config, simultaneous) && config.dynamics().synapses().k() == 0
+        !EventPulses.areInputsOf(config) && hasAllInputs(config, simultaneous) && config.dynamics().synapses().k() == 0
             && cell instanceof LifConfig
             && config.numerics().covariance() instanceof CovarianceConfig.Stored
             && !config.dynamics().learning().bounds().exist();

@@ -18,6 +18,8 @@ public enum DesignSetting {
   LOOPS(50),
   /** The number of training loops of each task after a regression. With half as many, strong couplings can run away in some trials. */
   LOOPS_AFTER_REGRESSION(20),
+  /** The number of training loops of each task in a network with pulses. */
+  PULSE_LOOPS(10),
   /** The number of loops of each task in a pilot run that is shorter than the training. */
   PILOT_LOOPS(20),
   /** Without couplings, the recurrent weights are free to learn what a regression has left, so a pilot run trains them briefly. */
@@ -30,6 +32,8 @@ public enum DesignSetting {
   RECURRENT_PENALTY(2.0),
   /** The ridge penalty of a network that bridges cues without couplings. It is smaller, because its recurrent weights must do more. */
   CUE_PENALTY(0.7),
+  /** The ridge penalty of a network with pulses, for each row of the targets and times {@code tau_plas}, 1/ms. */
+  PULSE_PENALTY(0.03),
   /**
    * The ridge penalty for {@link #LOOPS} loops if the weights begin with couplings, and tiled inputs can carry the mean responses. With the
    * usual one, training would weaken the couplings along these responses, where they amplify perturbations most.

@@ -16,9 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -110,10 +110,10 @@ final class EventInputs {
 
   /**
    * The events of the trials, and before them the beginning of the window, if something has to be told there: the condition, if the neurons
-   * already know it, or else the time, with tiled inputs. In the second case it has one time for all tasks, because it does not tell the
+   * already know it, or else the time, except with cues. In the second case it has one time for all tasks, because it does not tell the
    * task.
    */
-  private static List<Event> events(RatesToLearn rates, Inputs inputs) {
+  static List<Event> events(RatesToLearn rates, Inputs inputs) {
     List<Event> events = rates.events();
     double[] ofEachTask = new double[rates.tasks()];
     if (events.isEmpty()) {
@@ -122,19 +122,25 @@ final class EventInputs {
     if (rates.differBetweenTasks(events.getFirst().earliestMs())) {
       return Stream.concat(Stream.of(new Event(WINDOW_START, ofEachTask)), events.stream()).toList();
     }
-    boolean later = Arrays.stream(events.getFirst().timesMs()).anyMatch(time -> time >= rates.rowMs());
-    return inputs == Inputs.TILED && later ? Stream.concat(Stream.of(new Event(WINDOW_START, 0)), events.stream()).toList() : events;
+    boolean later =
+        Arrays.stream(events.getFirst().timesMs()).anyMatch(time -> inputs == Inputs.PULSES ? Math.rint(time) > 0 : time >= rates.rowMs());
+    return inputs != Inputs.CUES && later ? Stream.concat(Stream.of(new Event(WINDOW_START, 0)), events.stream()).toList() : events;
+  }
+
+  /** The names and the times of events, for a template. {@code arguments}: the other arguments of the plugin. */
+  static Map<String, String> placeholders(List<Event> events, Set<String> arguments) {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("events", events.stream().map(event -> name(event, arguments)).collect(Collectors.joining(", ")));
+    values.put(
+        "times",
+        events.stream().map(event -> "    " + name(event, arguments) + " = " + times(event) + reason(event, events))
+            .collect(Collectors.joining("\n")));
+    return values;
   }
 
   /** The part of the parameter file about these neurons. {@code recurrent}: the part about the others. */
   String parameters(String recurrent) {
-    Map<String, String> values = new LinkedHashMap<>();
-    List<String> names = events.stream().map(EventInputs::name).toList();
-    values.put("events", String.join(", ", names));
-    values.put(
-        "times",
-        IntStream.range(0, names.size()).mapToObj(i -> "    " + names.get(i) + " = " + times(events.get(i)) + reason(events.get(i)))
-            .collect(Collectors.joining("\n")));
+    Map<String, String> values = placeholders(events, EventResponses.ARGUMENTS);
     int responding = inputs == Inputs.TILED ? tiles(widths) : cues();
     values.put("count", String.valueOf(responding + TONIC_NEURONS));
     values.put("lead", inputs == Inputs.TILED ? "stim_off" : "min(stim_off, " + RecordedNetwork.ms(Math.rint(LEAD_IN * decayMs)) + ")");
@@ -197,9 +203,9 @@ final class EventInputs {
   }
 
   /** The column as a name that can stand in a parameter file and means nothing else there. */
-  private static String name(Event event) {
+  private static String name(Event event, Set<String> arguments) {
     String name = event.column().replaceAll("[^\\p{L}\\p{N}_]+", "_");
-    boolean taken = ParameterCatalog.get(name) != null || EventResponses.ARGUMENTS.contains(name) || !Character.isLetter(name.charAt(0));
+    boolean taken = ParameterCatalog.get(name) != null || arguments.contains(name) || !Character.isLetter(name.charAt(0));
     return taken ? "at_" + name : name;
   }
 
@@ -209,7 +215,7 @@ final class EventInputs {
   }
 
   /** Explains an event that is not in the recording. */
-  private String reason(Event event) {
+  private static String reason(Event event, List<Event> events) {
     boolean added = event.column().equals(WINDOW_START) && events.size() > 1 && event.timesMs().length > 1;
     return added ? " # tells the condition, too: the neurons know it before the first event" : "";
   }

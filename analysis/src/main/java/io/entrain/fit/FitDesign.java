@@ -69,7 +69,8 @@ public record FitDesign(
    *
    * @param plannedLoopsPerTask the number of loops for which penalties and pilot runs are made
    * @param defaultLoopsPerTask the number of loops if the user sets no limit, as when a short fit is continued
-   * @param toLastLoop whether the training must not stop early. Validation would count the fluctuations that couplings cause as errors
+   * @param toLastLoop whether the training must not stop early. Validation would count the fluctuations that couplings cause as errors,
+   *     and a network with pulses is calibrated for its last loop
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Training(int plannedLoopsPerTask, int defaultLoopsPerTask, boolean toLastLoop) {}
@@ -87,9 +88,9 @@ public record FitDesign(
     Penalties penalties = new Penalties(
         recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
         settings.number(network.toldTheTask() ? DesignSetting.TILED_FLUCTUATION_PENALTY : DesignSetting.FLUCTUATION_PENALTY));
-    // The regression knows nothing of stimulations, so training has to learn them from the beginning.
-    int loops = settings.count(regression && !network.trainsStimulations() ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS);
-    Training training = new Training(loopsPerTask.orElse(loops), loops, network.coupled() && network.toldTheTask());
+    int loops = settings.count(defaultLoops(network, regression));
+    boolean toLastLoop = network.inputs() == Inputs.PULSES || (network.coupled() && network.toldTheTask());
+    Training training = new Training(loopsPerTask.orElse(loops), loops, toLastLoop);
     TrialBudget pilotTrials = new TrialBudget(
         settings.count(DesignSetting.MIN_PILOT_TRIALS), settings.count(DesignSetting.MAX_PILOT_TRIALS),
         network.balanced() ? 0 : settings.number(DesignSetting.PILOT_NEURON_SECONDS));
@@ -99,6 +100,14 @@ public record FitDesign(
         settings.number(DesignSetting.TEST_NEURON_SECONDS));
     return new FitDesign(
         network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.WEAK_RESPONSE_FACTOR));
+  }
+
+  private static DesignSetting defaultLoops(NetworkTraits network, boolean regression) {
+    if (network.inputs() == Inputs.PULSES) {
+      return DesignSetting.PULSE_LOOPS;
+    }
+    // The regression knows nothing of stimulations, so training has to learn them from the beginning.
+    return regression && !network.trainsStimulations() ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS;
   }
 
   /** The limit at high rates would take a third from an effect that a stimulation has shown, so such a network risks a runaway instead. */
@@ -117,6 +126,9 @@ public record FitDesign(
     if (network.inputs() == Inputs.TILED && network.coupled()) {
       double loops = settings.count(settings.isOn(DesignSetting.REGRESSION) ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS);
       return loops / settings.count(DesignSetting.LOOPS) * settings.number(DesignSetting.COUPLED_PENALTY);
+    }
+    if (network.inputs() == Inputs.PULSES) {
+      return settings.number(DesignSetting.PULSE_PENALTY);
     }
     boolean bridgesCues = network.inputs() == Inputs.CUES && !network.coupled();
     return settings.number(bridgesCues ? DesignSetting.CUE_PENALTY : DesignSetting.RECURRENT_PENALTY);

@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param predict stimulations that the network does not learn, but predicts
  * @param excitatory condition on the neurons that excite others; by default the recording decides
  * @param noCouplings whether only mean responses are learned, not how neurons influence each other in single trials
- * @param loops the last loop that is trained at most; by default 20 to 50 for each task
+ * @param loops the last loop that is trained at most; by default 10 to 50 for each task
  * @param seed by default that of the parameters, or a random one
  * @param set parameters besides those in {@code entrain.conf}, each written like a line of this file
  * @param couplings whether the request takes back a recorded {@code noCouplings}. It is never stored
  * @param variability whether the network gets trial currents, with which it varies from trial to trial as the recording does; by
  *     default if it has tiled inputs
+ * @param hidden the number of hidden neurons of a network with pulses; by default it follows from the recording
  */
 public record FitSpec(
     @Nullable Integer fold,
@@ -39,7 +40,8 @@ public record FitSpec(
     @Nullable Long seed,
     List<String> set,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean couplings,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean variability) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean variability,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer hidden) {
   public static final FitSpec DEFAULT = new FitSpec(null, null, List.of(), List.of(), null, false, null, null, List.of());
 
   /**
@@ -53,6 +55,9 @@ public record FitSpec(
     set = texts("set", set);
     ConfigException.requireAtLeast(0, "fold", Objects.requireNonNullElse(fold, 0));
     ConfigException.requireAtLeast(1, "loops", Objects.requireNonNullElse(loops, 1));
+    if (hidden != null && (hidden < 0 || hidden > PulseParameters.MAX_HIDDEN)) {
+      throw new ConfigException("`hidden` %d: must be from 0 to %d".formatted(hidden, PulseParameters.MAX_HIDDEN));
+    }
     if (couplings && noCouplings) {
       throw new ConfigException("`no_couplings`: cannot be combined with a request for couplings");
     }
@@ -63,6 +68,14 @@ public record FitSpec(
       @Nullable Integer fold, @Nullable Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory,
       boolean noCouplings, @Nullable Integer loops, @Nullable Long seed, List<String> set) {
     this(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, false, null);
+  }
+
+  /** Options that leave the number of hidden neurons open. */
+  public FitSpec(
+      @Nullable Integer fold, @Nullable Inputs inputs, List<String> events, List<String> predict, @Nullable String excitatory,
+      boolean noCouplings, @Nullable Integer loops, @Nullable Long seed, List<String> set, boolean couplings,
+      @Nullable Boolean variability) {
+    this(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability, null);
   }
 
   private static List<String> texts(String field, @Nullable List<String> given) {
@@ -90,12 +103,28 @@ public record FitSpec(
         fold == null ? earlier.fold : fold, inputs == null ? earlier.inputs : inputs, events.isEmpty() ? earlier.events : events,
         predict.isEmpty() ? earlier.predict : predict, excitatory == null ? earlier.excitatory : excitatory,
         noCouplings || (earlier.noCouplings && !couplings), loops == null ? earlier.loops : loops, null, settings, false,
-        variability == null ? earlier.variability : variability);
+        variability == null ? earlier.variability : variability,
+        hidden == null && (inputs == null || inputs == Inputs.PULSES) ? earlier.hidden : hidden);
+  }
+
+  /**
+   * Checks that a network with these inputs can have what the other options ask for.
+   *
+   * @throws ConfigException if it cannot
+   */
+  public void requireSuitableFor(Inputs resolved) {
+    if (resolved == Inputs.PULSES) {
+      PulseParameters.refuse(couplings, "`couplings`", "learns mean responses only");
+      PulseParameters.refuse(Boolean.TRUE.equals(variability), "`variability`", "has no trial currents");
+      PulseParameters.refuse(excitatory != null, "`excitatory`", "has no cell types");
+    } else if (hidden != null) {
+      throw new ConfigException("`hidden` %d: only a network with `inputs` pulses has hidden neurons".formatted(hidden));
+    }
   }
 
   /** The value of {@link #variability}, or its default. */
   public boolean hasVariability() {
-    return Objects.requireNonNullElse(variability, inputs == null || inputs == Inputs.TILED);
+    return inputs != Inputs.PULSES && Objects.requireNonNullElse(variability, inputs == null || inputs == Inputs.TILED);
   }
 
   /** Whether {@link #variability} is left open, or names its default. */
@@ -104,27 +133,31 @@ public record FitSpec(
   }
 
   public FitSpec withFold(@Nullable Integer other) {
-    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability);
+    return new FitSpec(other, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability, hidden);
   }
 
   public FitSpec withInputs(Inputs other) {
-    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability);
+    return new FitSpec(fold, other, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability, hidden);
   }
 
   public FitSpec withVariability(@Nullable Boolean other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, other);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, other, hidden);
+  }
+
+  public FitSpec withHidden(@Nullable Integer other) {
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, set, couplings, variability, other);
   }
 
   public FitSpec withLoops(@Nullable Integer other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set, couplings, variability);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, other, seed, set, couplings, variability, hidden);
   }
 
   public FitSpec withSeed(@Nullable Long other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set, couplings, variability);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, other, set, couplings, variability, hidden);
   }
 
   public FitSpec withSettings(List<String> other) {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other, couplings, variability);
+    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, other, couplings, variability, hidden);
   }
 
   /** The lines of {@link #set}. They include a given seed only in the result of {@link #over}. */

@@ -12,6 +12,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.rates.RatesToLearn;
+import io.entrain.input.EventPulses;
 import io.entrain.input.EventResponses;
 import io.entrain.input.RicciardiTransfer;
 import java.math.BigDecimal;
@@ -42,10 +43,12 @@ public final class RecordedNetwork {
   public enum Inputs {
     /** Neurons that fire one after the other, from each event until the next one. */
     TILED,
-    /** Neurons that fire right after each event. The recurrent network has to keep the time. */
+    /** Neurons that begin to fire at each event, and whose rates decay with up to 300 ms. */
     CUES,
     /** Nothing. */
-    NONE;
+    NONE,
+    /** Pulses of at most 100 ms at the events. The recurrent network, which has hidden neurons, generates what follows. */
+    PULSES;
 
     /** The kind of inputs with this name. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -62,6 +65,9 @@ public final class RecordedNetwork {
 
   /** What tells a network the time. Neurons of a plugin count as {@link Inputs#TILED}. */
   public static Inputs inputs(ExperimentConfig config) {
+    if (EventPulses.areInputsOf(config)) {
+      return Inputs.PULSES;
+    }
     if (config.population().feedForward() == 0) {
       return Inputs.NONE;
     }
@@ -111,7 +117,7 @@ public final class RecordedNetwork {
     }
     this.rates = rates;
     Inputs inputs = design.inputs();
-    timescaleMs = Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
+    timescaleMs = timescaleMs(rates);
     decayMs = couplings.map(SessionCouplings::tauMs)
         .orElse(inputs == Inputs.CUES ? cueDecayMs : requiredDecayMs(rates, inputs).orElse(Math.min(2 * timescaleMs, LONGEST_MS)));
     excitatory =
@@ -144,7 +150,9 @@ public final class RecordedNetwork {
    */
   public static String parameters(
       RatesToLearn all, Inputs inputs, Optional<SessionCouplings> couplings, OptionalInt excitatory, DesignOverrides overrides) {
-    return parameters(all, inputs, couplings, excitatory, overrides, CUE_DECAYS_MS.getFirst());
+    return inputs == Inputs.PULSES
+        ? PulseParameters.text(all, null, overrides)
+        : parameters(all, inputs, couplings, excitatory, overrides, CUE_DECAYS_MS.getFirst());
   }
 
   private static String parameters(
@@ -154,7 +162,7 @@ public final class RecordedNetwork {
     RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
     RecordedNetwork network = new RecordedNetwork(rates, design, couplings, excitatory, cueDecayMs);
-    String recurrent = network.recurrent(ratesHz) + network.window();
+    String recurrent = network.recurrent(ratesHz) + window(network.timescaleMs);
     return inputs == Inputs.NONE
         ? recurrent
         : recurrent + new EventInputs(rates, inputs, network.decayMs).parameters(recurrent);
@@ -179,6 +187,10 @@ public final class RecordedNetwork {
     return inputs(config) == Inputs.CUES && decayMs >= Collections.min(CUE_DECAYS_MS);
   }
 
+  static double timescaleMs(RatesToLearn rates) {
+    return Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
+  }
+
   private String recurrent(List<float[]> ratesHz) {
     int neurons = rates.neurons();
     int fromExcitatory = Math.min(excitatory, maxInputs);
@@ -196,12 +208,12 @@ public final class RecordedNetwork {
     values.put("penalty", rounded(penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
-    values.put("external", rounded(externalInput(ratesHz, config), 2));
+    values.put("external", rounded(externalInput(rates, config), 2));
     return ConfigTemplate.RECORDING.text(values);
   }
 
   /** Sets the window over which currents are averaged before they are compared with the targets, if the default would hide responses. */
-  private String window() {
+  static String window(double timescaleMs) {
     return timescaleMs < DEFAULT_WINDOW_MS / 2
         ? "wid = " + ms(timescaleMs) + "                      # half width of the window for averages of currents, as short as responses\n"
         : "";
@@ -213,7 +225,8 @@ public final class RecordedNetwork {
   }
 
   /** The input at which a neuron fires at its recorded mean rate, averaged over neurons: plastic synapses need not provide it. */
-  private double externalInput(List<float[]> ratesHz, ExperimentConfig config) {
+  static double externalInput(RatesToLearn rates, ExperimentConfig config) {
+    List<float[]> ratesHz = rates.tablesHz();
     int neurons = rates.neurons();
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     double highest = 1000 / (config.dynamics().cell().lif().refracMs() + config.time().dtMs()) / 2;

@@ -69,7 +69,7 @@ public final class ProvenanceFile {
     ObjectNode json = Json.of(relativeTo(directory, provenance));
     FitSpec fit = provenance.fit();
     if (fit != null) {
-      json.withObjectProperty(FIT).retain("inputs", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
+      json.withObjectProperty(FIT).retain("inputs", "hidden", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
           .put(MAX_LOOPS, fit.loops()).put(VARIABILITY, fit.hasVariability());
     }
     AtomicFile.writeText(file, ChecksummedJson.render(json));

@@ -5,10 +5,12 @@ import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
+import io.entrain.input.EventPulses;
 import io.entrain.input.TimeCourse;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -62,6 +64,7 @@ final class FitMethods {
     ExperimentConfig config = loaded.experiment();
     boolean coupled = stored.keepsCouplings();
     boolean calibrated = stored.design().pilot().correction() == FitDesign.Correction.ITERATED;
+    boolean pulses = EventPulses.areInputsOf(config);
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
@@ -70,7 +73,13 @@ final class FitMethods {
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
         inputs(),
-        "the target current of each neuron was computed from " + (isDenoised() ? "the denoised" : "the") + " peri-stimulus time histogram "
+        when(
+            HiddenNeurons.count(config) > 0,
+            HiddenNeurons.count(config)
+                + " of the neurons were hidden neurons, which were not scored, and whose targets were random mixtures "
+                + "of principal components of the training responses and of smooth noise"),
+        "the target current of each " + when(pulses, "recorded ") + "neuron was computed from " + (isDenoised() ? "the denoised" : "the")
+            + " peri-stimulus time histogram "
             + "(PSTH) of its training trials" + when(calibrated, ", and corrected for the errors of pilot runs"),
         coupled
             ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
@@ -81,9 +90,11 @@ final class FitMethods {
         when(spec.excitatory() != null, "the units with " + spec.excitatory() + " were taken to be excitatory"),
         when(parameter("plastic_wiring.sign").equals("dale"), "the weights obeyed Dale's law"),
         when(stored.design().start().regression(), "input weights were initialised by ridge regression of the target currents"),
+        when(pulses, "all weights were initialised by ridge regression of the target currents"),
         when(ExperimentFiles.stimulations(directory).stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
         when(!spec.predict().isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", spec.predict())),
-        "the weights were then trained by recursive least squares (Arthur et al., 2023)",
+        "the weights were then trained by recursive least squares (Arthur et al., 2023)"
+            + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
         when(
             stored.design().start().regression(),
             "the regression gives most of such a fit, which predicts mean responses about as well as the PSTH that it learns, not better"),
@@ -108,7 +119,10 @@ final class FitMethods {
   private String inputs() {
     return switch (stored.design().inputs()) {
       case TILED -> "input neurons that fired in sequence throughout the trial signalled the time and the condition";
-      case CUES -> "input neurons fired only briefly after each event of a trial";
+      case CUES -> "input neurons began to fire at each event of a trial, at rates that decayed with time constants of 50 to 300 ms, and "
+          + "synaptic currents decayed with " + parameter("tau_plas");
+      case PULSES -> "besides a constant input, the network received only pulses of at most 100 ms at the start of a trial and at its "
+          + "events, one of which signalled the condition, and synaptic currents decayed with " + parameter("tau_plas");
       case NONE -> "no input neurons were locked to the events of a trial";
     };
   }

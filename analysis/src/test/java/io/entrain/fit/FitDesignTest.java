@@ -80,7 +80,8 @@ class FitDesignTest {
     String override = setting.key() + "=" + (setting.defaultText().equals("true") ? "false" : "7");
     List<NetworkTraits> networks = List.of(
         NetworkTraits.generated(Inputs.TILED, true), NetworkTraits.generated(Inputs.TILED, false),
-        NetworkTraits.generated(Inputs.CUES, false), new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()));
+        NetworkTraits.generated(Inputs.CUES, false), NetworkTraits.generated(Inputs.PULSES, false),
+        new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()));
     assertThat(networks)
         .anyMatch(network -> !FitDesign.of(network, DesignOverrides.parse(override)).equals(FitDesign.of(network, DesignOverrides.NONE)));
   }

@@ -15,12 +15,14 @@ import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.NetworkTraits;
+import io.entrain.fit.PulseParameters;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.calibration.PilotErrors;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.input.EventPulses;
 import io.entrain.parallel.Lazy;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -114,6 +116,10 @@ public final class CalibrationStage {
 
   /** Initialises the network without calibration. {@code provenance}: that of the data directory; it must have a pilot run. */
   public InitJob.Result writeDraft(InitOptions options, Provenance provenance) {
+    if (EventPulses.areInputsOf(config())) {
+      PulseParameters.requireSupported(config());
+      SourceResolver.requireSuitableForPulses(Objects.requireNonNull(provenance.sources()));
+    }
     discard();
     try {
       return InitJob.initialise(draft(), options.with(copyParameters(draft())), provenance, reporter);
@@ -146,8 +152,7 @@ public final class CalibrationStage {
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
     if (design.allowsCalibration()) {
-      double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-      Calibration calibration = new Calibration(draft, design, planned.afterMs(), sigmas, variability);
+      Calibration calibration = calibration(draft, design, variability);
       result = calibration.run(round -> {
         PilotErrors errors = errors(round, calibration, draft.config());
         decisions.accept(round.describe(errors));
@@ -168,10 +173,15 @@ public final class CalibrationStage {
 
   /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
   public double unexplained(FitDesign design) {
-    Provenance.Refinement planned = Objects.requireNonNull(storedDraft.provenance().pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
-    Calibration calibration = new Calibration(draft, design, planned.afterMs());
+    Calibration calibration = calibration(draft, design, Optional.empty());
     return errors(calibration.firstRound(), calibration, draft.config()).unexplained();
+  }
+
+  private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
+    double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
+    double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
+    return new Calibration(draft, design, afterMs, sigmas, variability, NeuronAttributes.read(draft(), draft.model().neurons()));
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {

@@ -31,6 +31,7 @@ import io.entrain.files.SafeText;
 import io.entrain.fit.Estimates;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.input.EventPulses;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
@@ -119,6 +120,8 @@ public final class CompareJob {
   private final RecordingFile recording;
   private final int binMs;
   private final Optional<int[]> embedded;
+  /** Whether the recorded neurons have other numbers in the network than in the recording. */
+  private final boolean renumbered;
   private final Reporter reporter;
 
   private CompareJob(Request request, StoredNetwork network, RecordingFile recording, Reporter reporter) {
@@ -129,6 +132,7 @@ public final class CompareJob {
     this.recording = recording;
     binMs = request.binMs();
     embedded = NeuronAttributes.embedded(directory);
+    renumbered = embedded.isPresent() && !EventPulses.areInputsOf(network.config());
   }
 
   public static Result run(Request request, JobContext context) {
@@ -182,11 +186,11 @@ public final class CompareJob {
     });
     ComparisonResults results = results(
         spikes, compared, responses, unverified ? "PSTH of the other folds" : "PSTH of the training trials",
-        compared.effects(fold, embedded.isPresent() ? List.of() : stimulations),
+        compared.effects(fold, renumbered ? List.of() : stimulations),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     ResultInputs inputs = inputs(spikes, fold);
     Path folder = folder(provenance, inputs);
-    Optional<SingleTrialScore> singleTrials = embedded.isPresent() || !folder.equals(directory)
+    Optional<SingleTrialScore> singleTrials = renumbered || !folder.equals(directory)
         ? Optional.empty()
         : new SingleTrialCheck(network, estimates, sessions, heldOutFold, inputs, results.score().isPoor()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
@@ -200,7 +204,7 @@ public final class CompareJob {
   /** Writes the PSTHs that figures and the report show. */
   private List<Path> writeRates(ComparedSessions compared, int heldOutFold, Path folder, WeightsId weights) {
     Optional<RecordedTrials> trials = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    if (trials.isEmpty() || embedded.isPresent()) {
+    if (trials.isEmpty() || renumbered) {
       return List.of();
     }
     ExperimentConfig config = network.config();
@@ -234,7 +238,7 @@ public final class CompareJob {
     return spikes;
   }
 
-  /** Of a network with an embedded recording, only the recorded neurons are compared, in the order of the recording. */
+  /** Of a network with unrecorded neurons, only the recorded neurons are compared, in the order of the recording. */
   private SpikeTrains read(Path spikes) {
     SpikeTrains all = SpikeTrains.read(spikes);
     return embedded.map(all::ofNeurons).orElse(all);
@@ -275,7 +279,7 @@ public final class CompareJob {
     ComparedSessions compared = new ComparedSessions((mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs), sessions, reporter);
     List<ComparedResponses> responses = compared.map((part, model, trials) -> {
       SpikeTrains recorded = trials.withTasks(taskOf).from(fromMs);
-      Optional<Baseline> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty() && embedded.isEmpty())
+      Optional<Baseline> baseline = Optional.of(expected.tasks()).filter(tasks -> !tasks.isEmpty() && !renumbered)
           .map(tasks -> LearnedRates.of(tasks, expected.rowMs(), fromMs, model, recorded, binMs).select(part.neurons(), task -> task));
       return ComparedResponses.of(model, recorded, binMs, 0, Baselines.of(baseline));
     });

@@ -10,6 +10,7 @@ import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
+import io.entrain.input.EventPulses;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 public record Identifiability(List<CheckpointScore> scores, String reason) {
   static final String FILE = "single-trials.json";
 
+  static final String PULSES = "with `inputs` pulses, it learns mean responses only, without couplings and trial currents, and many other "
+      + "networks would generate the same responses";
   private static final String POOR_FIT = "poor_fit";
   private static final String FACTORS = "factors";
 
@@ -110,7 +113,8 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   static Optional<Warning> warning(StoredNetwork network, int loop) {
     return loop == 0 || !learnedRecording(network.path())
         ? Optional.empty()
-        : read(network).warning(loop).map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, text));
+        : (EventPulses.areInputsOf(network.config()) ? new Identifiability(List.of(), PULSES) : read(network)).warning(loop)
+            .map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, text));
   }
 
   /** Whether a network has learned recorded rates. */

@@ -16,15 +16,18 @@ import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
+import io.entrain.fit.LongSteps;
 import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.RateTables;
+import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.input.EventPulses;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -94,7 +97,7 @@ public final class InitJob {
     estimates = recording.filter(_ -> !sources.embed()).map(file -> new Estimates(file, sources.heldOutFold().orElse(0)));
     boolean wholeRecording =
         sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
-    couplings = estimates.filter(_ -> wholeRecording)
+    couplings = estimates.filter(_ -> wholeRecording && request.inputs() != Inputs.PULSES)
         .map(known -> new RecordedCouplings(known, true, sources.excitatory(), List.of(), reporter, this::warn));
   }
 
@@ -113,6 +116,9 @@ public final class InitJob {
       refuseBin(request.sources().neuronMap() != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
+    if (request.inputs() == Inputs.PULSES) {
+      requirePulsesPossible(Files.exists(parameters));
+    }
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
     }
@@ -138,9 +144,26 @@ public final class InitJob {
     Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
     Provenance provenance = Provenance.of(request.sources(), learned, LearnedRecording.foldOf(request.sources()));
     InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
-    return request.sources().embed()
+    return request.sources().embed() || EventPulses.areInputsOf(loaded.experiment())
         ? calibrate(chosen, provenance, loaded.experiment())
         : initialise(directory, chosen, provenance, reporter);
+  }
+
+  private void requirePulsesPossible(boolean hasParameters) {
+    SourceResolver.requireSuitableForPulses(request.sources());
+    if (!hasParameters) {
+      refuseBin(
+          request.bin() == null && recording.isEmpty(), "is needed with `inputs` pulses: give the time between two rows of the rates");
+    } else if (!EventPulses.areInputsOf(ConfigLoader.inspect(request.directory(), request.settings()).experiment())) {
+      throw new ConfigException("`inputs` pulses: " + request.directory() + " has the parameters for other inputs; use a new directory");
+    }
+  }
+
+  /** The calibration of a network that no fit makes. */
+  public static Provenance.Refinement plannedCalibration(ExperimentConfig config) {
+    FitDesign withPulses = FitDesign.of(NetworkTraits.generated(Inputs.PULSES, false), DesignOverrides.NONE);
+    int loops = EventPulses.areInputsOf(config) ? withPulses.training().defaultLoopsPerTask() : PLANNED_LOOPS;
+    return new Provenance.Refinement(0, loops, false, 0);
   }
 
   private InitOptions withCouplings(RecordedCouplings recorded, ExperimentConfig config) {
@@ -157,7 +180,7 @@ public final class InitJob {
     try (RunLock _ = RunLock.forCommand(request.directory(), reporter::warn)) {
       SharedInitialisation.requireNoCheckpoints(request.directory(), config);
       try {
-        Result draft = stage.writeDraft(chosen, provenance.calibrated(new Provenance.Refinement(0, PLANNED_LOOPS, false, 0)));
+        Result draft = stage.writeDraft(chosen, provenance.calibrated(plannedCalibration(config)));
         stage.run(stage.designOfDraft(DesignOverrides.NONE), null, Optional.empty(), _ -> {});
         return draft;
       } finally {
@@ -178,12 +201,17 @@ public final class InitJob {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
       return couplings
           .map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory(), WITHOUT_REGRESSION).getFirst())
-          .orElseGet(() -> RecordedNetwork.parameters(estimated, inputs));
+          .orElseGet(() -> parametersWithoutCouplings(estimated));
     }
     Double bin = request.bin();
     return bin == null
         ? ConfigTemplate.DEFAULTS.text()
-        : RecordedNetwork.parameters(RateTables.read(rates.orElseThrow(), 1000 * bin), inputs);
+        : parametersWithoutCouplings(RateTables.read(rates.orElseThrow(), 1000 * bin));
+  }
+
+  private String parametersWithoutCouplings(RatesToLearn learned) {
+    String text = RecordedNetwork.parameters(learned, request.inputs());
+    return request.inputs() == Inputs.PULSES ? LongSteps.addTo(text, learned, request.settings(), request.directory()) : text;
   }
 
   /** The last step of every initialisation, also in fits and sweeps. */

@@ -13,6 +13,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.fit.Estimates;
+import io.entrain.input.EventPulses;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.network.SynapseTable;
 import io.entrain.provenance.ResultInputs;
@@ -60,6 +61,9 @@ record SingleTrialCheck(
   }
 
   private Identifiability addScore(Identifiability known) {
+    if (EventPulses.areInputsOf(stored.config())) {
+      return known.withReason(Identifiability.PULSES);
+    }
     if (heldOutFold == 0) {
       boolean single = sessions.stream().allMatch(session -> session.part().trials().length == 1);
       return known.withReason(

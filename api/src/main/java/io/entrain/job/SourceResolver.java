@@ -4,6 +4,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
 import io.entrain.experiment.NeuronChoice;
+import io.entrain.files.Json;
+import io.entrain.fit.PulseParameters;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.provenance.InitSources;
@@ -59,6 +61,13 @@ public final class SourceResolver {
     refuse("`static_wiring`", sources.staticWiring() != null, rule);
     refuse("`sigma`", sources.sigma() != null, rule);
     refuse("`keep_external_input`", sources.keepExternalInput(), rule);
+  }
+
+  /** Refuses the options that would choose what a network with pulses chooses itself. */
+  static void requireSuitableForPulses(InitSources sources) {
+    refuse("`rates`", sources.rates().isEmpty(), "must name the firing rates that a network with `inputs` pulses is to generate");
+    Json.of(sources).remove(List.of("rates", "dataset", "time_axis", "rows", "fold", "tasks", "itasks", "stimulus_limit")).fieldNames()
+        .forEachRemaining(option -> PulseParameters.refuse(true, "`" + option + "`", "chooses its neurons, synapses and currents itself"));
   }
 
   private @Nullable FeedForwardSource feedForwardRates() {

@@ -17,9 +17,18 @@ final class FitArguments {
   @Option(
       names = "--inputs",
       paramLabel = "KIND",
-      description = "What tells the network the time and the condition: tiled, cues or none; see 'entrain init --help' (default: "
+      description = "What tells the network the time and the condition: tiled, pulses, cues or none. The network mainly replays "
+          + "tiled inputs; with pulses, it has to generate the activity (default: "
           + InitJob.DEFAULT_INPUTS + ").")
   private @Nullable String inputs;
+
+  @Option(
+      names = "--hidden",
+      paramLabel = "N",
+      converter = OptionConverters.NotNegative.class,
+      description = "With --inputs pulses: number of hidden neurons, which stand for the unrecorded circuit (default: 256 to 2048, with "
+          + "fewer for many units).")
+  private @Nullable Integer hidden;
 
   @Option(
       names = "--excitatory",
@@ -65,7 +74,7 @@ final class FitArguments {
       names = {"-n", "--nloops"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Train for at most N loops (default: 20 to 50 for each task).")
+      description = "Train for at most N loops (default: 10 to 50 for each task).")
   private @Nullable Integer loops;
 
   FitSpec spec(@Nullable Integer fold, @Nullable Long seed) {
@@ -74,6 +83,6 @@ final class FitArguments {
     }
     return new FitSpec(
         fold, inputs == null ? null : Inputs.parse(inputs), events, predicted, excitatory, withoutCouplings, loops, seed,
-        settings.given().lines(), withCouplings, withVariability || withoutVariability ? withVariability : null);
+        settings.given().lines(), withCouplings, withVariability || withoutVariability ? withVariability : null, hidden);
   }
 }

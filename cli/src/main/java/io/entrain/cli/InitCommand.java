@@ -52,7 +52,8 @@ final class InitCommand extends BaseCommand {
       defaultValue = InitJob.DEFAULT_INPUTS,
       description = {
         "What tells a new network for a recording the time and the condition: neurons that fire one after the other until the next event "
-            + "(tiled), neurons that fire only right after each event (cues), or none (default: ${DEFAULT-VALUE})."
+            + "(tiled), pulses of at most 100 ms, for a network with hidden neurons (pulses), neurons whose rates decay "
+            + "slowly after each event (cues), or none (default: ${DEFAULT-VALUE})."
       })
   private String inputs;
 

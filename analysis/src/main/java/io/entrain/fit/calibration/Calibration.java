@@ -1,15 +1,17 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
-import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.experiment.TaskTables;
 import io.entrain.fit.FitDesign;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.TrialBudget;
 import io.entrain.fit.calibration.CouplingFallback.Removal;
+import io.entrain.fit.pulses.PulseStart;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.fit.variability.VariabilityErrors;
 import io.entrain.fit.variability.VariabilityFit;
@@ -88,6 +90,7 @@ public final class Calibration {
   private final List<float[]> targetHz;
   private final Optional<RecordedVariability> variability;
   private final Lazy<RegressionStart> regression;
+  private final Lazy<PulseStart> pulseStart;
   /** The changes of the targets that each pilot run has led to, which all later runs need again. */
   private final IdentityHashMap<PilotErrors, List<float[]>> changes = new IdentityHashMap<>();
 
@@ -121,13 +124,13 @@ public final class Calibration {
   /**
    * @param draft the network with the targets that Ricciardi's formula gives
    * @param afterMs time of the rates to be learned after the centres of their rows
+   * @param sigmas those with which the formula has given the targets
+   * @param variability what trial currents are to reproduce
+   * @param neurons what is known of them, such as their areas
    */
-  public Calibration(Experiment draft, FitDesign design, double afterMs) {
-    this(draft, design, afterMs, ConstantsFactory.noiseStrength(draft.config()), Optional.empty());
-  }
-
-  /** {@code sigmas}: those with which the formula has given the targets. {@code variability}: what trial currents are to reproduce. */
-  public Calibration(Experiment draft, FitDesign design, double afterMs, double[] sigmas, Optional<RecordedVariability> variability) {
+  public Calibration(
+      Experiment draft, FitDesign design, double afterMs, double[] sigmas, Optional<RecordedVariability> variability,
+      AttributeTable neurons) {
     this.variability = variability;
     this.draft = draft;
     this.design = design;
@@ -137,6 +140,7 @@ public final class Calibration {
     double[] external = draft.model().constants().synapses().externalInput();
     targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
     regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
+    pulseStart = new Lazy<>(() -> new PulseStart(draft, targetHz, neurons, transfers));
   }
 
   /** The last loop of a pilot run; 0 if it is not trained. */
@@ -146,6 +150,14 @@ public final class Calibration {
 
   private boolean isFrozen() {
     return lastLoop() == 0;
+  }
+
+  private boolean hasPulses() {
+    return design.inputs() == RecordedNetwork.Inputs.PULSES;
+  }
+
+  private boolean beginsWithRegression() {
+    return design.start().regression() || hasPulses();
   }
 
   private boolean isBalanced() {
@@ -162,7 +174,7 @@ public final class Calibration {
     }
     TrialBudget budget = design.pilot().trials();
     int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / transfers.length / (time.trainTimeMs() / 1000));
-    if (design.start().regression() && round.corrections == 0) {
+    if (beginsWithRegression() && round.corrections == 0) {
       total = (int) (SHORT_RUN * total);
     }
     int block = variability.isPresent() ? 2 * TrialBatch.PAIR_DISTANCE : 1;
@@ -177,10 +189,8 @@ public final class Calibration {
   /** Compares these trials with the rates to be learned. */
   public PilotErrors errors(List<PilotRun.Spikes> simulated) {
     ExperimentConfig config = draft.config();
-    List<SpikeTrains.Trial> trials =
-        simulated.stream().map(spikes -> new SpikeTrains.Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
     int[] trained = IntStream.range(0, transfers.length).map(neuron -> draft.isTrained(neuron) ? neuron : -1).toArray();
-    SpikeTrains spikes = new SpikeTrains(transfers.length, config.time().trainDurationMs(), trials).ofNeurons(trained);
+    SpikeTrains spikes = SpikeTrains.of(simulated, config).ofNeurons(trained);
     int undisturbed = draft.undisturbed().tasks().size();
     PilotErrors errors = PilotErrors.of(spikes, targetHz, undisturbed, config.time().learnEveryMs(), afterMs);
     return variability.map(recorded -> errors.with(VariabilityErrors.of(spikes.select(trial -> trial.task() < undisturbed), recorded)))
@@ -212,7 +222,7 @@ public final class Calibration {
               task -> changes(task, withWholeBias(new float[targetHz.get(task).length], targetHz.get(task), biases, _ -> 0)));
       return new Result(corrected(once, ofMeans), 2);
     }
-    int minRuns = design.start().regression() ? 2 : 1;
+    int minRuns = beginsWithRegression() ? 2 : 1;
     CouplingFallback.Pilot calibrate = removal -> corrections(minRuns, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, calibrate)
@@ -243,7 +253,7 @@ public final class Calibration {
   private Experiment network(Removal removal, List<PilotErrors> corrections) {
     SynapseTable plastic = removal.applyTo(draft.model().plasticSynapses());
     Experiment network = draft.withPlasticSynapses(plastic);
-    if (!isBalanced() && variability.isEmpty()) {
+    if (!isBalanced() && !hasPulses() && variability.isEmpty()) {
       network = TonicWeights.addTo(network, targetHz);
     }
     for (PilotErrors errors : corrections) {
@@ -253,6 +263,9 @@ public final class Calibration {
       VariabilityFit fit = new VariabilityFit(variability.get(), transfers, plastic, design.retainedFraction());
       corrections.forEach(errors -> errors.variability().ifPresent(fit::correct));
       network = TonicWeights.addTo(fit.addTo(network), targetHz);
+    }
+    if (hasPulses()) {
+      return pulseStart.get().addTo(network);
     }
     return design.start().regression() ? regression.get().addTo(network, design.penalties().input()) : network;
   }

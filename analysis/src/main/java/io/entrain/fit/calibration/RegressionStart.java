@@ -1,8 +1,6 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.CholeskyInverse;
@@ -10,9 +8,7 @@ import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
-import io.entrain.simulation.ExpectedTraces;
 import io.entrain.simulation.NetworkModel;
-import io.entrain.training.PilotRun;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,13 +68,8 @@ final class RegressionStart {
   }
 
   private static List<Sample> samples(Experiment draft, TaskTables task) {
-    TimeConfig time = draft.config().time();
-    RandomTrialInputs trial = new RandomTrialInputs(draft.config(), draft.model().constants(), PilotRun.STREAM, 0, task);
-    ExpectedTraces expected = new ExpectedTraces(draft.model());
-    expected.begin();
     List<Sample> samples = new ArrayList<>();
-    for (int step = time.nextUpdate(0); step <= time.steps(); step = time.nextUpdate(step)) {
-      double[] traces = expected.advanceTo(step, trial);
+    for (double[] traces : draft.expectedInputTraces(task)) {
       int[] inputs = IntStream.range(0, traces.length).filter(input -> traces[input] > MIN_TRACE).toArray();
       samples.add(new Sample(inputs, Arrays.stream(inputs).mapToDouble(input -> traces[input]).toArray()));
     }

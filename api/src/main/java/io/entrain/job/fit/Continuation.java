@@ -10,6 +10,7 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.Json;
 import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
@@ -90,6 +91,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     StoredNetwork first = StoredNetwork.in(trained.getFirst().directory());
     LearnedRecording.requireSame(first, recording);
     requireOptions(Objects.requireNonNullElse(first.provenance().fit(), stored.spec()).withInputs(RecordedNetwork.inputs(first.config())));
+    requireInputs(first.config());
     requireDesign(stored.designOverrides());
     if (!Objects.equals(stored.spec().seed(), requested.spec().seed())) {
       throw refusal("seed = " + requested.spec().seed(), "was begun with the seed " + stored.spec().seed());
@@ -113,7 +115,19 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     if (requested != inputs) {
       throw refusal("`inputs` " + requested.text(), "has the parameters for this value: " + inputs.text());
     }
+    given.requireSuitableFor(inputs);
+    requireHidden(given, config, work.directory());
     return inputs;
+  }
+
+  /** Refuses a number of hidden neurons that these parameters do not have. */
+  static void requireHidden(FitSpec spec, ExperimentConfig config, Path directory) {
+    Integer hidden = spec.hidden();
+    if (hidden != null && hidden != HiddenNeurons.count(config)) {
+      throw new ConfigException(
+          "`hidden` %d: the parameters of %s have Ni = %d hidden neurons; leave the option out, or use a new directory"
+              .formatted(hidden, directory, HiddenNeurons.count(config)));
+    }
   }
 
   private void requireDesign(DesignOverrides recorded) {
@@ -129,7 +143,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
   }
 
   private Optional<ConfigException> contradiction(FitSpec recorded) {
-    FitSpec requested = given.withFold(null).over(recorded);
+    FitSpec requested = given.withFold(null).withHidden(null).over(recorded);
     if (requested.noCouplings() != recorded.noCouplings()) {
       return Optional.of(
           requested.noCouplings()

@@ -12,7 +12,9 @@ import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.LongSteps;
 import io.entrain.fit.NetworkTraits;
+import io.entrain.fit.PulseParameters;
 import io.entrain.fit.RecordedCouplings;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.ShortLeadIn;
 import io.entrain.fit.calibration.CandidateNetwork;
 import io.entrain.fit.rates.EstimatedRates;
@@ -60,6 +62,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
       reportParameters(rates);
     }
     CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), reporter);
+    Continuation.requireHidden(spec, calibration.config(), directory);
     Draft draft = writeDraft(calibration, rates, couplings, listener);
     Map<String, Object> decisions = Map.of(
         PARAMETERS, calibration.config().digest(), "couplings", draft.design.start().couplings(), "denoising", denoising, "events",
@@ -71,10 +74,13 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
 
   private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     GivenSettings settings = plan.spec().settings();
-    List<String> candidates =
-        couplings.candidates(rates, Objects.requireNonNull(plan.spec().inputs()), settings, directory, plan.overrides()).stream()
-            .map(text -> LongSteps.addTo(text, rates, settings, directory))
-            .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides())).toList();
+    Inputs inputs = Objects.requireNonNull(plan.spec().inputs());
+    List<String> networks = inputs == Inputs.PULSES
+        ? List.of(PulseParameters.text(rates, plan.spec().hidden(), plan.overrides()))
+        : couplings.candidates(rates, inputs, settings, directory, plan.overrides());
+    List<String> candidates = networks.stream()
+        .map(text -> LongSteps.addTo(text, rates, settings, directory))
+        .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides())).toList();
     writeParameters(candidates.getFirst());
     if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
       List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings)).toList();

@@ -102,6 +102,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
+    request.spec().requireSuitableFor(inputs);
     int fold = Objects.requireNonNullElse(given.fold(), defaultFold());
     FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
     Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));

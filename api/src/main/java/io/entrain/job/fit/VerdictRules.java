@@ -102,6 +102,11 @@ final class VerdictRules {
   private static FitVerdict belowBaseline(VarianceShare score, NeuronVariances variances, Inputs inputs, boolean coupled) {
     Share missing = variances.missing();
     String below = below(score) + (score.isPoor() || missing.value() > 2 * missing.error() ? "" : " The difference may be chance.");
+    if (inputs == Inputs.PULSES) {
+      return new FitVerdict(
+          Limit.INPUTS,
+          below + " With `inputs` pulses, the network has to generate the responses. More `hidden` neurons or a shorter window may help.");
+    }
     if (inputs != Inputs.TILED) {
       String told = inputs == Inputs.CUES
           ? " With `inputs` cues, the time and the condition are what the network has to remember. If that is not your question,"

@@ -8,6 +8,8 @@ import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.initialisation.WiringOptions;
+import io.entrain.input.EventPulses;
+import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobTasks;
@@ -91,6 +93,9 @@ public final class SweepJob implements SweepListener {
     InitSources sources = request.sources();
     boolean ownSources = sources == null || isSame(sources, original, directory);
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
+    if (!ownSources && EventPulses.areInputsOf(network.config())) {
+      provenance = provenance.calibrated(InitJob.plannedCalibration(network.config()));
+    }
     InitOptions options = options(network.directory(), provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();

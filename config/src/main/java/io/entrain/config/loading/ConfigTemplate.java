@@ -20,7 +20,9 @@ public enum ConfigTemplate {
   /** Longer time steps, to be added to {@link #RECORDING}. */
   STEPS,
   /** A shorter time before the targets, to be added to {@link #EVENTS}. */
-  SETTLING;
+  SETTLING,
+  /** A network with hidden neurons that generates a recording after pulses, in place of {@link #RECORDING} and {@link #EVENTS}. */
+  PULSES;
 
   /** Column in which comments begin. */
   private static final int COMMENTS = 33;

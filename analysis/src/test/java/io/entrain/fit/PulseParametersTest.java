@@ -1,0 +1,21 @@
+package io.entrain.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PulseParametersTest {
+  @ParameterizedTest
+  @CsvSource({"60, 2000, 512", "1000, 2000, 384", "16000, 2000, 256", "60, 20000, 768", "60, 51000, 2048"})
+  void shouldChooseMoreHiddenNeuronsForLongTasksAndFewerForManyUnits(int units, double totalMs, int expected) {
+    assertThat(PulseParameters.defaultHidden(units, totalMs, 100)).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldRefuseMoreActivityThanANetworkCanGenerate() {
+    assertThatThrownBy(() -> PulseParameters.defaultHidden(10, 143_500, 100)).hasMessageContainingAll("143.5 s", "at most 51.2 s");
+  }
+}
