@@ -122,6 +122,19 @@ public final class PerturbationEffect {
     return effects().perturbation().position().nearerChanged();
   }
 
+  /**
+   * The fraction of the usual difference between all tasks with which the perturbed trials end. It is NaN if the perturbation lasts to the
+   * end, or if the tasks do not differ then. This is a property of the model, for which no verdict vouches.
+   */
+  public double recovery() {
+    return results.recovery().atEnd().mean();
+  }
+
+  /** The standard error of {@link #recovery} over pairs of trials. */
+  public double recoveryError() {
+    return results.recovery().atEnd().error();
+  }
+
   private TaskEffects effects() {
     return results.tasks().get(task);
   }

@@ -159,6 +159,32 @@ final class ChangedInputs {
     };
   }
 
+  /** As {@link #of}, for neurons that fire at most one pulse in a trial. A pulse moves or changes its height, but keeps its duration. */
+  List<NeuronTable> ofPulses(List<NeuronTable> learned, double rowMs) {
+    return change instanceof InputChange.Mix
+        ? of(learned, rowMs)
+        : IntStream.range(0, tasks).mapToObj(task -> changedPulses(task, learned.get(task), rowMs)).toList();
+  }
+
+  private NeuronTable changedPulses(int task, NeuronTable rates, double rowMs) {
+    int neurons = rates.neurons().size();
+    RealArray[] rows = Arrays.stream(rates.rows()).map(row -> RealArray.allocate(row.precision(), neurons)).toArray(RealArray[]::new);
+    IntStream.range(0, neurons).forEach(neuron -> {
+      int first = IntStream.range(0, rows.length).filter(row -> rates.get(row, neuron) > 0).findFirst().orElse(0);
+      int later = first > 0 && change instanceof InputChange.Shift(String event, double laterMs) && first + 1 > eventMs(event, task) / rowMs
+          ? rows(laterMs, rowMs)
+          : 0;
+      double factor = first > 0 && change instanceof InputChange.Strength(String event, double strength)
+          && Math.abs(first - eventMs(event, task) / rowMs) < 1
+              ? strength
+              : 1;
+      for (int row = Math.max(0, later); row < rows.length + Math.min(0, later); row++) {
+        rows[row].set(neuron, factor * rates.get(row - later, neuron));
+      }
+    });
+    return new NeuronTable(rates.neurons(), rows);
+  }
+
   /**
    * The best that the learned rates alone predict. This is {@link #of}, except that neurons keep their last rates while they wait for a
    * later event, which predicts better than slower time.

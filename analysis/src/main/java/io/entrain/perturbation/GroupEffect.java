@@ -24,10 +24,10 @@ public record GroupEffect(
   private static final int PERTURBED = 1;
 
   /** The effects on the driven neurons, and on the other neurons of each area, or on all others if there is only one area. */
-  static List<GroupEffect> of(PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, int networkNeurons) {
+  static List<GroupEffect> of(PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, int recorded) {
     boolean drives = perturbation.choice().change() instanceof Change.Drive;
     int[] areas = IntStream.range(0, groups.size()).filter(group -> groups.get(group).isArea()).toArray();
-    IntStream others = drives && perturbation.neurons().cardinality() == networkNeurons
+    IntStream others = drives && perturbation.neurons().nextClearBit(0) >= recorded
         ? IntStream.empty()
         : areas.length == 0 ? IntStream.of(0) : Arrays.stream(areas);
     int from = tasks.getFirst().bins().begin(Period.DURING);

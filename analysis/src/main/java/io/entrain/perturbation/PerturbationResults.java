@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
  * @param weights the weights that were tested
  * @param bins the bins of all results over time
  * @param groups the effects that get a verdict
+ * @param recovery how much of the difference between the tasks is left
+ * @param recordedNeurons the number of neurons, the first ones, that are not hidden
  */
 public record PerturbationResults(
     PerturbationChoice choice,
@@ -26,7 +28,9 @@ public record PerturbationResults(
     String parametersDigest,
     TimeBins bins,
     List<TaskEffects> tasks,
-    List<GroupEffect> groups) {
+    List<GroupEffect> groups,
+    Recovery recovery,
+    int recordedNeurons) {
   /** The loop of the checkpoint that was tested; 0 for the untrained network. */
   public int checkpointLoop() {
     return weights.loop();

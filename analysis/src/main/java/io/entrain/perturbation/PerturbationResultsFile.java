@@ -47,6 +47,8 @@ import java.util.stream.Stream;
  *     sets, 3)</td><td>where the activity lies between the other task (0) and this one (1), and its standard error</td></tr>
  * <tr><td>{@code nearer_other_alone}, {@code nearer_other_changed} (tasks, sets)</td><td>share of trials that end nearer to any other
  *     task</td></tr>
+ * <tr><td>{@code recovery_course}, {@code recovery_course_error} (bins), {@code recovery} (2)</td><td>the {@link Recovery} in each bin, its
+ *     standard error, and both at the end of the trial</td></tr>
  * </table>
  */
 public final class PerturbationResultsFile {
@@ -96,8 +98,12 @@ public final class PerturbationResultsFile {
     return all;
   }
 
-  /** The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks. */
-  public record MeanTimeCourse(double[] timesMs, double[] rateHz, double[] changeHz) {}
+  /**
+   * The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks.
+   *
+   * @param recovery the {@link Recovery} in each bin; empty if it is not defined
+   */
+  public record MeanTimeCourse(double[] timesMs, double[] rateHz, double[] changeHz, double[] recovery) {}
 
   /** Reads the mean time course that belongs to a table with verdicts; empty if its file is missing. */
   public static Optional<MeanTimeCourse> meanTimeCourse(Path verdicts) {
@@ -112,7 +118,8 @@ public final class PerturbationResultsFile {
       double[] timesMs = IntStream.range(0, bins).mapToDouble(bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2).toArray();
       return Optional.of(
           new MeanTimeCourse(
-              timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins)));
+              timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins),
+              file.exists("recovery") && !Double.isNaN(file.doubles("recovery")[0]) ? file.doubles("recovery_course") : new double[0]));
     }
   }
 
@@ -188,6 +195,9 @@ public final class PerturbationResultsFile {
         .array("period_position_error", periods(tasks, (effect, period) -> effect.position().in(period).error()))
         .array("nearer_other_alone", ofSets(tasks, effect -> effect.position().nearerAlone()))
         .array("nearer_other_changed", ofSets(tasks, effect -> effect.position().nearerChanged()))
+        .doubles("recovery_course", results.recovery().course().stream().mapToDouble(Estimate::mean).toArray())
+        .doubles("recovery_course_error", results.recovery().course().stream().mapToDouble(Estimate::error).toArray())
+        .doubles("recovery", new double[] {results.recovery().atEnd().mean(), results.recovery().atEnd().error()})
         .write(file(directory, results.choice()));
   }
 

@@ -7,6 +7,7 @@ import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.SynapseCut;
@@ -157,7 +158,9 @@ public final class PerturbationRunner {
       PlannedPerturbation perturbation, Reference reference, TestedNetwork network, AttributeTable attributes, int cutSynapses) {
     TimeBins bins = reference.bins();
     double[] ratesHz = reference.ratesHz(neurons);
-    List<TrialPairs> pairs = reference.pairs(respond(network, bins, perturbation));
+    int recorded = HiddenNeurons.first(config);
+    List<List<TrialResponse>> changed = respond(network, bins, perturbation);
+    List<TrialPairs> pairs = reference.pairs(changed);
     List<NeuronSet> controls = new ArrayList<>();
     List<List<Effect>> controlEffects = new ArrayList<>();
     ControlSets sets = new ControlSets(perturbation.neurons(), ratesHz, config.population(), config.seed());
@@ -166,10 +169,10 @@ public final class PerturbationRunner {
       controls.add(NeuronSet.of(set, ratesHz));
       List<TrialPairs> responses =
           reference.pairs(respond(network, bins, 0, new Change(List.of(), perturbation.of(set, neurons)), null));
-      controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, neurons)));
+      controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, recorded)));
     }
-    List<Members> groups = perturbation.groups(attributes);
-    int[] others = PlannedPerturbation.others(perturbation.neurons(), neurons);
+    List<Members> groups = perturbation.groups(attributes, recorded);
+    int[] others = PlannedPerturbation.others(perturbation.neurons(), recorded);
     List<Effect> effects = Effect.ofTasks(pairs, others);
     List<Effect> shams = Effect.ofTasks(reference.pairs(reference.other()), others);
     List<TaskEffects> tasks = IntStream.range(0, pairs.size()).mapToObj(task -> {
@@ -181,7 +184,8 @@ public final class PerturbationRunner {
     }).toList();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), cutSynapses, controls, options.trials(), network.weightsId(),
-        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, neurons));
+        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, recorded),
+        Recovery.of(bins, reference.other(), reference.trials(), changed, recorded), recorded);
   }
 
   /**

@@ -7,8 +7,10 @@ import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.experiment.TaskTables;
+import io.entrain.input.EventPulses;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.TestResults;
 import io.entrain.network.NeuronTable;
@@ -65,9 +67,6 @@ record PlannedPerturbation(
       return new PlannedPerturbation(choice, new BitSet(), Optional.of(cut), Optional.empty(), 1, time.steps());
     }
     BitSet neurons = choosable.matching(option, condition);
-    if (choice.change() instanceof Change.Silence && neurons.get(0, population.neurons()).cardinality() == population.neurons()) {
-      throw new ConfigException(option + " " + condition + ": holds for all neurons, so none is left to show an effect");
-    }
     if (choice.change() instanceof Change.Drive && neurons.length() > population.neurons()) {
       throw new ConfigException(option + " " + condition + ": feed-forward neurons receive no current");
     }
@@ -84,6 +83,12 @@ record PlannedPerturbation(
       throw new ConfigException(
           "%s: must be between %s and %s ms after the end of the stimulus%s"
               .formatted(choice, -time.stimOffMs(), time.trainDurationMs(), window));
+    }
+    if (choice.change() instanceof Change.Silence && neurons.nextClearBit(0) >= HiddenNeurons.first(experiment.config())
+        && last == time.steps()) {
+      throw new ConfigException(
+          "%s %s: holds for all %sneurons, so none is left to show an effect; end it earlier with --to, to see whether they recover"
+              .formatted(option, condition, HiddenNeurons.count(experiment.config()) > 0 ? "recorded " : ""));
     }
     return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last);
   }
@@ -111,6 +116,14 @@ record PlannedPerturbation(
     if (change instanceof InputChange.Mix && alike) {
       throw new ConfigException("--mix: the feed-forward neurons of this network fire alike in all tasks");
     }
+    if (change instanceof InputChange.Strength(String _, double strength) && EventPulses.areInputsOf(experiment.config())) {
+      double max = 1 / (experiment.config().generators().feedForwardRates().number("peak") * time.dtMs());
+      if (strength > max) {
+        throw new ConfigException(
+            "--strength %s: must be at most %s, at which a pulse has a spike in each step"
+                .formatted(change.condition(), ValueText.plain(max)));
+      }
+    }
     ChangedInputs inputs = new ChangedInputs(change, experiment.tasks().size(), time.trainDurationMs(), trials);
     return new PlannedPerturbation(
         choice, new BitSet(), Optional.empty(), Optional.of(inputs), time.stimOffStep() + time.steps(inputs.beginMs()) + 1, time.steps());
@@ -121,7 +134,8 @@ record PlannedPerturbation(
     return inputs.map(changed -> {
       TimeConfig time = experiment.config().time();
       List<NeuronTable> learned = experiment.tasks().stream().map(TaskTables::feedForwardRates).toList();
-      return changed.of(learned, time.feedForwardInterval() * time.dtMs());
+      double rowMs = time.feedForwardInterval() * time.dtMs();
+      return EventPulses.areInputsOf(experiment.config()) ? changed.ofPulses(learned, rowMs) : changed.of(learned, rowMs);
     }).orElse(List.of());
   }
 
@@ -135,20 +149,20 @@ record PlannedPerturbation(
     return new NeuronPerturbation(first, last, drive, set);
   }
 
-  /** The neurons on which the effect is measured: those outside of a set, or all if there are no others. */
-  static int[] others(BitSet set, int networkNeurons) {
-    int[] others = IntStream.range(0, networkNeurons).filter(neuron -> !set.get(neuron)).toArray();
-    return others.length == 0 ? IntStream.range(0, networkNeurons).toArray() : others;
+  /** The neurons on which the effect is measured: those outside of a set, or all if there are no others. None is hidden. */
+  static int[] others(BitSet set, int recorded) {
+    int[] others = IntStream.range(0, recorded).filter(neuron -> !set.get(neuron)).toArray();
+    return others.length == 0 ? IntStream.range(0, recorded).toArray() : others;
   }
 
   /**
    * Groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the first ones by
    * area if the network has several.
    */
-  List<Members> groups(AttributeTable attributes) {
-    int[] others = others(neurons, attributes.rows());
+  List<Members> groups(AttributeTable attributes, int recorded) {
+    int[] others = others(neurons, recorded);
     List<Members> groups = new ArrayList<>();
-    groups.add(new Members(others.length == attributes.rows() ? "all" : "others", false, others));
+    groups.add(new Members(others.length == recorded ? "all" : "others", false, others));
     int[] own = neurons.stream().filter(neuron -> neuron < attributes.rows()).toArray();
     if (own.length > 0) {
       groups.add(new Members("perturbed", false, own));

@@ -29,6 +29,7 @@ final class VerdictsSection {
       course.set("times_ms", Series.numbers(mean.timesMs()));
       course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
       course.set("mean_change_hz", Series.numbers(mean.changeHz()));
+      course.set("recovery", Series.numbers(mean.recovery()));
     });
     return json;
   }

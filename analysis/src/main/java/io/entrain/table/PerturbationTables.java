@@ -30,6 +30,9 @@ public final class PerturbationTables {
     if (results.tasks().size() > 1) {
       tables.put("-tasks", positions(results, clock));
     }
+    if (results.recovery().isDefined()) {
+      tables.put("-recovery", recovery(results, clock));
+    }
     return tables.entrySet().stream()
         .map(table -> table.getValue().write(base.resolveSibling(base.getFileName() + table.getKey() + ".csv"))).toList();
   }
@@ -78,6 +81,15 @@ public final class PerturbationTables {
     }
   }
 
+  private static CsvTable recovery(PerturbationResults results, Clock clock) {
+    CsvTable table = clock.table("bin_start_ms", "bin_end_ms", "recovery", "recovery_sem");
+    for (int bin = 0; bin < results.bins().count(); bin++) {
+      Estimate fraction = results.recovery().course().get(bin);
+      clock.add(table, bin, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), fraction.mean(), fraction.error());
+    }
+    return table;
+  }
+
   /** A row for each task and bin. */
   private static CsvTable positions(PerturbationResults results, Clock clock) {
     CsvTable table = clock.table(
@@ -118,12 +130,12 @@ public final class PerturbationTables {
     return table;
   }
 
-  /** A row for each task, neuron and bin. */
+  /** A row for each task, neuron and bin. Hidden neurons have none. */
   private static CsvTable neurons(PerturbationResults results, Clock clock) {
     CsvTable table = clock.table("task", "neuron", "bin_start_ms", "bin_end_ms", "without_hz", "change_hz", "change_sem_hz");
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
-      for (int neuron = 0; neuron < effects.ratesHz()[0].length; neuron++) {
+      for (int neuron = 0; neuron < results.recordedNeurons(); neuron++) {
         for (int bin = 0; bin < results.bins().count(); bin++) {
           clock.add(
               table, bin,

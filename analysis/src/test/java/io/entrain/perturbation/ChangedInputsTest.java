@@ -103,4 +103,23 @@ class ChangedInputsTest {
         .baseline(tables(new double[] {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}), 100).getFirst();
     assertThat(IntStream.range(0, 10).mapToDouble(row -> baseline.get(row, 0)).toArray()).containsExactly(0, 1, 2, 3, 4, 5, 4.5, 4.5, 6, 7);
   }
+
+  @Test
+  void shouldMoveAndWeakenOnlyThePulsesThatBelongToAChange() {
+    double[] cue = {0, 0, 8, 8, 0, 0, 0, 0, 0, 0};
+    double[] go = {0, 0, 0, 0, 0, 0, 8, 8, 0, 0};
+    double[] tonic = {8, 8, 8, 8, 8, 8, 8, 8, 8, 8};
+    assertThat(pulse("shift", "go: 300ms", cue)).containsExactly(cue);
+    assertThat(pulse("shift", "go: 300ms", go)).containsExactly(0, 0, 0, 0, 0, 0, 0, 0, 0, 8);
+    assertThat(pulse("shift", "cue: -100ms", go)).containsExactly(0, 0, 0, 0, 0, 8, 8, 0, 0, 0);
+    assertThat(pulse("shift", "cue: -100ms", tonic)).containsExactly(tonic);
+    assertThat(pulse("strength", "cue: 50%", cue)).containsExactly(0, 0, 4, 4, 0, 0, 0, 0, 0, 0);
+    assertThat(pulse("strength", "cue: 50%", go)).containsExactly(go);
+  }
+
+  private static double[] pulse(String kind, String change, double[] rows) {
+    NeuronTable changed =
+        new ChangedInputs((InputChange) Change.parse(kind, change), 1, 1000, TRIALS).ofPulses(tables(rows), 100).getFirst();
+    return IntStream.range(0, 10).mapToDouble(row -> changed.get(row, 0)).toArray();
+  }
 }

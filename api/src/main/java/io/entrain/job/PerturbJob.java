@@ -128,8 +128,7 @@ public final class PerturbJob {
           Warning.Kind.BUILT_IN_RECOVERY,
           "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "
               + "perturbation. "
-              + "To ask "
-              + "whether the neurons remember the condition, fit with `inputs` cues.");
+              + "For a network that has to remember the condition, fit with `inputs` pulses.");
     }
     effects.stream().flatMap(effect -> effect.doubt().stream()).distinct().forEach(reporter::warn);
     return new Result(effects, reporter.warnings());

@@ -7,6 +7,7 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
+import io.entrain.input.EventPulses;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
@@ -97,12 +98,13 @@ final class PerturbationOutput extends JobConsole {
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
     StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
     text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
-    if (!recorded || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+    if ((!recorded && !EventPulses.areInputsOf(config)) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
       long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
       text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
     }
-    if (attributes.has(TestResults.ID)) {
-      text.append("; your units ").append(SafeText.list(perturbed, MAX_NAMES, neuron -> attributes.text(TestResults.ID, neuron)));
+    List<Integer> units = perturbed.stream().filter(neuron -> neuron < results.recordedNeurons()).toList();
+    if (attributes.has(TestResults.ID) && !units.isEmpty()) {
+      text.append("; your units ").append(SafeText.list(units, MAX_NAMES, neuron -> attributes.text(TestResults.ID, neuron)));
     }
     List<String> areas = IntStream.range(0, population.neurons()).filter(neuron -> Arrays.binarySearch(neurons, neuron) < 0)
         .mapToObj(neuron -> attributes.textOr(TestResults.AREA, neuron, "")).filter(area -> !area.isEmpty()).distinct().sorted().toList();
@@ -163,6 +165,7 @@ final class PerturbationOutput extends JobConsole {
     if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
       VerdictOutput.table(effect.verdicts()).lines().forEach(screen::line);
     }
+    VerdictOutput.recovery(effect).ifPresent(screen::text);
     screen.line("wrote " + file);
     if (figures != null) {
       printFiles(PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
@@ -174,9 +177,11 @@ final class PerturbationOutput extends JobConsole {
       return "other inputs";
     }
     NeuronSet neurons = results.perturbed();
+    int all = results.ratesHz().length;
+    long hidden = Arrays.stream(neurons.neurons()).filter(neuron -> neuron >= results.recordedNeurons() && neuron < all).count();
     return results.synapses() > 0
         ? results.synapses() + " synapses"
-        : neurons.neurons().length + " neurons"
+        : neurons.neurons().length + " neurons" + (hidden > 0 ? ", " + hidden + " of them hidden" : "")
             + (Double.isNaN(neurons.rateHz()) ? "" : String.format(Locale.ROOT, " (mean rate %.2f Hz)", neurons.rateHz()));
   }
 
@@ -259,6 +264,7 @@ final class PerturbationOutput extends JobConsole {
     fields.put("half_time_ms", Double.isInfinite(effects.halfTimeMs()) ? -1 : effects.halfTimeMs()); // -1: longer than the trial
     fields.put("position", position.in(Period.DURING).mean());
     fields.put("nearer_other", position.nearerChanged());
+    fields.put("recovery", results.recovery().isDefined() ? results.recovery().atEnd() : null);
     fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
     fields.put("effects", effect.verdicts());
     return fields;

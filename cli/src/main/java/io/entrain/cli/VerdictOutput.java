@@ -8,17 +8,21 @@ import io.entrain.job.Warning;
 import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
+import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
 import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -35,6 +39,7 @@ final class VerdictOutput extends JobConsole {
       int neurons,
       int pairs,
       List<EffectVerdict> effects,
+      @Nullable Estimate recovery,
       List<Path> files,
       List<Warning> warnings) {}
 
@@ -76,6 +81,7 @@ final class VerdictOutput extends JobConsole {
     screen.text(
         "The 95 % interval of sampling noise leaves out the errors of the model."
             + (effect.recorded().isPresent() ? " What happens after the perturbation is not validated." : ""));
+    recovery(effect).ifPresent(screen::text);
     if (!results.controls().isEmpty()) {
       screen.text(controls(results));
     }
@@ -84,11 +90,15 @@ final class VerdictOutput extends JobConsole {
       List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, effect.verdicts(), directory, figures));
       files.addAll(drawn);
       screen.text("figure: " + drawn.getFirst());
+      if (results.recovery().isDefined()) {
+        screen.text("recovery: " + drawn.get(1));
+      }
     }
     screen.result(
         new Fields(
             results.choice().change().text(), fromS, toS, results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
-            effect.verdicts(), files, effect.doubt().stream().toList()));
+            effect.verdicts(), results.recovery().isDefined() ? results.recovery().atEnd() : null, files,
+            effect.doubt().stream().toList()));
   }
 
   static TextTable table(List<EffectVerdict> verdicts) {
@@ -99,6 +109,15 @@ final class VerdictOutput extends JobConsole {
           hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()), each.verdictText() + ": " + each.explanation());
     }
     return table;
+  }
+
+  /** Says how much of the difference between conditions returns; empty if this is not defined. */
+  static Optional<String> recovery(PerturbJob.Effect effect) {
+    boolean learned = effect.verdicts().getFirst().reason() != Reason.NO_RECORDING;
+    return Optional.of(effect.results().recovery()).filter(Recovery::isDefined).map(
+        recovery -> "Recovery: the trials end with %d \u00b1 %d %% of the usual difference between the conditions.%s".formatted(
+            Math.round(100 * recovery.atEnd().mean()), Math.round(100 * recovery.atEnd().error()),
+            learned ? " Nothing supports this for the brain: networks with equal scores differ widely in it." : ""));
   }
 
   private static String controls(PerturbationResults results) {

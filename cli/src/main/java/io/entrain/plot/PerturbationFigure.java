@@ -92,13 +92,18 @@ public final class PerturbationFigure {
   /**
    * Draws the rate of each group with and without the perturbation, on average over the tasks, under its verdict. Also writes the tables.
    *
-   * @return the files written, the figure first
+   * @return the files written: this figure, that of the recovery if it is defined, and the tables
    */
   public static List<Path> writeSummary(PerturbationResults results, List<EffectVerdict> verdicts, Path directory, Format format) {
     Path base = PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName());
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results, verdicts);
     List<Path> files = new ArrayList<>(figure.write(base.resolveSibling(base.getFileName() + "-effects"), format));
+    if (results.recovery().isDefined()) {
+      files.addAll(
+          new PerturbationFigure(results.bins(), recorded).recovery(results)
+              .write(base.resolveSibling(base.getFileName() + "-recovery"), format));
+    }
     files.addAll(PerturbationTables.write(results, base, recorded));
     return files;
   }
@@ -129,6 +134,24 @@ public final class PerturbationFigure {
     return new Figure(
         results.choice().toString(), description(results), panels.size() == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
         page.height() + STRIPS + rows * SUMMARY_ROW_HEIGHT, List.of(page));
+  }
+
+  private Figure recovery(PerturbationResults results) {
+    CurvePlot plot = new CurvePlot();
+    double[] ends = {x.range().getLowerBound(), x.range().getUpperBound()};
+    plot.line("none", ends, level(0), Theme.THIN_LINE, Theme.DARK_GREY);
+    plot.line("without", ends, level(1), Theme.LINE, Theme.BLACK);
+    draw(plot, List.of(defined("with", results.recovery().course(), Theme.BLUE)));
+    Legend legend = new Legend(
+        List.of(
+            Entry.line("without", Theme.LINE, Theme.BLACK),
+            Entry.lineInBand("with perturbation \u00b1 s.e.m.", Theme.LINE, Theme.BLUE, Theme.PALE_BLUE)));
+    List<Panel> panels = List.of(new Panel(null, null, shaded(plot.finish(x, MAX_TICKS))));
+    CaptionedPage page = new CaptionedPage(
+        List.of(results.choice().change().text(), "Recovery in this model; not validated."),
+        new PanelGrid(panels, 1, 1, legend, TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s"), "difference between conditions"));
+    return new Figure(
+        results.choice().toString(), description(results), COLUMN_WIDTH, page.height() + STRIPS + SUMMARY_ROW_HEIGHT, List.of(page));
   }
 
   private List<Estimate> average(List<Group> tasks, Function<Group, List<Estimate>> series) {

@@ -37,7 +37,7 @@ class PerturbationOutputTest {
         .containsPattern("before    \\+0\\.000 \u00b1 0\\.000 Hz  +0\\.0 % .* % \\(.* to .*\\)")
         .containsPattern("during  .*\nafter  ")
         .contains("perturbed neurons, counted from 1: 4, 8, 12, 16, 20, 24, 28, 32, ... (8 excitatory, 8 inhibitory)", "SHAM the share")
-        .doesNotContain("--inputs cues");
+        .doesNotContain("--inputs pulses");
     assertThat(test).hasContent("results of an earlier test");
     Path folder = data.resolve("perturbations");
     String name = "silence-25-percent-from-20-ms-to-60-ms";

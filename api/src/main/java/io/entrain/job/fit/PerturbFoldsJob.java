@@ -12,7 +12,9 @@ import io.entrain.job.PerturbJob;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.Recovery;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.table.FoldTables;
 import io.entrain.verdict.EffectVerdict;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
 public final class PerturbFoldsJob {
@@ -28,9 +31,14 @@ public final class PerturbFoldsJob {
    * The effects.
    *
    * @param effects for each perturbation in the order of the request, those on each group of neurons
+   * @param recovery for each perturbation after which it is defined in all fits
    * @param files a table for each perturbation; the other results are in the directories of the fits
    */
-  public record Result(List<FoldEffects> effects, List<Path> files, List<Warning> warnings, @JsonIgnore UnitNames units) {}
+  public record Result(
+      List<FoldEffects> effects, List<Recoveries> recovery, List<Path> files, List<Warning> warnings, @JsonIgnore UnitNames units) {}
+
+  /** The {@link Recovery} with which the trials of a perturbation end in each fit. */
+  public record Recoveries(String perturbation, List<Estimate> fits) {}
 
   private PerturbFoldsJob() {}
 
@@ -78,7 +86,17 @@ public final class PerturbFoldsJob {
       effects.addAll(groups);
       files.add(FoldTables.writeEffects(groups, choice, directory));
     }
-    return new Result(effects, files, reporter.warnings(), UnitNames.in(fits.getFirst().directory()));
+    return new Result(effects, recoveries(results), files, reporter.warnings(), UnitNames.in(fits.getFirst().directory()));
+  }
+
+  private static List<Recoveries> recoveries(List<PerturbJob.Result> fits) {
+    return IntStream.range(0, fits.getFirst().effects().size())
+        .mapToObj(index -> fits.stream().map(fit -> fit.effects().get(index).results()).toList())
+        .filter(results -> results.stream().allMatch(each -> each.recovery().isDefined()))
+        .map(
+            results -> new Recoveries(
+                results.getFirst().choice().change().text(), results.stream().map(each -> each.recovery().atEnd()).toList()))
+        .toList();
   }
 
   private static boolean isComplete(Fit fit) {
