@@ -1,5 +1,6 @@
 package io.entrain;
 
+import io.entrain.comparison.Ablation;
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
 import io.entrain.job.Warning;
@@ -10,6 +11,7 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The fits of a recording with each fold held out in turn, and their scores. {@link Entrain#crossValidate} returns it. */
 public final class CrossValidation {
@@ -65,6 +67,11 @@ public final class CrossValidation {
   /** The same for the share of the networks less that of their denoised baselines. */
   public Estimate denoisedDifference() {
     return result.denoisedDifference();
+  }
+
+  /** The mean over the fits of their scores with cut synapses; empty unless all of them have these. */
+  public Optional<Ablation> ablation() {
+    return Optional.ofNullable(result.ablation());
   }
 
   /** The warnings of the fits. Those that differ only in their numbers appear once. */

@@ -1,5 +1,6 @@
 package io.entrain;
 
+import io.entrain.comparison.Ablation;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitJob;
@@ -13,13 +14,21 @@ import java.util.Optional;
  * @param comparison empty if the fit is not complete, or if the recording has mean rates only
  * @param verdict what limits the result; empty if there is no comparison, or if the noise of the recorded trials is not known
  * @param warnings those of all steps
+ * @param ablation the scores with cut synapses, which say where the responses come from; empty if the network has no score
  */
 public record FitResult(
-    Entrain network, boolean complete, Optional<ComparisonResult> comparison, Optional<FitVerdict> verdict, List<Warning> warnings) {
+    Entrain network, boolean complete, Optional<ComparisonResult> comparison, Optional<FitVerdict> verdict, List<Warning> warnings,
+    Optional<Ablation> ablation) {
+  /** A result without an ablation. */
+  public FitResult(
+      Entrain network, boolean complete, Optional<ComparisonResult> comparison, Optional<FitVerdict> verdict, List<Warning> warnings) {
+    this(network, complete, comparison, verdict, warnings, Optional.empty());
+  }
+
   static FitResult of(Entrain network, FitJob.Result result) {
     Optional<FitJob.Evaluation> evaluation = result.evaluation();
     return new FitResult(
         network, evaluation.isPresent(), evaluation.flatMap(FitJob.Evaluation::comparison).map(ComparisonResult::of),
-        evaluation.flatMap(FitJob.Evaluation::verdict), result.warnings());
+        evaluation.flatMap(FitJob.Evaluation::verdict), result.warnings(), evaluation.flatMap(FitJob.Evaluation::ablation));
   }
 }

@@ -26,8 +26,8 @@ public final class ScoringTrials {
 
   private ScoringTrials() {}
 
-  /** {@code fold}: the fold that is scored, from 1; 0: all trials. {@code binMs}: the bins of the score. */
-  public static int of(RecordingFile recording, int fold, double binMs, FitDesign design) {
+  /** {@code fold}: the fold that is scored, from 1; 0: all trials. {@code hidden}: the number of hidden neurons. */
+  public static int of(RecordingFile recording, int fold, int hidden, double binMs, FitDesign design) {
     Session session = recording.session();
     String column = fold > 0 ? "fold" : "task";
     long scored = session.trials().has(column)
@@ -35,7 +35,7 @@ public final class ScoringTrials {
         : 0;
     int sessions = SessionPart.of(session).size();
     int conditions = session.tasks().size();
-    int neurons = session.neurons().rows();
+    int neurons = session.neurons().rows() + hidden;
     double seconds = session.timing().rows() * session.timing().binWidthS();
     int usual = of(scored / sessions, conditions, neurons, seconds, sessions, design.testTrials());
     if (sessions > 1 || fold == 0 || !recording.hasTrials()) {

@@ -9,12 +9,14 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.SavedCheckpoint;
+import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.Parameter;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
@@ -110,6 +112,8 @@ public final class ReportData {
   public ObjectNode study(Path directory, List<String> fits, List<FoldScore> scores) {
     ObjectNode json = withoutNetwork(directory);
     new StudySection(directory, scores).addTo(json, fits);
+    Ablation.mean(scores.stream().map(score -> score.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList())
+        .ifPresent(mean -> json.set("ablation", Json.of(mean)));
     scores.stream().map(FoldScore::directory)
         .filter(fit -> StoredResults.in(fit).test().filter(test -> test.state() == StoredResult.State.CURRENT).isPresent()).findFirst()
         .ifPresent(fit -> {
@@ -126,6 +130,7 @@ public final class ReportData {
     ObjectNode json = withoutNetwork(directory);
     PopulationConfig population = loaded.experiment().population();
     json.put("neurons", population.neurons());
+    json.put("hidden", HiddenNeurons.count(loaded.experiment()));
     json.put("in_study", Files.exists(directory.toAbsolutePath().normalize().resolveSibling(FoldTables.SCORES)));
     json.put("feed_forward", population.feedForward());
     json.put("digest", loaded.experiment().digest());

@@ -46,7 +46,8 @@ const Page = () => {
     ["repeat", "Repeat and cite", html`<${Repeat} />`],
   ].filter(Boolean);
   return html`<h1>${data.name}</h1>
-    <p class="soft">${data.neurons} neurons${data.feed_forward ? ` and ${data.feed_forward} feed-forward neurons` : ""}, ${data.program}</p>
+    <p class="soft">${data.neurons} neurons${data.hidden ? ` (${data.hidden} of them hidden)` : ""}${
+      data.feed_forward ? ` and ${data.feed_forward} feed-forward neurons` : ""}, ${data.program}</p>
     <nav aria-label="Sections">${sections.map(([id, title]) => html`<a href=${"#" + id} onClick=${event => go(event, id)}>${title}</a>`)}</nav>
     ${data.in_study && html`<p class="problem">This is one fit of a cross-validation, and the others may disagree.
       The report of the directory above shows all of them.</p>`}

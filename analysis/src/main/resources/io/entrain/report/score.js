@@ -20,12 +20,16 @@ const NotCurrent = () => data.not_current && html`<section id="not-current">
 /** What `fit` has concluded, unless the results are those of another checkpoint. */
 const currentFit = () => data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
 
+/** Where the responses come from. */
+const Ablation = ({ scores }) => scores && html`<p class="caption" id="ablation">${scores.text} Mean rates were restored after the cut.</p>`;
+
 /** Whether the fit has failed, and how it compares with its baseline. */
 const Conclusion = () => {
   const fit = currentFit();
   return fit && html`
     ${fit.warnings.filter(warning => warning.kind === "failed_fit").map(warning => html`<p class="problem">${warning.message}</p>`)}
-    ${fit.verdict && html`<p class="caption">${withFlags(fit.verdict.text)}</p>`}`;
+    ${fit.verdict && html`<p class="caption">${withFlags(fit.verdict.text)}</p>`}
+    <${Ablation} scores=${fit.ablation} />`;
 };
 
 const Verdicts = () => {
@@ -117,6 +121,7 @@ const TrainingScore = () => {
     ${test && html`<${Card} value=${short(mean(test.tasks.map(task => task.rate_hz))) + " Hz"}>mean firing rate of all neurons<//>`}
     ${curve && html`<${Card} value=${curve.loops}>${curve.loops === 1 ? "loop" : "loops"} of training, one trial each: ${duration(curve.seconds)}<//>`}
     </div>
+    ${!comparison && html`<${Ablation} scores=${currentFit()?.ablation} />`}
     ${curve && !test && html`<p>To see how well each neuron follows its target, and what it does, test the network:${" "}
       <code>entrain test DIR</code></p>`}
     ${!curve && html`<p>This network has not been trained yet.</p>`}</section>`;

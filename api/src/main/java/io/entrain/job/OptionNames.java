@@ -13,7 +13,7 @@ public final class OptionNames {
       "drop_silence", "embed", "hold_out_neurons", "inputs", "itasks", "keep_external_input", "keep_silence", "keep_trials", "keep_units",
       "lower_targets",
       "mean_rate", "neuron_map",
-      "no_couplings",
+      "no_couplings", "couplings", "hidden", "wiring", "connect",
       "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
       "recording", "set", "static_wiring", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values",
       "window",

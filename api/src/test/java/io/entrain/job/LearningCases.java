@@ -71,6 +71,7 @@ final class LearningCases {
 
   static final List<Fit> FITS = List.of(
       new Fit(FitSpec.DEFAULT.withFold(2).withSeed(2L).withLoops(40), 0.8),
+      new Fit(FitSpec.DEFAULT.withInputs(Inputs.PULSES), 0.8),
       new Fit(FitSpec.DEFAULT.withInputs(Inputs.CUES), 0.6),
       new Fit(new FitSpec(null, Inputs.CUES, List.of(), List.of(), null, true, null, null, List.of()), 0.6),
       new Fit(new FitSpec(null, null, List.of("tone", "go"), List.of(), "type == \"exc\"", false, null, null, List.of()), 0.8),

@@ -14,6 +14,8 @@ import io.entrain.verdict.FoldEffects;
 import io.entrain.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
 
 /** Prints the scores of a cross-validation, and the effects of perturbations in its fits. */
 final class CrossValidationOutput extends JobConsole {
@@ -45,6 +47,12 @@ final class CrossValidationOutput extends JobConsole {
   void print(PerturbFoldsJob.Result result) {
     screen.result(result);
     result.effects().forEach(group -> print(group, result.units().perturbation(group.perturbation())));
+    for (PerturbFoldsJob.Recoveries recovery : result.recovery()) {
+      LongSummaryStatistics percent = recovery.fits().stream().mapToLong(fit -> Math.round(100 * fit.mean())).summaryStatistics();
+      screen.text(
+          "Recovery after %s: the fits end with %d to %d %% of the usual difference between the conditions. No verdict covers this."
+              .formatted(result.units().perturbation(recovery.perturbation()), percent.getMin(), percent.getMax()));
+    }
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));
@@ -83,6 +91,7 @@ final class CrossValidationOutput extends JobConsole {
           "Denoised baseline: %s. Network minus denoised baseline: %s; judge the networks by this."
               .formatted(percent(result.denoisedBaseline()), percent(result.denoisedDifference())));
     }
+    Optional.ofNullable(result.ablation()).ifPresent(mean -> screen.text(mean.text()));
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));

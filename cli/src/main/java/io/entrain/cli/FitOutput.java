@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
@@ -49,6 +50,7 @@ final class FitOutput extends TrainOutput {
       List<VarianceShare> sessions,
       @Nullable Variability variability,
       @Nullable FitVerdict verdict,
+      @Nullable Ablation ablation,
       List<Path> files,
       List<Warning> warnings) {}
 
@@ -176,7 +178,8 @@ final class FitOutput extends TrainOutput {
             comparison.map(CompareJob.Result::heldOutFold).filter(fold -> fold > 0).orElse(null),
             results.map(ComparisonResults::score).orElse(null), results.map(ComparisonResults::shares).orElse(List.of()),
             results.map(ComparisonResults::sessions).orElse(List.of()), results.flatMap(ComparisonResults::variability).orElse(null),
-            evaluation.flatMap(FitJob.Evaluation::verdict).orElse(null), evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
+            evaluation.flatMap(FitJob.Evaluation::verdict).orElse(null), evaluation.flatMap(FitJob.Evaluation::ablation).orElse(null),
+            evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
             result.warnings()));
   }
 

@@ -64,6 +64,7 @@ final class FitSummary {
         }
       });
     });
+    evaluation.ablation().ifPresent(ablation -> screen.text(ablation.text()));
     warnings.stream().filter(warning -> warning.kind() == Warning.Kind.WRONG_RATES).forEach(warning -> screen.text(warning.message()));
     Optional<Warning> doubt = first(warnings, Warning.Kind.UNDETERMINED_WEIGHTS);
     Optional<SingleTrialScore> singleTrials = evaluation.comparison().flatMap(CompareJob.Result::singleTrials);

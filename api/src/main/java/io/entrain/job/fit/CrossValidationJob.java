@@ -1,6 +1,8 @@
 package io.entrain.job.fit;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.checkpoint.VisibilityTimeout;
+import io.entrain.comparison.Ablation;
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.BaseParameters;
@@ -15,6 +17,7 @@ import io.entrain.files.Json;
 import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.Estimates;
 import io.entrain.fit.FitSpec;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.job.CompareJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -27,6 +30,7 @@ import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;
 import io.entrain.perturbation.Estimate;
+import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.table.FoldTables;
@@ -100,7 +104,13 @@ public final class CrossValidationJob {
    */
   public record Result(
       boolean complete, List<FoldScore> fits, Estimate explained, Estimate baseline, Estimate difference, Estimate denoisedBaseline,
-      Estimate denoisedDifference, List<Path> files, List<Warning> warnings) {}
+      Estimate denoisedDifference, List<Path> files, List<Warning> warnings) {
+    /** The mean over the fits of their scores with cut synapses; null unless all of them have these. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public @Nullable Ablation ablation() {
+      return Ablation.mean(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList()).orElse(null);
+    }
+  }
 
   /** The cross-validation begins. */
   public record Started(FitJob.Started recording, int folds, int seeds) implements JobEvent {}
@@ -184,6 +194,9 @@ public final class CrossValidationJob {
   private CrossValidationPlan plan(Optional<CrossValidationPlan> earlier, Session session) {
     int folds = LearnedRecording.folds(session);
     FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(FitSpec.DEFAULT));
+    if (!hasParameters()) {
+      request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs(), RecordedNetwork.Inputs.TILED));
+    }
     FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(DEFAULT_SEED));
     int seeds = Objects.requireNonNullElse(request.seeds(), earlier.map(CrossValidationPlan::seeds).orElse(1));
     if ((long) folds * seeds > MAX_FITS) {

@@ -3,9 +3,12 @@ package io.entrain.job.fit;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.WeightsId;
+import io.entrain.comparison.Ablation;
+import io.entrain.comparison.VarianceShare;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -13,6 +16,7 @@ import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.ScoringTrials;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.job.AblationStep;
 import io.entrain.job.Checkpoints;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitVerdict;
@@ -53,14 +57,14 @@ record FitEvaluation(
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
-      List<Warning> warnings, ResultInputs inputs) {}
+      @Nullable Ablation ablation, List<Warning> warnings, ResultInputs inputs) {}
 
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
     FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-        reporter.warnings(), inputs(scored));
+        scored.ablation().orElse(null), reporter.warnings(), inputs(scored));
     AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
@@ -72,13 +76,19 @@ record FitEvaluation(
         .toList();
   }
 
-  private TestJob.Result test(FitPreparation.Prepared prepared) {
-    if (prepared.plan().decisions(FitPlan.Stage.EVALUATION).stream().anyMatch(made -> trialChecksums().equals(made.get(TRIAL_CHECKSUMS)))) {
+  /** Whether the directory still has the trials of an earlier evaluation of the same network. */
+  private boolean isRepeated(FitPlan plan) {
+    return plan.decisions(FitPlan.Stage.EVALUATION).stream().anyMatch(made -> trialChecksums().equals(made.get(TRIAL_CHECKSUMS)));
+  }
+
+  private TestJob.Result test(FitPreparation.Prepared prepared, boolean repeated) {
+    if (repeated) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
       return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
     }
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    int simulated = ScoringTrials.of(recording, prepared.scoredFold(), CompareJob.DEFAULT_BIN_MS, design);
+    int simulated = ScoringTrials
+        .of(recording, prepared.scoredFold(), HiddenNeurons.count(directory.loaded().experiment()), CompareJob.DEFAULT_BIN_MS, design);
     return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
   }
 
@@ -93,7 +103,8 @@ record FitEvaluation(
 
   private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared) {
     Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
-    TestJob.Result test = test(prepared);
+    boolean repeated = isRepeated(prepared.plan());
+    TestJob.Result test = test(prepared, repeated);
     reporter.report(test);
     StoredNetwork network = StoredNetwork.in(directory);
     Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold());
@@ -107,7 +118,10 @@ record FitEvaluation(
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
-    return new FitJob.Evaluation(loop, comparison, verdict, trials, determined, alignment.isPresent(), files);
+    Optional<VarianceShare> score = comparison.map(compared -> compared.results().score());
+    Optional<Ablation> ablation = Ablation.read(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)).filter(_ -> repeated)
+        .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
+    return new FitJob.Evaluation(loop, comparison, verdict, ablation, trials, determined, alignment.isPresent(), files);
   }
 
   /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */

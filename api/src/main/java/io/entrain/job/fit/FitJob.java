@@ -1,5 +1,6 @@
 package io.entrain.job.fit;
 
+import io.entrain.comparison.Ablation;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
@@ -62,6 +63,7 @@ public final class FitJob {
    * @param loop the checkpoint that was scored, and that later jobs use by default
    * @param comparison empty if the recording has mean rates only
    * @param verdict empty if there is no comparison, or if the noise of the recorded trials is not known
+   * @param ablation where the responses come from; empty if the network has no score
    * @param trials what is known of the recorded trials
    * @param determined whether the weights predict single trials as well as the recording allows
    * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
@@ -71,6 +73,7 @@ public final class FitJob {
       int loop,
       Optional<CompareJob.Result> comparison,
       Optional<FitVerdict> verdict,
+      Optional<Ablation> ablation,
       RecordedTrials trials,
       boolean determined,
       boolean misaligned,

@@ -1,0 +1,84 @@
+package io.entrain.comparison;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.files.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the responses of a fitted network come from: its score after some synapses are cut. Nothing is trained again, but each neuron gets
+ * its mean rate back. Scores are fractions of the variance, and negative if they are worse than those of a constant rate in each condition.
+ *
+ * @param ofMeanRates whether the scores refer to the mean rates that were learned, because the recording has no repeated trials
+ * @param intact the score with all synapses
+ * @param withoutRecurrence the score with the synapses from the inputs alone
+ * @param withoutRecordedOutputs the score without the synapses from the recorded neurons; null if there are no hidden neurons
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Ablation(
+    boolean ofMeanRates, int hiddenNeurons, double intact, double withoutRecurrence, @Nullable Double withoutRecordedOutputs) {
+  /** Nothing is concluded about a network that explains less than this. */
+  private static final double MIN_SCORE = 0.2;
+  /** Synapses are needed if less than this fraction of the score is left without them. */
+  private static final double NEEDED = 0.25;
+  /** They matter little if more than this fraction is left. */
+  private static final double DISPENSABLE = 0.75;
+
+  /** Reads the ablation in the summary of a fit; empty if the file is missing or damaged, or has none. */
+  public static Optional<Ablation> read(Path summary) {
+    try {
+      return Optional.ofNullable(Json.read(Json.readExact(Files.readString(summary), JsonNode.class).get("ablation"), Ablation.class));
+    } catch (IOException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** The mean over the fits of a cross-validation with these summaries; empty unless each of them has an ablation. */
+  public static Optional<Ablation> mean(List<Path> summaries) {
+    List<Ablation> fits = summaries.stream().flatMap(summary -> read(summary).stream()).filter(fit -> !fit.ofMeanRates).toList();
+    if (fits.isEmpty() || fits.size() < summaries.size()) {
+      return Optional.empty();
+    }
+    ToDoubleFunction<ToDoubleFunction<Ablation>> mean = value -> fits.stream().mapToDouble(value).sum() / fits.size();
+    double withoutOutputs = mean.applyAsDouble(fit -> Objects.requireNonNullElse(fit.withoutRecordedOutputs, Double.NaN));
+    return Optional.of(
+        new Ablation(
+            false, (int) Math.round(mean.applyAsDouble(Ablation::hiddenNeurons)), mean.applyAsDouble(Ablation::intact),
+            mean.applyAsDouble(Ablation::withoutRecurrence), Double.isNaN(withoutOutputs) ? null : withoutOutputs));
+  }
+
+  /** The scores and what follows from them, as sentences. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public String text() {
+    String learned =
+        ofMeanRates ? "The network explains " + percent(intact) + " of the variance of the mean rates that it has learned. " : "";
+    String recurrence = "Without recurrent synapses, the network scores "
+        + conclusion(withoutRecurrence, "the responses need them", "they and the inputs both matter", "it mainly replays its inputs");
+    return withoutRecordedOutputs == null
+        ? learned + recurrence
+        : learned + recurrence + " Without the outputs of the recorded neurons, it scores " + conclusion(
+            withoutRecordedOutputs, "the " + hiddenNeurons + " hidden neurons need them",
+            "they and the " + hiddenNeurons + " hidden neurons both matter",
+            "they are mainly a read-out of the " + hiddenNeurons + " hidden neurons");
+  }
+
+  private String conclusion(double score, String needed, String between, String dispensable) {
+    if (intact < MIN_SCORE) {
+      return percent(score) + ".";
+    }
+    String unlessNeeded = score > DISPENSABLE * intact ? dispensable : between;
+    return percent(score) + ": " + (score < NEEDED * intact ? needed : unlessNeeded) + ".";
+  }
+
+  private static String percent(double score) {
+    return Math.round(100 * score) + " %";
+  }
+}
