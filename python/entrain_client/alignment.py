@@ -21,7 +21,7 @@ _MAX_LISTED_IDS = 8
 class Alignment(NamedTuple):
     """``start_s``: where the targets begin, after the ``event``. ``tasks``: the names of the conditions. ``ids``: those of the units.
 
-    ``names``: the keys of the units, if these were no numbers.
+    ``names``: the keys of the units, if these were no numbers. ``hidden``: the number of hidden neurons, which follow the units.
     """
 
     start_s: float = 0.0
@@ -29,6 +29,7 @@ class Alignment(NamedTuple):
     tasks: Optional[List[str]] = None
     ids: Optional[np.ndarray] = None
     names: Optional[np.ndarray] = None
+    hidden: int = 0
 
     def seconds(self, times_ms: np.ndarray) -> np.ndarray:
         """Converts ms after the end of the stimulus to seconds after the event."""
@@ -43,11 +44,20 @@ class Alignment(NamedTuple):
         return self.tasks if self.tasks is not None and len(self.tasks) == tasks else [f"task {task + 1}" for task in range(tasks)]
 
     def unit_ids(self, neurons: int) -> np.ndarray:
-        """The id of each neuron in the recording, or its number from 0 if there are no ids."""
-        return by_id(self.ids if self.ids is not None and len(self.ids) == neurons else np.arange(neurons))
+        """The id of each neuron in the recording, or its number from 0 if there are no ids.
+
+        Hidden neurons have negative numbers, or texts such as ``hidden 1`` if the ids are texts.
+        """
+        if self.ids is None or neurons not in (len(self.ids), len(self.ids) + self.hidden):
+            return by_id(np.arange(neurons))
+        numbers = np.arange(1, 1 + neurons - len(self.ids))
+        hidden = np.char.add("hidden ", numbers.astype(str)) if self.ids.dtype.kind == "U" else min(0, self.ids.min()) - numbers
+        return by_id(np.concatenate([self.ids, hidden]) if len(numbers) else self.ids)
 
     def indices(self, name: str, given: Any, neurons: int) -> np.ndarray:
-        """The indices of the neurons that the argument ``name`` selects."""
+        """The indices of the neurons that the argument ``name`` selects. A Boolean mask may leave out the hidden neurons."""
+        if self.hidden and np.shape(given) == (neurons - self.hidden,) and np.asarray(given).dtype == bool:
+            neurons -= self.hidden
         return units.indices(name, given, self.unit_ids(neurons), self.names)
 
     def with_ids(self, perturbation: str) -> str:
@@ -56,7 +66,7 @@ class Alignment(NamedTuple):
         if found is None or self.ids is None:
             return perturbation
         runs = [[int(number) for number in run.split(":")] for run in found[1].split(",")]
-        ids = [str(unit) for run in runs for unit in self.ids[run[0] - 1:run[-1]]]
+        ids = [str(unit) for run in runs for unit in self.unit_ids(len(self.ids) + self.hidden)[run[0] - 1:run[-1]]]
         listed = ", ".join(ids[:_MAX_LISTED_IDS]) + (f" and {len(ids) - _MAX_LISTED_IDS} more" if len(ids) > _MAX_LISTED_IDS else "")
         return perturbation.replace(found[1], f"{'unit' if len(ids) == 1 else 'units'} {listed}", 1)
 
@@ -65,7 +75,8 @@ class Alignment(NamedTuple):
         result = Record(table)
         if "neuron" in table:
             rows = table.neuron.astype(int) - 1
-            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=by_id(rows if self.ids is None else self.ids[rows]))
+            ids = by_id(rows) if self.ids is None else self.unit_ids(len(self.ids) + self.hidden)[rows]
+            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=ids)
             if "id" in table:
                 result["id"] = by_id(table.id)
         if "task" in table and self.tasks is not None and table.task.dtype.kind in "iuf":
@@ -153,15 +164,19 @@ def of(directory: Path) -> Alignment:
     """The alignment of the network in a directory. Without a recording, times count from the end of the stimulus."""
     table = directory / "neurons.csv"
     neurons = read_table(table, whole_numbers=True) if table.is_file() else Record()
+    hidden = {row for row, role in enumerate(neurons.get("role", ())) if role == "hidden"}
+    if hidden:
+        neurons = read_table(table, whole_numbers=True, skip_rows=hidden)
+        neurons.setdefault("id", neurons.neuron - 1)
     rows = np.argsort(neurons.neuron) if "neuron" in neurons else slice(None)
     ids, names = (neurons[column][rows] if column in neurons else None for column in ("id", "name"))
     files = recording_files(directory)
     if not files:
-        return _without_recording(directory, ids)._replace(names=names)
+        return _without_recording(directory, ids)._replace(names=names, hidden=len(hidden))
     first_row = int((read_json(directory / "provenance.json").get("sources") or {}).get("rows", "0:").split(":")[0])
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
-        return Alignment(start_s, event_of(source), [str(task) for task in source["tasks"].asstr()[:]], ids, names)
+        return Alignment(start_s, event_of(source), [str(task) for task in source["tasks"].asstr()[:]], ids, names, len(hidden))
 
 
 def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:

@@ -131,6 +131,7 @@ class Cluster:
         no_couplings: Optional[bool] = None,
         variability: Optional[bool] = None,
         set: Union[str, Sequence[str], None] = None,  # noqa: A002
+        hidden: Optional[int] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
@@ -144,7 +145,7 @@ class Cluster:
         >>> run.wait()
         >>> network = entrain.open(run.fetch())
         """
-        options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, variability, set)
+        options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, variability, set, hidden)
         job = {"kind": "fit", "recording": os.fspath(recording), "fold": fold, **options}
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
@@ -311,11 +312,12 @@ def _fit_options(
     no_couplings: Optional[bool] = None,
     variability: Optional[bool] = None,
     set: Union[str, Sequence[str], None] = None,  # noqa: A002
+    hidden: Optional[int] = None,
 ) -> Dict[str, Any]:
     return {
         "loops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
         **arguments.couplings(no_couplings), "set": [set] if isinstance(set, str) else list(set or ()),
-        **({} if variability is None else {"variability": bool(variability)}),
+        **({} if variability is None else {"variability": bool(variability)}), **({} if hidden is None else {"hidden": hidden}),
     }  # fmt: skip
 
 

@@ -24,7 +24,7 @@ class CrossValidation:
     ``release`` is the version of Entrain that made the fit. Results that were stored before 0.7.0 lack it, and ``checked``.
     The attributes ``explained``, ``baseline``, ``difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
-    Each of the ``warnings`` has a ``kind`` and a ``message``.
+    ``ablation`` is the mean of :attr:`FittedNetwork.ablation` over the fits. Each of the ``warnings`` has a ``kind`` and a ``message``.
     """
 
     def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
@@ -36,6 +36,7 @@ class CrossValidation:
         unknown = Record(mean=None, error=None)  # in results of release 0.5.0
         self.denoised_baseline = _estimate(result.get("denoised_baseline", unknown))
         self.denoised_difference = _estimate(result.get("denoised_difference", unknown))
+        self.ablation: Optional[Record] = result.get("ablation")
         self.warnings = list(result.warnings)
 
     @classmethod
@@ -132,6 +133,7 @@ def cross_validate(
     nloops: Optional[int] = None,
     excitatory: Optional[str] = None,
     inputs: Optional[str] = None,
+    hidden: Optional[int] = None,
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
     no_couplings: Optional[bool] = None,
@@ -150,7 +152,8 @@ def cross_validate(
     """
     given: Dict[str, object] = {
         "seeds": seeds, "seed": seed, "nloops": nloops, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        **arguments.couplings(no_couplings), **arguments.variability(variability), "set": set, "threads": threads, **options,
+        **arguments.couplings(no_couplings), **arguments.variability(variability), "hidden": hidden, "set": set, "threads": threads,
+        **options,
     }  # fmt: skip
     words = command.options(given, joined=True)
     (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)

@@ -148,11 +148,14 @@ class Experiment:
         command.run("test", self._ready(), *words)
         return TestResults(self.directory / "test.h5", alignment.of(self.directory))
 
-    def simulate(self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None) -> Spikes:
+    def simulate(
+        self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None, hidden: bool = False
+    ) -> Spikes:
         """Simulates trials of each condition with frozen weights, and returns the spikes of all neurons.
 
         ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, each call gives other trials,
-        and a script gives the same ones whenever it is run. ``restore``: the checkpoint.
+        and a script gives the same ones whenever it is run. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
+        with negative ids.
 
         :meth:`results` then has these trials. A fit keeps those that it has scored, for its report, its figures and :func:`compare`,
         unless ``restore`` is given.
@@ -170,7 +173,7 @@ class Experiment:
         if scored:
             (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")
         results = TestResults(folder / "test.h5")
-        return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms)
+        return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms, hidden)
 
     def perturb(
         self,

@@ -13,7 +13,7 @@ _FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =
 _NUMBERED = re.compile(r"\((silence|drive) (\d+(?:[,:]\d+)*)(?=\)|: )")
 _SWITCH = re.compile(r"no-.*|(keep|drop)-silence|contiguous|save-best|dry-run|replace")
 _WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore")
-_WORDS = ("tiled", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
+_WORDS = ("tiled", "pulses", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
 _RENAMED = {
     "submit": {"as": "send_as", "init": "init_tasks"},
     "test": {"ntrials": "trials", "from": "during_s", "to": "during_s"},

@@ -165,6 +165,15 @@ class FittedNetwork(Experiment):
             return None
         return Record(correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), passed=found.determined)
 
+    @property
+    def ablation(self) -> Optional[Record]:
+        """Where the responses come from. None if the network has no score, or if it was trained since.
+
+        It has the scores ``intact``, ``without_recurrence`` and, with ``hidden_neurons``, ``without_recorded_outputs``, as fractions, and a
+        ``text``. Mean rates are restored after each cut.
+        """
+        return self._fit.get("ablation") if self._state("fit.json") == "current" else None
+
     def _state(self, file: str) -> str:
         """The state of a result. Warns unless it is current."""
         found = stored.state(self._ready(), file)
@@ -314,6 +323,7 @@ def fit(
     seed: Optional[int] = None,
     excitatory: Optional[str] = None,
     inputs: Optional[str] = None,
+    hidden: Optional[int] = None,
     events: Union[str, Sequence[str], None] = None,
     predict: Union[str, Sequence[str], None] = None,
     no_couplings: Optional[bool] = None,
@@ -328,7 +338,8 @@ def fit(
     :func:`convert`, or its file. ``seed``: the seed of all random numbers; by default, one is drawn. ``threads``: how many compute; by
     default, one for each processor. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the largest number of
     training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal time and
-    condition, ``"tiled"``, ``"cues"`` or ``"none"``. ``events``: the events that they follow. ``predict``: stimulations that are left out
+    condition, ``"tiled"``, ``"pulses"``, ``"cues"`` or ``"none"``; with pulses, the network has to generate the activity. ``hidden``: the
+    number of hidden neurons of such a network. ``events``: the events that they follow. ``predict``: stimulations that are left out
     of training. ``no_couplings``: fit the PSTHs only. ``variability``: whether currents that vary between trials give the network the Fano
     factors and noise correlations of the recording. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those of
     ``entrain fit``.
@@ -339,7 +350,8 @@ def fit(
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        **arguments.couplings(no_couplings), **arguments.variability(variability), "set": set, "threads": threads, **options,
+        **arguments.couplings(no_couplings), **arguments.variability(variability), "hidden": hidden, "set": set, "threads": threads,
+        **options,
     }  # fmt: skip
     (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(given, joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)

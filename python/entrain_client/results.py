@@ -138,6 +138,10 @@ class PerturbationResults:
     ``other_task`` (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that
     end nearer to another task.
 
+    ``recovery`` and ``recovery_error``: the fraction of the usual difference between the conditions with which the trials end, and its
+    standard error; NaN if the perturbation lasts to the end, or if the conditions do not differ then. ``recovery_course`` (time): that
+    fraction in each bin. No verdict vouches for them.
+
     ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval of sampling
     noise ``low_hz`` to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an
     ``explanation``.
@@ -178,6 +182,8 @@ class PerturbationResults:
             self.period_position: np.ndarray = source["period_position"][:]
             self.nearer_other_alone: np.ndarray = source["nearer_other_alone"][:]
             self.nearer_other_changed: np.ndarray = source["nearer_other_changed"][:]
+            self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
+            self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
         self.times_ms: np.ndarray = (self.edges_ms[1:] + self.edges_ms[:-1]) / 2
         self.times_s = alignment.seconds(self.edges_ms[:-1])
         self.task_names = alignment.task_names(len(self.rates_hz))
@@ -199,9 +205,13 @@ class PerturbationResults:
         return re.sub(r" from -?[\d.]+ ms to -?[\d.]+ ms$", period, title)
 
     def to_pandas(self) -> Any:
-        """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas."""
+        """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas.
+
+        Hidden neurons are left out.
+        """
+        units = np.arange(len(self.unit_ids) - self._alignment.hidden)
         columns = {"rate_hz": self.rates_hz, "change_hz": self.change_hz, "change_error_hz": self.change_error_hz}
-        return long_table(self.task_names, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, **columns)
+        return long_table(self.task_names, self.times_s, units, self.unit_ids, **{name: hz[..., units] for name, hz in columns.items()})
 
     def plot(self, ax: Any = None, *, neurons: Neurons = None) -> "Figure":
         """Draws a mean rate with and without the perturbation, its period, and the verdicts. Needs Matplotlib; returns its figure.

@@ -22,14 +22,17 @@ class Spikes:
     beginning and the end of the trials.
     """
 
-    def __init__(self, file: Path, alignment: Alignment, duration_ms: float, bin_ms: float) -> None:
+    def __init__(self, file: Path, alignment: Alignment, duration_ms: float, bin_ms: float, hidden: bool = False) -> None:
         with h5py.File(file, "r") as source:
             tasks = source["trials/task"][:]
             trial = np.repeat(np.arange(len(tasks)), np.diff(source["trials/offsets"][:]))
             times_ms = source["spikes/network/timestamps"][:] - source["trials/start"][:][trial] - source.attrs["stim_off_ms"]
             inside = (times_ms > -1000 * _TOLERANCE_S) & (times_ms < duration_ms - 1000 * _TOLERANCE_S)
-            self.neuron: np.ndarray = source["spikes/network/node_ids"][:][inside].astype(int)
-            self.unit_ids: np.ndarray = alignment.unit_ids(int(source.attrs["neurons"]))
+            neurons = int(source.attrs["neurons"]) - (0 if hidden else alignment.hidden)
+            neuron = source["spikes/network/node_ids"][:].astype(int)
+            inside &= neuron < neurons
+            self.neuron: np.ndarray = neuron[inside]
+            self.unit_ids: np.ndarray = alignment.unit_ids(neurons)
             names = alignment.task_names(int(source.attrs["tasks"]))
         self.times_s: np.ndarray = alignment.seconds(times_ms[inside])
         self.trial: np.ndarray = trial[inside]

@@ -3,7 +3,7 @@
 import csv
 import re
 from pathlib import Path
-from typing import Any, Iterable, Sequence
+from typing import Any, Container, Iterable, Sequence
 
 import numpy as np
 
@@ -34,13 +34,15 @@ class Tables(Record):
         return self["neurons" if "neurons" in self else next(iter(self))].to_pandas()
 
 
-def read_table(path: Path, whole_numbers: bool = False) -> Record:
+def read_table(path: Path, whole_numbers: bool = False, skip_rows: Container[int] = ()) -> Record:
     """Reads a CSV file: a record with an array for each column, of numbers if all its cells are numbers or empty.
 
-    ``whole_numbers``: whether columns of whole numbers become integers, which keep all their digits.
+    ``whole_numbers``: whether columns of whole numbers become integers, which keep all their digits. ``skip_rows``: the indices of
+    rows that are left out.
     """
     with path.open(encoding="utf-8", newline="") as file:
         header, *rows = ([_unescaped(cell) for cell in row] for row in csv.reader(file))
+    rows = [row for index, row in enumerate(rows) if index not in skip_rows]
     read = read_ids if whole_numbers else read_cells
     return Record((name, read([row[i] for row in rows])) for i, name in enumerate(header))
 

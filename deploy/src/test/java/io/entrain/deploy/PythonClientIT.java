@@ -94,6 +94,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldFitNetworksWithHiddenNeurons() throws IOException, InterruptedException {
+    assertThat(run(on(engine), python, TESTS.resolve("test_pulses.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldPassArgumentsUnchangedAndStopTheEngine() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_process.py").toString())).endsWith("OK\n");
   }

@@ -1,0 +1,46 @@
+"""Tests of networks with pulses and hidden neurons. They need the entrain command."""
+
+import tempfile
+import unittest
+from pathlib import Path
+
+import numpy as np
+from test_recordings import TABLE, session
+
+import entrain_client as entrain
+
+
+class PulsesTest(unittest.TestCase):
+    def setUp(self) -> None:
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.folder = Path(temporary.name)
+
+    def test_tells_hidden_neurons_from_recorded_units(self) -> None:
+        recording = entrain.convert(session(), self.folder / "session.h5", trials=TABLE, window=(0, 0.5), folds=2)
+        study = entrain.cross_validate(self.folder / "study", recording, inputs="pulses", hidden=64)
+        network = study.networks[0]
+        assert network.ablation and network.comparison and study.ablation
+        self.assertEqual(study.ablation.hidden_neurons, 64)
+        self.assertAlmostEqual(100 * network.ablation.intact, network.comparison.explained, places=3)
+        self.assertLess(network.ablation.without_recurrence, network.ablation.intact / 2)
+        self.assertIn(network.ablation.text, network.report().read_text(encoding="utf-8"))
+        ids = list(range(100, 110))
+        self.assertEqual(network.predict().unit_ids.tolist(), ids)
+        self.assertEqual(network.comparison.neurons.unit_id.tolist(), ids)
+        self.assertEqual(network.simulate(2).counts().shape[2], 10)
+        self.assertEqual(network.simulate(2, hidden=True).unit_ids.tolist(), ids + list(range(-1, -65, -1)))
+        self.assertEqual(network.perturb(2, silence=recording.unit_ids == 103).neurons.tolist(), [3])
+
+    def test_generates_mean_rates_and_measures_the_recovery(self) -> None:
+        ramp = np.linspace(0, 30, 40)[:, None]
+        network = entrain.Experiment(self.folder / "network")
+        network.init(np.array([5 + ramp * (np.arange(12) % 2 == side) for side in (0, 1)]), bin=0.02, inputs="pulses", set="seed = 1")
+        network.train(20)
+        effect = network.perturb(10, silence="role != 'hidden'", during=(300, 500))
+        self.assertAlmostEqual(effect.recovery, 1, delta=0.2)
+        self.assertEqual(effect.recovery_course[np.searchsorted(effect.times_ms, 400)], 0)
+
+
+if __name__ == "__main__":
+    unittest.main()
