@@ -12,6 +12,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.fit.FitSpec;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
@@ -23,6 +24,7 @@ import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.ptx.PtxDriver;
 import io.entrain.ptx.Work;
+import io.entrain.simulation.Backend;
 import io.entrain.training.FewTrials;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
@@ -188,5 +190,20 @@ class FitOnGpuIT {
     LoadedConfig config = ConfigLoader.load(network);
     assertThat(Footprint.of(config, network).gpusPossible()).isFalse();
     assertThat(Footprint.of(config, folder).gpusPossible()).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldFitANetworkWithPulsesWithTheBitsOfProcessors() throws IOException {
+    FitSpec spec = SPEC.withInputs(RecordedNetwork.Inputs.PULSES).withHidden(16).withSettings(List.of("dt = 1 ms"));
+    Path recording = recording(UNITS, ConvertOptions.defaults());
+    Path expected = folder.resolve("processors");
+    Path network = folder.resolve("gpu");
+    FitJob.Result local = FitJob.run(new FitJob.Request(expected, recording, spec), JobContext.local(1, JobListener.NONE));
+    FitJob.Result onGpu = FitJob.run(new FitJob.Request(network, recording, spec), withGpus(JobListener.NONE));
+    assertThat(gpus.driver(0).work()).containsKey("steps_lif_f32");
+    assertThat(onGpu.warnings()).extracting(Warning::message).noneMatch(message -> message.startsWith(Backend.PROCESSORS_USED));
+    assertThat(digests(network)).isEqualTo(digests(expected));
+    assertThat(onGpu.evaluation().orElseThrow().ablation()).isPresent().isEqualTo(local.evaluation().orElseThrow().ablation());
   }
 }

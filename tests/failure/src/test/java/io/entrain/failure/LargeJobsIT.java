@@ -3,6 +3,7 @@ package io.entrain.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.comparison.Ablation;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import java.io.IOException;
@@ -85,20 +86,23 @@ class LargeJobsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, node3 (neurons 17-24)", "true, node3 (neurons"})
-  void shouldFitOnTwoNodesAsInOneProcessAlthoughOneIsKilled(boolean pooled, String event) throws IOException {
+  @CsvSource({"false, --inputs=tiled, node3 (neurons 17-24)", "true, --inputs=tiled, node3 (neurons",
+    "true, --inputs=pulses, node3 (neurons"})
+  void shouldFitOnTwoNodesAsInOneProcessAlthoughOneIsKilled(boolean pooled, String inputs, String event) throws IOException {
     try (ProcessCluster cluster = start()) {
       cluster.startAll();
       Laptop laptop = new Laptop(folder.resolve("laptop"), cluster);
       if (pooled) {
         laptop.poolSessions();
       }
-      String run = Laptop.idOf(laptop.run(Laptop.FIT, "two", "--submit", "--nodes", "2"));
+      String run = Laptop.idOf(laptop.run(Laptop.FIT, "two", inputs, "--submit", "--nodes", "2"));
       cluster.awaitLoop(run, 12);
       killAndAwait(cluster, run, event, 3);
       laptop.entrain("fetch", "two");
-      laptop.run(Laptop.FIT, "local");
+      laptop.run(Laptop.FIT, "local", inputs);
       laptop.assertSameResults("two", "local");
+      assertThat(Ablation.read(folder.resolve("laptop/two/fit.json"))).isPresent()
+          .isEqualTo(Ablation.read(folder.resolve("laptop/local/fit.json")));
     }
   }
 
