@@ -12,11 +12,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import results
-from catalog import FOLDS, QUICK, RECORDINGS
+from catalog import FOLDS, PULSES, QUICK, RECORDINGS, TILED
 from fits import CommandError, Fit
 
 ROOT = Path(__file__).resolve().parents[2]
-COMMITTED = Path(__file__).with_name("results.csv")
+COMMITTED = {"tiled": Path(__file__).with_name("results.csv"), "pulses": Path(__file__).with_name("pulses.csv")}
 FIGURE = ROOT / "docs/figures/real-recordings.png"
 
 
@@ -25,19 +25,22 @@ def parse() -> argparse.Namespace:
     parser.add_argument("data", type=Path, help="has the folders neuropixels, real, kinds and light; it is only read")
     parser.add_argument("folder", type=Path, help="for converted recordings, networks and the table")
     which = parser.add_mutually_exclusive_group()
-    which.add_argument("--only", nargs="+", choices=RECORDINGS, default=list(RECORDINGS), metavar="NAME", help="default: all recordings")
+    which.add_argument("--only", nargs="+", choices=RECORDINGS, metavar="NAME", help="default: all recordings of the committed table")
     which.add_argument("--quick", dest="only", action="store_const", const=QUICK, help="a subset that takes a few minutes")
     which.add_argument("--update", action="store_true", help="replaces the committed table and the figure; needs Matplotlib")
+    parser.add_argument("--inputs", choices=COMMITTED, default="tiled", help="each kind has its own table (default: %(default)s)")
     parser.add_argument("--fold", type=int, choices=range(1, FOLDS + 1), help="the held-out fold (default: each case has its own)")
     parser.add_argument("--seed", type=int, help="default: each case has its own")
     parser.add_argument("--no-variability", dest="variability", action="store_false", help="fits without trial currents")
     parser.add_argument(
         "--design", nargs="+", default=[], metavar="NAME=VALUE",
         help="an ablation, such as calibration=false or max_loop_gain=0.8; the class DesignSetting lists the names")
-    parser.add_argument("--against", type=Path, default=COMMITTED, help="the table to compare with (default: the committed one)")
+    parser.add_argument("--against", type=Path, help="the table to compare with (default: the committed one)")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--processes", type=int, default=1, help="fits at a time, each on one thread (default: %(default)s)")
     options = parser.parse_args()
+    options.only = options.only or list(PULSES if options.inputs == "pulses" else TILED)
+    options.against = options.against or COMMITTED[options.inputs]
     needed = {options.data / RECORDINGS[name].file for name in options.only} | {options.against, options.entrain}
     if missing := sorted(str(file) for file in needed if not file.is_file()):
         parser.error(f"these files are missing: {', '.join(missing)}")
@@ -57,19 +60,19 @@ def main() -> int:
     folder.mkdir(parents=True, exist_ok=True)
     earlier = results.read(options.against)
     table: results.Table = {}
-    print(results.aligned("recording", results.SHOWN), flush=True)
+    print(results.aligned("recording", results.SHOWN[options.inputs]), flush=True)
     pool = ThreadPoolExecutor(options.processes)
     design = ",".join(sorted(options.design))
     fits = {
         each.name: Fit(
             each, options.fold or each.fold, each.seed if options.seed is None else options.seed, entrain, data, folder,
-            options.variability, design)
+            options.variability, design, options.inputs)
         for each in map(RECORDINGS.__getitem__, options.only)}
     try:
         for name, row in [(name, pool.submit(results.measure, fit)) for name, fit in fits.items()]:
             try:
                 table[name] = row.result()
-                print(results.line(name, table[name], earlier), flush=True)
+                print(results.line(name, table[name], earlier, options.inputs), flush=True)
             except CommandError as error:
                 print(error, file=sys.stderr)
     finally:
@@ -81,7 +84,8 @@ def main() -> int:
     if len(table) < len(fits):
         return 1
     if options.update:
-        results.write(table, COMMITTED)
+        results.write(table, COMMITTED[options.inputs])
+    if options.update and options.inputs == "tiled":
         results.draw(table, FIGURE)
     return 0
 

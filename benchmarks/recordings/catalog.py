@@ -77,6 +77,7 @@ RECORDINGS = {each.name: each for each in [
     Recording("pfc", "real/pfc-event.npz", "--source-bin 50ms --values rates --by condition --align target --window=-0.5s:1.2s"),
     Recording("it", "kinds/it.npz", "--by object --align image_onset --window=-0.5s:0.5s"),
     Recording("locust", "kinds/locust.npz", "--by odour"),
+    Recording("locust-6s", "kinds/locust.npz", "--by odour --align odour_onset --window=-1s:5s"),
     Recording(
         "alm-delay", "light/alm-delay.mat",
         "--dataset record_correct --trials light/alm-delay-trials.csv --align go_time --window=-3s:1.5s --by lick"),
@@ -87,3 +88,12 @@ RECORDINGS = {each.name: each for each in [
       for month, days in SESSIONS.items() for day in days)]}
 
 QUICK = ("hench-six-areas", "hench-300-units", "a1", "reach", "pinene", "ofc", "m1", "cori-2016-12-17")
+
+# The whole trials of "locust" are too long for pulses.
+TILED = tuple(name for name in RECORDINGS if name != "locust-6s")
+
+# The cases for networks with pulses: those with which their method was developed, the other small ones, and one session of each mouse.
+DEVELOPED_WITH = ("reach", "pfc", "m1", "hench-300-units", "ofc", "track", "cori-2016-12-17", "a1", "locust-6s")
+PULSES = (
+    *DEVELOPED_WITH, "hench-six-areas", "pinene", "it", "alm-delay", "human",
+    *(f"{month}-{days[0]:02}" for month, days in SESSIONS.items()))

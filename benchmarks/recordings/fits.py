@@ -29,6 +29,7 @@ class Fit:
     results: Path
     variability: bool
     design: str
+    inputs: str
 
     @property
     def converted(self) -> Path:
@@ -37,7 +38,8 @@ class Fit:
     @property
     def variant(self) -> list[str]:
         """How the method differs from the default. It has no dot, because the files beside the network differ from it in their suffixes."""
-        return list(filter(None, ["" if self.variability else "no-variability", self.design.replace(".", "_")]))
+        inputs = "" if self.inputs == "tiled" else self.inputs
+        return list(filter(None, [inputs, "" if self.variability else "no-variability", self.design.replace(".", "_")]))
 
     @property
     def network(self) -> Path:
@@ -53,7 +55,7 @@ class Fit:
                 self.command("convert", source, self.converted, *self.recording.options.split(), "--folds", FOLDS)
             shutil.rmtree(self.network, ignore_errors=True)
             options = ["--fold", self.fold, "--seed", self.seed, "--threads", 1, *([] if self.variability else ["--no-variability"])]
-            result = self.command("fit", self.network, self.converted, *options)
+            result = self.command("fit", self.network, self.converted, "--inputs", self.inputs, *options)
             if self.design and not json.loads((self.network / "fit-plan.json").read_text()).get("design_overrides"):
                 raise CommandError(f"{self.entrain}: has ignored --design, which needs release 0.7.0 or a later one")
             stored.with_suffix(".tmp").write_text(json.dumps(result))

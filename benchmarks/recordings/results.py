@@ -4,8 +4,10 @@ import csv
 import json
 import math
 import statistics
+from collections import defaultdict
 from collections.abc import Iterable
 from pathlib import Path
+from typing import Optional
 
 import numpy as np
 
@@ -20,8 +22,10 @@ DECIMALS = {
     "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
     "error": 1, "loss": 1, "fine_targets": 1, "fine_network": 1, "runaways": 0, "worst_fano": 2,
     "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
-    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0}
-SHOWN = ("reference", "targets", "network", "loss", "runaways", "worst_fano", "correlations", "single_trials", "cpu_seconds")
+    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0, "hidden": 0, "no_recurrence": 1, "no_outputs": 1}
+SHOWN = {
+    "tiled": ("reference", "targets", "network", "loss", "runaways", "worst_fano", "correlations", "single_trials", "cpu_seconds"),
+    "pulses": ("denoised", "network", "loss", "no_recurrence", "no_outputs", "runaways", "cpu_seconds")}
 MAX_GAP = 5
 MAX_FANO_RATIO = 1.25
 # The variability of a network matches that of its recording if all ratios are within these bounds.
@@ -58,7 +62,15 @@ def scores(fit: Fit) -> Row:
         "rate_error": reference.rate_error(trials, model_hz, fit.fold),
         "single_trials": single_trials[-1]["network"] if single_trials else math.nan,
         "factor_control": single_trials[-1].get("factors", math.nan) if single_trials else math.nan, **variability(fit),
-        "seconds": done["seconds"], "cpu_seconds": done["cpu_seconds"], "memory_mb": done["memory_mb"]}
+        "seconds": done["seconds"], "cpu_seconds": done["cpu_seconds"], "memory_mb": done["memory_mb"],
+        **ablation(done["result"].get("ablation") or {})}
+
+
+def ablation(scores: dict[str, Optional[float]]) -> Row:
+    known = defaultdict(lambda: math.nan, {name: value for name, value in scores.items() if value is not None})
+    return {
+        "hidden": known["hidden_neurons"], "no_recurrence": 100 * known["without_recurrence"],
+        "no_outputs": 100 * known["without_recorded_outputs"]}
 
 
 def variability(fit: Fit) -> Row:
@@ -97,14 +109,14 @@ def aligned(name: str, cells: Iterable[str]) -> str:
     return name.ljust(NAME_WIDTH) + "".join(cell.rjust(COLUMN_WIDTH) for cell in cells)
 
 
-def line(name: str, row: Row, earlier: Table) -> str:
+def line(name: str, row: Row, earlier: Table, inputs: str) -> str:
     """Each value is followed by its difference to the earlier table, if that has the same fold."""
     def cell(column: str) -> str:
         comparable = name in earlier and earlier[name]["fold"] == row["fold"]
         change = text(column, row[column] - earlier[name][column], "+") if comparable else ""
         return text(column, row[column]) + (f" ({change})" if change else "")
 
-    return aligned(name, map(cell, SHOWN))
+    return aligned(name, map(cell, SHOWN[inputs]))
 
 
 def summary(table: Table, earlier: Table) -> Iterable[str]:
@@ -113,6 +125,9 @@ def summary(table: Table, earlier: Table) -> Iterable[str]:
         if gaps:
             worst = min(gaps, key=gaps.__getitem__)
             yield f"{column} minus reference: median {statistics.median(gaps.values()):+.1f}, lowest {gaps[worst]:+.1f} ({worst})"
+    kept = [row["no_recurrence"] / row["network"] for row in table.values() if row["network"] > 0 and not math.isnan(row["no_recurrence"])]
+    if kept:
+        yield f"without recurrent synapses, the networks keep a median of {statistics.median(kept):.0%} of their scores"
     faults = {
         f"networks that are more than {MAX_GAP} points below their targets": [
             name for name, row in table.items() if not row["network"] >= row["targets"] - MAX_GAP],

@@ -38,7 +38,8 @@ def simulated(trials: Trials, network: Path) -> Array:
         unit = file["spikes/network/node_ids"][:]
     bins = np.floor(times_ms / trials.bin_ms - ROUNDING).astype(int)  # a spike has the time at which its step ends
     counts = np.zeros((len(spikes_per_trial), *trials.counts.shape[1:]), np.uint8)
-    np.add.at(counts, (trial[bins >= 0], bins[bins >= 0], unit[bins >= 0]), 1)
+    kept = (bins >= 0) & (unit < counts.shape[2])  # hidden neurons follow the units
+    np.add.at(counts, (trial[kept], bins[kept], unit[kept]), 1)
     return np.asarray(counts.reshape(trials.conditions, -1, *counts.shape[1:]))
 
 

@@ -47,6 +47,7 @@
         <include>README.md</include>
         <include>recordings/*.py</include>
         <include>recordings/results.csv</include>
+        <include>recordings/pulses.csv</include>
         <include>validation/results.csv</include>
         <include>gpu.sh</include>
         <include>gpu-bundle.sh</include>
