@@ -8,6 +8,7 @@ import io.entrain.conversion.ConvertedSession.Rows;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
+import io.entrain.linalg.BitSets;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
 import io.entrain.recording.ConvertedRecording.Session;
@@ -18,13 +19,18 @@ import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -36,11 +42,18 @@ import java.util.stream.Stream;
 final class PooledRecording {
   private static final String ID = "id";
 
+  /** Stimulations of different sessions share a task if their beginnings and their ends differ by at most this. */
+  private static final double MAX_JITTER_MS = 5;
+
   private final List<ConvertedSession> used;
   private final List<Content> contents;
   private final ConversionSettings settings;
   private final boolean oneSource;
   private final List<TaskKey> keys;
+
+  /** The key in the whole recording of each task of a session. */
+  private final IdentityHashMap<Content, List<TaskKey>> ownKeys = new IdentityHashMap<>();
+
   private final Rows units;
   private final Rows trials;
 
@@ -51,13 +64,34 @@ final class PooledRecording {
     used = sessions.stream().filter(session -> session.content().isPresent()).toList();
     contents = used.stream().map(session -> session.content().orElseThrow()).toList();
     Set<TaskKey> sorted = new TreeSet<>(TaskKey::compare);
-    contents.forEach(content -> sorted.addAll(content.keys()));
+    Map<TaskKey, List<Stimulation>> timings = new TreeMap<>(TaskKey::compare);
+    for (Content content : contents) {
+      List<TaskKey> own = withTimings(content, timings);
+      ownKeys.put(content, own);
+      sorted.addAll(own);
+    }
     keys = List.copyOf(sorted);
     Rows all = Rows.join(sessions.stream().map(ConvertedSession::units).toList());
     units = oneSource && all.table().groups(ID).size() == all.table().rows()
         ? all
         : Rows.join(sessions.stream().map(PooledRecording::identified).toList());
     trials = Rows.join(sessions.stream().map(this::numbered).toList());
+  }
+
+  /** {@code timings}: the different times of each stimulated task in the earlier sessions; new ones are added. */
+  private static List<TaskKey> withTimings(Content content, Map<TaskKey, List<Stimulation>> timings) {
+    List<TaskKey> own = new ArrayList<>(content.keys());
+    for (Stimulation each : content.stimulations()) {
+      List<Stimulation> known = timings.computeIfAbsent(own.get(each.task()), _ -> new ArrayList<>());
+      int timing = (int) known.stream()
+          .takeWhile(other -> Math.max(Math.abs(other.fromMs() - each.fromMs()), Math.abs(other.toMs() - each.toMs())) > MAX_JITTER_MS)
+          .count();
+      if (timing == known.size()) {
+        known.add(each);
+      }
+      own.set(each.task(), own.get(each.task()).withTiming(timing));
+    }
+    return own;
   }
 
   /** The units of a session, with its name before their ids. */
@@ -74,7 +108,7 @@ final class PooledRecording {
     AttributeTable numbered = session.content().map(
         content -> table.with(
             ConvertedRecording.TASK, Arrays.stream(table.numbers(ConvertedRecording.TASK))
-                .map(own -> own > 0 ? task(content.keys().get((int) own - 1)) + 1 : own).toArray()))
+                .map(own -> own > 0 ? task(Objects.requireNonNull(ownKeys.get(content)).get((int) own - 1)) + 1 : own).toArray()))
         .orElse(table);
     return new Rows(numbered, session.trials().choice(), session.trials().positions());
   }
@@ -136,17 +170,19 @@ final class PooledRecording {
   }
 
   private List<Stimulation> stimulations(List<SessionPart> parts, int neurons) {
-    List<Stimulation> all = keys.stream().filter(key -> key.stimulation() >= 0).map(key -> stimulation(key, parts, neurons)).toList();
+    List<Stimulation> all = keys.stream().filter(key -> key.stimulation() >= 0).map(key -> stimulation(key, parts)).toList();
     for (StimulatedTrials each : settings.stimulations()) {
-      if (all.stream().noneMatch(found -> found.name().equals(each.name()))) {
+      List<Stimulation> own = all.stream().filter(found -> found.name().equals(each.name())).toList();
+      if (own.isEmpty()) {
         throw new ConfigException(each.option() + ": no session has enough trials with " + each.trials());
       }
+      each.requireSome(BitSets.of(own.stream().flatMapToInt(found -> found.neurons().stream())).cardinality(), neurons);
     }
     return all;
   }
 
   /** It has the stimulated neurons of the sessions with such trials, and lasts from the earliest beginning to the latest end. */
-  private Stimulation stimulation(TaskKey key, List<SessionPart> parts, int neurons) {
+  private Stimulation stimulation(TaskKey key, List<SessionPart> parts) {
     BitSet stimulated = new BitSet();
     DoubleSummaryStatistics timesMs = new DoubleSummaryStatistics();
     for (int i = 0; i < parts.size(); i++) {
@@ -157,13 +193,17 @@ final class PooledRecording {
       });
     }
     StimulatedTrials described = settings.stimulations().get(key.stimulation());
-    described.requireSome(stimulated.cardinality(), neurons);
     return new Stimulation(task(key), task(key.undisturbed()), described.name(), timesMs.getMin(), timesMs.getMax(), stimulated, true);
   }
 
-  private static List<String> missingConditions(List<SessionPart> parts, List<String> tasks) {
-    List<String> missing = IntStream.range(0, tasks.size()).boxed().flatMap(task -> {
-      List<String> names = parts.stream().filter(part -> part.ownTask(task) < 0).map(SessionPart::name).toList();
+  /** Whether a session has the trials of a task, perhaps with other times of its stimulation. */
+  private boolean has(SessionPart part, int task) {
+    return Arrays.stream(part.tasks()).anyMatch(own -> own - keys.get(own).timing() == task);
+  }
+
+  private List<String> missingConditions(List<SessionPart> parts, List<String> tasks) {
+    List<String> missing = IntStream.range(0, tasks.size()).filter(task -> keys.get(task).timing() == 0).boxed().flatMap(task -> {
+      List<String> names = parts.stream().filter(part -> !has(part, task)).map(SessionPart::name).toList();
       return names.isEmpty() ? Stream.empty() : Stream.of(SafeText.printable(tasks.get(task)) + " (" + SessionNotes.names(names) + ")");
     }).toList();
     return missing.isEmpty()

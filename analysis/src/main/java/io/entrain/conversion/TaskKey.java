@@ -10,8 +10,17 @@ import java.util.List;
  *
  * @param stimulation index of the stimulation; -1: none
  * @param values their values in the columns of the conditions
+ * @param timing tells apart the times at which pooled sessions had the same stimulation, from 0
  */
-record TaskKey(int stimulation, List<String> values) {
+record TaskKey(int stimulation, List<String> values, int timing) {
+  TaskKey(int stimulation, List<String> values) {
+    this(stimulation, values, 0);
+  }
+
+  TaskKey withTiming(int other) {
+    return new TaskKey(stimulation, values, other);
+  }
+
   TaskKey undisturbed() {
     return new TaskKey(-1, values);
   }
@@ -24,6 +33,9 @@ record TaskKey(int stimulation, List<String> values) {
     if (stimulation >= 0) {
       parts.add("stimulation=" + settings.stimulations().get(stimulation).name());
     }
+    if (timing > 0) {
+      parts.add("timing=" + (timing + 1));
+    }
     return String.join(", ", parts);
   }
 
@@ -33,6 +45,6 @@ record TaskKey(int stimulation, List<String> values) {
       boolean same = Condition.number(left.values.get(i)) == Condition.number(right.values.get(i));
       order = same ? 0 : AttributeTable.compareCells(left.values.get(i), right.values.get(i));
     }
-    return order;
+    return order == 0 ? Integer.compare(left.timing, right.timing) : order;
   }
 }
