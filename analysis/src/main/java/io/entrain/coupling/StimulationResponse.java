@@ -36,8 +36,8 @@ public final class StimulationResponse {
     stimulation = tasks.getFirst();
     sums = new double[all.neurons()][all.bins()];
     baselineSums = new double[all.neurons()];
-    from = Math.clamp(Math.round(stimulation.fromMs() / SpikeCounts.BIN_MS), 0, all.bins() - 1);
-    to = Math.clamp(Math.round(stimulation.toMs() / SpikeCounts.BIN_MS), from + 1, all.bins());
+    from = stimulation.firstRow(SpikeCounts.BIN_MS, all.bins());
+    to = stimulation.endRow(SpikeCounts.BIN_MS, all.bins());
     tasks.stream().filter(task -> all.ofTask(task.undisturbed()).length > 0).forEach(task -> add(all, task));
   }
 

@@ -219,6 +219,11 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return tasks.stream().anyMatch(task -> task.stimulation().isPresent());
   }
 
+  /** The stimulations of the last tasks. */
+  public List<Stimulation> stimulations() {
+    return tasks.stream().flatMap(task -> task.stimulation().stream()).toList();
+  }
+
   /** The same experiment without the tasks in which neurons were stimulated. Its digest is another one. */
   public Experiment undisturbed() {
     return new Experiment(config, model, tasks.stream().filter(task -> task.stimulation().isEmpty()).toList());
@@ -282,7 +287,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
         // A factor of 1 adds nothing, so that networks that were stored without one keep their digest.
         inputs.add(row -> ExperimentDigest.of(row, penalty.elements()) + Double.doubleToLongBits(penalty.feedForwardFactor() - 1));
       }
-      List<Stimulation> stimulations = tasks.stream().flatMap(task -> task.stimulation().stream()).toList();
+      List<Stimulation> stimulations = stimulations();
       if (!stimulations.isEmpty()) {
         inputs.add(row -> ExperimentDigest.of(row, ExperimentFiles.table(stimulations, config.population().neurons())));
       }

@@ -46,6 +46,21 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
     return neurons.get(neuron);
   }
 
+  /** The row, in a table with so many, whose beginning is nearest to that of the stimulation. */
+  public int firstRow(double rowMs, int rows) {
+    return Math.clamp(Math.round(fromMs / rowMs), 0, rows - 1);
+  }
+
+  /** The first row after the stimulation, which lasts for one row at least. */
+  public int endRow(double rowMs, int rows) {
+    return Math.clamp(Math.round(toMs / rowMs), firstRow(rowMs, rows) + 1, rows);
+  }
+
+  /** The same stimulation of other neurons. */
+  public Stimulation withNeurons(BitSet others) {
+    return new Stimulation(task, undisturbed, name, fromMs, toMs, others, learned);
+  }
+
   /** The same for a network that learns, or does not learn, these trials. */
   public Stimulation with(boolean learns) {
     return new Stimulation(task, undisturbed, name, fromMs, toMs, neurons, learns);
@@ -60,7 +75,7 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
     BitSet own = new BitSet();
     IntStream.range(0, networkNeurons).filter(neuron -> recorded.applyAsInt(neuron) >= 0 && neurons.get(recorded.applyAsInt(neuron)))
         .forEach(own::set);
-    return new Stimulation(task, undisturbed, name, fromMs, toMs, own, learned);
+    return withNeurons(own);
   }
 
   /**

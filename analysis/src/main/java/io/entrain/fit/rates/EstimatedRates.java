@@ -99,8 +99,8 @@ public final class EstimatedRates implements RatesToLearn {
     }
     List<List<float[]>> own = SessionPart.map(
         populations,
-        each -> new FittedResponses(() -> each.trials(tasks()), each.part().alone(session), estimate.apply(each.denoised(session)))
-            .ratesHz(afterMs));
+        each -> StimulatedRates
+            .appendTo(estimate.apply(each.denoised(session)), () -> each.trials(tasks()), each.part().alone(session), afterMs));
     return Optional.of(IntStream.range(0, tasks()).mapToObj(task -> {
       float[] table = new float[rows() * neurons()];
       for (int i = 0; i < own.size(); i++) {
@@ -372,14 +372,17 @@ public final class EstimatedRates implements RatesToLearn {
     return !populations.isEmpty();
   }
 
-  /** Whether a file that {@link #write} wrote has these rates, bit for bit. Before 0.6.0, they were those of the Wiener filter alone. */
+  /**
+   * Whether a file that {@link #write} wrote has these rates, bit for bit, in the tasks without a stimulation. Before 0.6.0, they were
+   * those of the Wiener filter alone.
+   */
   public boolean isStoredIn(Path file) {
-    Object[] stored = ConvertedRecording.rates(file).toArray();
+    Object[] stored = ConvertedRecording.rates(file).stream().limit(session.undisturbedTasks()).toArray();
     return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses)
         .flatMap(
             estimate -> Stream.of(DELAY_OF_EARLIER_RELEASES_MS, RESPONSE_DELAY_MS)
                 .flatMap(delayMs -> ratesHz(estimate, rowMs() / 2 + delayMs).stream()))
-        .anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.toArray(), stored));
+        .anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.subList(0, session.undisturbedTasks()).toArray(), stored));
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */

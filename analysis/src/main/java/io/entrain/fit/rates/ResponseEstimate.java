@@ -25,12 +25,6 @@ public final class ResponseEstimate {
   private final double binMs;
   private final int frequencies;
 
-  /**
-   * Standard deviation of the Gaussian that smooths the changes by a stimulation, ms. They are not reduced to what is certain, as responses
-   * are: a network that learned smaller changes would predict smaller ones everywhere.
-   */
-  private static final double CHANGES_MS = 40;
-
   /** The estimated response in each task: coefficients {@code [frequency][neuron]}. */
   private final List<double[][]> responses;
 
@@ -46,7 +40,7 @@ public final class ResponseEstimate {
   /**
    * As the other constructor, with the differences to these rates in place of the responses.
    *
-   * @param reduced whether the result is reduced where it could be chance, or only smoothed
+   * @param reduced whether the result is reduced where it could be chance
    */
   private ResponseEstimate(SpikeTrains spikes, int rows, double binMs, List<float[]> expectedHz, double afterMs, boolean reduced) {
     neurons = spikes.neurons();
@@ -58,7 +52,7 @@ public final class ResponseEstimate {
       Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == task).toList(), cosines);
       return expectedHz.isEmpty() ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.get(task), cosines));
     });
-    responses = reduced ? filtered(tasks) : tasks.stream().map(task -> smoothed(task.mean())).toList();
+    responses = reduced ? filtered(tasks) : tasks.stream().map(Spectrum::mean).toList();
   }
 
   /** Represents given rates, {@code [task * rows + row][neuron]}, so that they can be interpolated. */
@@ -86,14 +80,9 @@ public final class ResponseEstimate {
     return estimate.responses.stream().map(coefficients -> estimate.ratesHz(coefficients, cosines)).toList();
   }
 
-  /**
-   * Estimates by how much the responses differ from the rates in other trials.
-   *
-   * @param spikes trials of tasks with the same stimulation
-   * @param undisturbedHz rates of each task without it, at the centres of the rows
-   */
-  static ResponseEstimate ofChanges(SpikeTrains spikes, List<float[]> undisturbedHz, double binMs) {
-    return new ResponseEstimate(spikes, undisturbedHz.getFirst().length / spikes.neurons(), binMs, undisturbedHz, 0, false);
+  /** By how much the PSTH of each task exceeds the expected rates, at the centres of the rows. */
+  static List<float[]> unfilteredExcess(SpikeTrains spikes, List<float[]> expectedHz, double binMs) {
+    return new ResponseEstimate(spikes, expectedHz.getFirst().length / spikes.neurons(), binMs, expectedHz, 0, false).changes(0);
   }
 
   /** Coefficients of the difference between a response and the expected rates. */
@@ -223,13 +212,6 @@ public final class ResponseEstimate {
             task -> map(
                 (f, i) -> common[f][i] * ofCommon.of(f, i) + (task.mean()[f][i] - common[f][i]) * ofDifferences.of(f, i)))
         .toList();
-  }
-
-  private double[][] smoothed(double[][] coefficients) {
-    return map((f, i) -> {
-      double width = Math.PI * f * CHANGES_MS / (rows * binMs);
-      return coefficients[f][i] * StrictMath.exp(-width * width / 2);
-    });
   }
 
   private float[] ratesHz(double[][] coefficients, double[][] cosines) {
