@@ -5,6 +5,9 @@ import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.input.EventPulses;
 import io.entrain.metrics.TestResults;
+import io.entrain.recording.Stimulation;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -43,5 +46,17 @@ public final class HiddenNeurons {
     }
     AttributeTable numbered = NeuronAttributes.withRecorded(recorded, IntStream.range(0, units).toArray());
     return AttributeTable.concatenate(List.of(numbered.withConstant(NeuronRole.COLUMN, NeuronRole.TRAINED), added));
+  }
+
+  /** Extends a stimulation to the hidden neurons of each area of which it has all recorded neurons. */
+  public static Stimulation include(Stimulation stimulation, ExperimentConfig config, AttributeTable neurons) {
+    int first = first(config);
+    BitSet reached = stimulation.neurons();
+    for (int[] area : neurons.groups(TestResults.AREA).values()) {
+      if (Arrays.stream(area).allMatch(neuron -> neuron >= first || stimulation.stimulates(neuron))) {
+        Arrays.stream(area).forEach(reached::set);
+      }
+    }
+    return stimulation.withNeurons(reached);
   }
 }

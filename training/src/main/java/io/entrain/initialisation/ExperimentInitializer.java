@@ -87,10 +87,11 @@ public final class ExperimentInitializer {
         config, generator, options.wiring(), neurons,
         options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL);
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
+    List<Stimulation> stimulations = plan.stimulations().stream().map(each -> HiddenNeurons.include(each, config, neurons)).toList();
     return directory.files().replace(files -> {
       files.writeNeurons(neurons);
       NeuronAttributes.note(neurons).ifPresent(notes::add);
-      InitReport report = write(files, plan, inputs, constants, options, wiring, notes);
+      InitReport report = write(files, plan, inputs, constants, options, wiring, stimulations, notes);
       otherFiles.accept(files);
       return report;
     });
@@ -103,6 +104,7 @@ public final class ExperimentInitializer {
       NeuronConstants constants,
       InitOptions options,
       WiringChoice wiring,
+      List<Stimulation> stimulations,
       List<String> notes) {
     @Nullable SynapseTable staticSynapses = wiring.staticSynapses();
     if (staticSynapses != null) {
@@ -116,7 +118,6 @@ public final class ExperimentInitializer {
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
     shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
     options.wiring().couplings().map(InitialCouplings::penalty).ifPresent(files::writeChangePenalty);
-    List<Stimulation> stimulations = plan.stimulations();
     List<TaskStimulus> stimulus = generator.stimulus(plan.tasks(), options.largestStimulus());
     files.writeStimulus(stimulus);
     if (stimulus.getFirst() instanceof TaskStimulus.Drawn) {

@@ -10,6 +10,7 @@ import io.entrain.linalg.Vectors;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Parallel;
 import io.entrain.random.RandomStream;
+import io.entrain.recording.Stimulation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,7 +21,8 @@ import java.util.stream.IntStream;
  * <p>A network can only generate activity whose future follows from its present state. So each hidden neuron follows a random mixture of
  * the {@link LatentFactors} of its area at several nearby times (a delay embedding). Smooth noise is added, which tells apart the times and
  * conditions at which the recorded rates are alike, as the hints of full-FORCE do (DePasquale et al., 2018). Until a pulse has told the
- * condition, all conditions have the same targets.
+ * condition, all conditions have the same targets. A stimulation changes their rates and their selectivity as it changes those of
+ * their {@link StimulatedArea}.
  */
 final class HiddenTargets {
   private static final double MEAN_RATE_HZ = 15;
@@ -34,6 +36,7 @@ final class HiddenTargets {
   private static final double[] LAGS = {-0.5, 0, 0.5, 1, 1.5};
   /** States are scaled to the same length, unless their squared length is below about this fraction of the mean one. */
   private static final double MIN_POWER = 0.05;
+  private static final double MAX_CURRENT = 5;
   private static final int KERNEL_WIDTHS = 3;
   private static final int OFFSET_ITERATIONS = 6;
 
@@ -69,8 +72,10 @@ final class HiddenTargets {
     for (int[] area : neurons.groups(TestResults.AREA).values()) {
       int[] hidden = Arrays.stream(area).filter(neuron -> neuron >= first).toArray();
       if (hidden.length > 0) {
-        double[][] states = states(LatentFactors.of(ratesHz, conditions, rows, Arrays.copyOf(area, area.length - hidden.length)));
-        Parallel.forEach(hidden.length, i -> currents[hidden[i] - first] = current(hidden[i], states, transfers[hidden[i]]));
+        int[] units = Arrays.copyOf(area, area.length - hidden.length);
+        double[][] states = states(LatentFactors.of(ratesHz, conditions, rows, units));
+        StimulatedArea stimulated = StimulatedArea.of(ratesHz, draft.stimulations(), rows, units);
+        Parallel.forEach(hidden.length, i -> currents[hidden[i] - first] = current(hidden[i], states, stimulated, transfers[hidden[i]]));
       }
     }
     return List.of(currents);
@@ -113,14 +118,14 @@ final class HiddenTargets {
     return draft.tasks().get(index / rows).stimulation().map(each -> each.undisturbed() * rows + index % rows).orElse(index);
   }
 
-  private double[] current(int neuron, double[][] states, RicciardiTransfer transfer) {
+  private double[] current(int neuron, double[][] states, StimulatedArea area, RicciardiTransfer transfer) {
     double[] loadings = random.normals(neuron, 0, states[0].length);
     double[] mixed = Arrays.stream(states).mapToDouble(state -> Vectors.dot(state, loadings)).toArray();
     double variance = Vectors.variance(Arrays.copyOf(mixed, told.length));
     double scale = variance > 0 ? Math.sqrt((1 - NOISE_FRACTION) / variance) : 0;
-    double[] noise = noise(neuron);
+    double[] noise = noise(neuron, area.selectivities());
     double[] current = new double[mixed.length];
-    Arrays.setAll(current, i -> AMPLITUDE * (scale * mixed[i] + Math.sqrt(NOISE_FRACTION) * noise[undisturbed(i)]));
+    Arrays.setAll(current, i -> AMPLITUDE * (scale * mixed[i] + Math.sqrt(NOISE_FRACTION) * noise[i]));
     double mean = Vectors.mean(Arrays.copyOf(current, told.length));
     Arrays.setAll(current, i -> current[i] - mean);
     for (int iteration = 0; iteration < OFFSET_ITERATIONS; iteration++) {
@@ -128,23 +133,30 @@ final class HiddenTargets {
       double offset = transfer.meanInput(MEAN_RATE_HZ) - transfer.meanInput(rateHz);
       Arrays.setAll(current, i -> current[i] + offset);
     }
+    for (Stimulation each : draft.stimulations().stream().filter(own -> own.stimulates(neuron)).toList()) {
+      for (int i = each.task() * rows + each.firstRow(rowMs, rows); i < each.task() * rows + each.endRow(rowMs, rows); i++) {
+        double rateHz = area.gains()[i] * transfer.rate(current[i]);
+        current[i] = transfer.meanInput(Math.clamp(rateHz, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, transfer.rate(MAX_CURRENT)));
+      }
+    }
     return current;
   }
 
   /** Smooth noise with a variance of 1, which becomes independent between conditions while they are told. */
-  private double[] noise(int neuron) {
+  private double[] noise(int neuron, double[] selectivities) {
     double width = NOISE_WIDTH * rowsPerTau;
     int margin = (int) (KERNEL_WIDTHS * width);
     double[] kernel = IntStream.rangeClosed(-margin, margin).mapToDouble(i -> StrictMath.exp(-0.5 * i * i / (width * width))).toArray();
     double norm = Math.sqrt(Vectors.dot(kernel, kernel));
     List<double[]> white = IntStream.rangeClosed(0, conditions).mapToObj(i -> random.normals(neuron, 1 + i, rows + kernel.length)).toList();
-    double[] noise = new double[told.length];
+    double[] noise = new double[selectivities.length];
     for (int i = 0; i < noise.length; i++) {
       double[] shared = white.getFirst();
-      double[] own = white.get(1 + i / rows);
-      double untold = Math.sqrt(1 - told[i] * told[i]);
+      double[] own = white.get(1 + undisturbed(i) / rows);
+      double known = told[undisturbed(i)] * selectivities[i];
+      double untold = Math.sqrt(1 - known * known);
       for (int k = 0; k < kernel.length; k++) {
-        noise[i] += kernel[k] / norm * (untold * shared[i % rows + k] + told[i] * own[i % rows + k]);
+        noise[i] += kernel[k] / norm * (untold * shared[i % rows + k] + known * own[i % rows + k]);
       }
     }
     return noise;

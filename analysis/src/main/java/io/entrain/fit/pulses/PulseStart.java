@@ -6,6 +6,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.TaskTables;
+import io.entrain.fit.RidgeRegression;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.Vectors;
@@ -13,10 +14,15 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
+import io.entrain.recording.Stimulation;
 import io.entrain.simulation.NetworkModel;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -52,9 +58,11 @@ public final class PulseStart {
   private final int[] sources;
   /** The rows of the regression, as {@code task * rows + row}. */
   private final int[] samples;
-  private final RidgeRegression regression;
-  /** What the regression leaves of the uniform inhibition. */
-  private final double[] inhibition;
+  /** For each set of tasks in which a neuron is stimulated, the regression without the rows in which its synapses have no effect. */
+  private final Map<List<Stimulation>, Solver> solvers = new HashMap<>();
+
+  /** A regression, and what it leaves of the uniform inhibition. */
+  private record Solver(UnaryOperator<double[]> regression, double[] inhibition) {}
 
   /**
    * Prepares the start of all networks that differ from the draft in the targets of their recorded neurons only.
@@ -70,13 +78,20 @@ public final class PulseStart {
     tauMs = model.constants().synapses().tauPlasMs()[0];
     external = model.constants().synapses().externalInput();
     hiddenCurrents = new HiddenTargets(draft).currents(targetHz, neurons, transfers);
-    List<TaskTables> tasks = draft.undisturbed().tasks();
+    List<TaskTables> tasks = draft.tasks();
+    int[] learned =
+        IntStream.range(0, tasks.size()).filter(task -> tasks.get(task).stimulation().map(Stimulation::learned).orElse(true)).toArray();
     int[] recurrent =
-        IntStream.concat(strongest(targetHz.subList(0, tasks.size())), IntStream.range(firstHidden, model.neurons())).toArray();
+        IntStream.concat(strongest(Arrays.stream(learned).mapToObj(targetHz::get).toList()), IntStream.range(firstHidden, model.neurons()))
+            .toArray();
     sources = IntStream.concat(IntStream.range(model.neurons(), model.neurons() + model.feedForward()), Arrays.stream(recurrent)).toArray();
     int all = tasks.size() * rows;
-    int stride = Math.ceilDiv(all, MAX_SAMPLES);
-    samples = IntStream.range(0, all).filter(i -> i % rows % stride == 0).toArray();
+    int[] distinct = Arrays.stream(learned).flatMap(task -> {
+      int first = tasks.get(task).stimulation().map(each -> each.firstRow(model.time().learnEveryMs(), rows)).orElse(0);
+      return IntStream.range(task * rows + first, (task + 1) * rows);
+    }).toArray();
+    int stride = Math.ceilDiv(distinct.length, MAX_SAMPLES);
+    samples = Arrays.stream(distinct).filter(i -> i % rows % stride == 0).toArray();
     List<double[]> ofInputs = tasks.stream().flatMap(task -> draft.expectedInputTraces(task).stream()).toList();
     List<double[]> ofNeurons = Parallel.map(recurrent.length, i -> meanTrace(recurrent[i], transfers[recurrent[i]], all));
     double[][] traces = Arrays.stream(samples)
@@ -86,8 +101,23 @@ public final class PulseStart {
     Arrays.stream(traces).forEach(row -> Vectors.addScaled(means, row, 1.0 / traces.length));
     double[] penalties = new double[sources.length];
     Arrays.setAll(penalties, i -> samples.length * (i < model.feedForward() ? INPUT_RIDGE : RIDGE * (means[i] + MIN_RATE) / (2 * tauMs)));
-    regression = new RidgeRegression(traces, penalties);
-    inhibition = inhibition(traces, means);
+    RidgeRegression regression = new RidgeRegression(traces, penalties);
+    IntStream.range(0, model.neurons()).mapToObj(this::stimulationsOf).distinct().forEach(own -> {
+      UnaryOperator<double[]> ofOtherRows = regression.without(samplesDuring(own));
+      solvers.put(own, new Solver(ofOtherRows, inhibition(traces, means, ofOtherRows)));
+    });
+  }
+
+  private List<Stimulation> stimulationsOf(int neuron) {
+    return draft.stimulations().stream().filter(each -> each.learned() && each.stimulates(neuron)).toList();
+  }
+
+  private int[] samplesDuring(List<Stimulation> stimulations) {
+    double rowMs = draft.config().time().learnEveryMs();
+    return IntStream.range(0, samples.length)
+        .filter(
+            i -> Stimulation.in(stimulations, samples[i] / rows).filter(each -> samples[i] % rows < each.endRow(rowMs, rows)).isPresent())
+        .toArray();
   }
 
   /** The {@code Lexc} recorded neurons whose responses stand out most from the noise of their spikes, in ascending order. */
@@ -125,13 +155,13 @@ public final class PulseStart {
     return trace;
   }
 
-  private double[] inhibition(double[][] traces, double[] means) {
+  private double[] inhibition(double[][] traces, double[] means, UnaryOperator<double[]> regression) {
     int tonic = draft.model().feedForward() - 1;
     int first = sources.length - hiddenCurrents.size();
     double[] prior = new double[sources.length];
     Arrays.fill(prior, first, prior.length, -INHIBITION / Arrays.stream(means, first, means.length).sum());
     prior[tonic] = INHIBITION / means[tonic];
-    Vectors.addScaled(prior, regression.weights(Arrays.stream(traces).mapToDouble(row -> Vectors.dot(row, prior)).toArray()), -1);
+    Vectors.addScaled(prior, regression.apply(Arrays.stream(traces).mapToDouble(row -> Vectors.dot(row, prior)).toArray()), -1);
     return prior;
   }
 
@@ -150,10 +180,11 @@ public final class PulseStart {
     int[] offsets = IntStream.rangeClosed(0, neurons).map(neuron -> Math.multiplyExact(neuron, sources.length)).toArray();
     SynapseTable plastic = new SynapseTable(all, offsets, new int[offsets[neurons]], RealArray.allocate(precision, offsets[neurons]));
     Parallel.forEach(neurons, neuron -> {
-      double[] weights = regression.weights(Arrays.stream(samples).mapToDouble(i -> target(network, neuron, i)).toArray());
+      Solver solver = Objects.requireNonNull(solvers.get(stimulationsOf(neuron)));
+      double[] weights = solver.regression.apply(Arrays.stream(samples).mapToDouble(i -> target(network, neuron, i)).toArray());
       System.arraycopy(sources, 0, plastic.partners(), offsets[neuron], sources.length);
       for (int i = 0; i < weights.length; i++) {
-        plastic.weights().set(offsets[neuron] + i, weights[i] + (neuron < firstHidden ? 0 : inhibition[i]));
+        plastic.weights().set(offsets[neuron] + i, weights[i] + (neuron < firstHidden ? 0 : solver.inhibition[i]));
       }
     });
     List<TaskTables> tasks = Parallel.map(network.tasks().size(), task -> {

@@ -1,17 +1,22 @@
-package io.entrain.fit.pulses;
+package io.entrain.fit;
 
 import io.entrain.linalg.CholeskyInverse;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
 
 /** Ridge regression of many targets on the same predictors. It is solved in its dual form, whose size is the number of samples. */
-final class RidgeRegression {
+public final class RidgeRegression {
   /** The weights that a target of 1 in each sample adds. */
   private final double[][] gains;
+
+  /** The inverse of the kernel matrix. */
+  private final double[][] inverse;
 
   /**
    * Prepares the regression.
@@ -19,24 +24,43 @@ final class RidgeRegression {
    * @param samples the predictors, {@code [sample][predictor]}
    * @param penalties that on the squared weight of each predictor, above 0
    */
-  RidgeRegression(double[][] samples, double[] penalties) {
+  public RidgeRegression(double[][] samples, double[] penalties) {
     int count = samples.length;
     double[][] scaled = Arrays.stream(samples).map(row -> IntStream.range(0, row.length).mapToDouble(i -> row[i] / penalties[i]).toArray())
         .toArray(double[][]::new);
     double[][] columns = CommonOps_DDRM.transpose(new DMatrixRMaj(samples), null).get2DData();
     double[][] kernel = Parallel.map(count, row -> combination(columns, scaled[row])).toArray(double[][]::new);
     IntStream.range(0, count).forEach(row -> kernel[row][row]++);
-    if (!CholeskyInverse.invert(kernel)) {
+    inverse = invert(kernel);
+    gains = Parallel.map(count, row -> combination(scaled, inverse[row])).toArray(double[][]::new);
+  }
+
+  private static double[][] invert(double[][] matrix) {
+    if (!CholeskyInverse.invert(matrix)) {
       throw new IllegalStateException("a ridge penalty makes the kernel matrix positive definite");
     }
-    gains = Parallel.map(count, row -> {
-      double[] inverse = IntStream.range(0, count).mapToDouble(i -> kernel[Math.max(row, i)][Math.min(row, i)]).toArray();
-      return combination(scaled, inverse);
-    }).toArray(double[][]::new);
+    return SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values();
+  }
+
+  /** The regression that ignores some samples. It replaces their targets by the predictions of the other samples. */
+  public UnaryOperator<double[]> without(int[] ignored) {
+    if (ignored.length == 0) {
+      return this::weights;
+    }
+    double[][] block =
+        invert(
+            Arrays.stream(ignored).mapToObj(i -> Arrays.stream(ignored).mapToDouble(j -> inverse[i][j]).toArray())
+                .toArray(double[][]::new));
+    return target -> {
+      double[] residuals = combination(block, Arrays.stream(ignored).mapToDouble(i -> Vectors.dot(inverse[i], target)).toArray());
+      double[] imputed = target.clone();
+      IntStream.range(0, ignored.length).forEach(i -> imputed[ignored[i]] -= residuals[i]);
+      return weights(imputed);
+    };
   }
 
   /** The weights for a target, which has a value for each sample. */
-  double[] weights(double[] target) {
+  public double[] weights(double[] target) {
     return combination(gains, target);
   }
 
