@@ -23,12 +23,14 @@ import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -78,18 +80,21 @@ public final class CouplingStart {
    *
    * @param tasks the number of tasks that are trained
    * @param groups sets of neurons, such as areas, whose mean current into each neuron is held as well
+   * @param stimulated the neurons of the learned stimulations, which get synapses onto their whole session
    * @param warnings receives a sentence if couplings are weakened
    */
   public static InitialCouplings of(
-      SessionCouplings couplings, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups, Consumer<String> warnings) {
+      SessionCouplings couplings, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups, BitSet stimulated,
+      Consumer<String> warnings) {
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     List<Block> blocks = SessionPart.map(couplings.parts(), part -> {
       int[] neurons = part.session().neurons();
-      List<BitSet> held = groups.stream().map(group -> BitSets.of(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i]))))
-          .filter(group -> !group.isEmpty()).toList();
+      UnaryOperator<BitSet> inSession = group -> BitSets.of(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i])));
+      List<BitSet> held = groups.stream().map(inSession).filter(group -> !group.isEmpty()).toList();
+      BitSet sources = inSession.apply(stimulated);
       RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
-      return part.couplings().map(found -> block(found, own, config, design, tasks, held))
-          .orElseGet(() -> uncoupled(neurons.length, design));
+      return part.couplings().map(found -> block(found, own, config, design, tasks, held, sources))
+          .orElseGet(() -> uncoupled(neurons.length, design, sources));
     });
     SparseMatrix weights = SparseMatrix.zeros(new int[transfers.length][0]);
     SparseMatrix penalty = SparseMatrix.zeros(new int[transfers.length][0]);
@@ -112,20 +117,23 @@ public final class CouplingStart {
   /** The synapses within a session. The stored elements of {@code weights} are the plastic inputs. */
   private record Block(SparseMatrix weights, ChangePenalty penalty, List<String> warnings) {}
 
-  /** A session without couplings needs recurrent synapses only if they must keep the time. */
-  private static Block uncoupled(int neurons, FitDesign design) {
+  /** A session without couplings needs recurrent synapses only from stimulated neurons, unless they must keep the time. */
+  private static Block uncoupled(int neurons, FitDesign design, BitSet stimulated) {
     int[][] none = new int[neurons][0];
-    int[][] inputs = design.start().inputsCarryResponses() ? none : SparseMatrix.densePattern(neurons);
+    int[][] inputs = design.start().inputsCarryResponses()
+        ? Collections.nCopies(neurons, stimulated.stream().toArray()).toArray(int[][]::new)
+        : SparseMatrix.densePattern(neurons);
     return new Block(SparseMatrix.zeros(inputs), new ChangePenalty(SparseMatrix.zeros(none)), List.of());
   }
 
   private static Block block(
-      Couplings couplings, RicciardiTransfer[] transfers, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups) {
+      Couplings couplings, RicciardiTransfer[] transfers, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups,
+      BitSet stimulated) {
     List<String> warnings = new ArrayList<>();
     SparseMatrix weights = CouplingWeights.of(couplings, transfers, design.start().maxLoopGain(), warnings::add);
     List<BitSet> inputs =
         design.start().inputsCarryResponses()
-            ? InputGroups.of(weights, config.population().feedForward())
+            ? InputGroups.of(weights, config.population().feedForward(), stimulated)
             : InputGroups.all(weights.size());
     List<double[]> held = groups.stream().map(group -> meanTraces(group, couplings.ratesHz())).toList();
     Map<BitSet, int[]> shared = new HashMap<>();

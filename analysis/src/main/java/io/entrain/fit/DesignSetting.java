@@ -14,6 +14,9 @@ public enum DesignSetting {
   /** Whether the weights from tiled inputs begin with a ridge regression. */
   REGRESSION(true),
 
+  /** Whether the weights from stimulated neurons are corrected, so that learned stimulations have their recorded effects. */
+  STIMULATION_WEIGHTS(true),
+
   /** The number of training loops of each task. */
   LOOPS(50),
   /** The number of training loops of each task after a regression. With half as many, strong couplings can run away in some trials. */

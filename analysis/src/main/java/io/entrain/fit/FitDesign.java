@@ -29,9 +29,11 @@ public record FitDesign(
    * @param inputsCarryResponses whether the inputs can provide the mean responses. A network with couplings then needs no other recurrent
    *     synapses, and keeps the mean current from each area
    * @param regression whether the input weights begin with a ridge regression of the target currents
+   * @param stimulations whether the weights from stimulated neurons are corrected for the recorded effects
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Start(boolean couplings, CouplingWeights.MaxLoopGain maxLoopGain, boolean inputsCarryResponses, boolean regression) {}
+  public record Start(
+      boolean couplings, CouplingWeights.MaxLoopGain maxLoopGain, boolean inputsCarryResponses, boolean regression, boolean stimulations) {}
 
   /**
    * The penalties of recursive least squares, as factors that {@link DesignSetting} explains.
@@ -84,7 +86,11 @@ public record FitDesign(
   public static FitDesign of(NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
     boolean regression = settings.isOn(DesignSetting.REGRESSION) && network.toldTheTask() && !network.balanced() && !network.bounded()
         && network.feedForward() <= MAX_REGRESSION_INPUTS;
-    Start start = new Start(network.coupled(), maxLoopGain(network, settings), network.toldTheTask(), regression);
+    boolean stimulations = settings.isOn(DesignSetting.STIMULATION_WEIGHTS) && (network.coupled() || regression)
+        && network.stimulations().stream().anyMatch(Stimulation::learned);
+    CouplingWeights.MaxLoopGain maxLoopGain = new CouplingWeights.MaxLoopGain(
+        settings.number(DesignSetting.MAX_LOOP_GAIN), settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
+    Start start = new Start(network.coupled(), maxLoopGain, network.toldTheTask(), regression, stimulations);
     Penalties penalties = new Penalties(
         recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
         settings.number(network.toldTheTask() ? DesignSetting.TILED_FLUCTUATION_PENALTY : DesignSetting.FLUCTUATION_PENALTY));
@@ -108,14 +114,6 @@ public record FitDesign(
     }
     // The regression knows nothing of stimulations, so training has to learn them from the beginning.
     return regression && !network.trainsStimulations() ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS;
-  }
-
-  /** The limit at high rates would take a third from an effect that a stimulation has shown, so such a network risks a runaway instead. */
-  private static CouplingWeights.MaxLoopGain maxLoopGain(NetworkTraits network, DesignOverrides settings) {
-    boolean stimulated = network.stimulations().stream().anyMatch(Stimulation::learned);
-    return new CouplingWeights.MaxLoopGain(
-        settings.number(DesignSetting.MAX_LOOP_GAIN),
-        stimulated ? Double.MAX_VALUE : settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
   }
 
   /**

@@ -23,14 +23,15 @@ final class InputGroups {
    *
    * @param weights with a row for each postsynaptic neuron
    * @param feedForward the number of further inputs that every neuron has
+   * @param stimulated the neurons that are inputs of all others, because a stimulation shows their effect
    */
-  static List<BitSet> of(SparseMatrix weights, int feedForward) {
+  static List<BitSet> of(SparseMatrix weights, int feedForward, BitSet stimulated) {
     int neurons = weights.size();
     List<BitSet> inputs = new ArrayList<>();
     double cost = 0;
     for (int first = 0; first < neurons; first += GROUP_SIZE) {
       int size = Math.min(GROUP_SIZE, neurons - first);
-      BitSet shared = new BitSet();
+      BitSet shared = (BitSet) stimulated.clone();
       for (int neuron = first; neuron < first + size; neuron++) {
         int[] sources = weights.columns()[neuron];
         double[] row = weights.values()[neuron];

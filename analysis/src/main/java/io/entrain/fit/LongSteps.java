@@ -17,13 +17,15 @@ public final class LongSteps {
   private LongSteps() {}
 
   /**
-   * Adds long steps to a parameter file, unless the neurons fire too fast for them, or a duration would not be a whole number of them.
+   * Adds long steps to a parameter file, unless the neurons fire too fast for them without a stimulation, or a duration would not be a
+   * whole number of them.
    *
    * @param given settings that will be used with the file
    * @param directory where the file will be
    */
   public static String addTo(String parameters, RatesToLearn rates, GivenSettings given, Path directory) {
-    boolean fast = rates.tablesHz().stream().anyMatch(table -> IntStream.range(0, table.length).anyMatch(i -> table[i] > HIGHEST_HZ));
+    boolean fast =
+        rates.undisturbed().tablesHz().stream().anyMatch(table -> IntStream.range(0, table.length).anyMatch(i -> table[i] > HIGHEST_HZ));
     String longer = parameters + ConfigTemplate.STEPS.text();
     return !fast && RecordedNetwork.parse(longer, given, directory).isPresent() ? longer : parameters;
   }

@@ -14,6 +14,7 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
+import io.entrain.linalg.BitSets;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionNotes;
@@ -134,7 +135,10 @@ public final class RecordedCouplings {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }
     Consumer<String> weakened = message -> ofNetwork.occurred(CouplingOutcome.WEAKENED, message);
-    return options.with(WiringOptions.of(CouplingStart.of(determined.orElseThrow(), config, design, tasks, heldGroups(design), weakened)));
+    BitSet stimulated =
+        BitSets.of(stimulations.stream().filter(_ -> design.start().stimulations()).flatMapToInt(each -> each.neurons().stream()));
+    return options.with(
+        WiringOptions.of(CouplingStart.of(determined.orElseThrow(), config, design, tasks, heldGroups(design), stimulated, weakened)));
   }
 
   /**

@@ -98,6 +98,9 @@ public final class RecordedNetwork {
 
   /** The decay times with which a network without couplings may bridge cues, ms. The first one suits most recordings. */
   private static final List<Double> CUE_DECAYS_MS = List.of(500.0, 250.0);
+  /** Slower synapses could not pass on a stimulation in time, however slow the other responses are. */
+  private static final double STIMULATED_DECAY_MS = 40;
+
   /** Default of {@code wid}. */
   private static final double DEFAULT_WINDOW_MS = 50;
 
@@ -111,7 +114,7 @@ public final class RecordedNetwork {
   private final double penaltyFactor;
 
   private RecordedNetwork(
-      RatesToLearn rates, FitDesign design, Optional<SessionCouplings> couplings, OptionalInt known, double cueDecayMs) {
+      RatesToLearn rates, FitDesign design, Optional<SessionCouplings> couplings, OptionalInt known, double maxDecayMs) {
     if (rates.neurons() < 2) {
       throw new ConfigException("the recording has a single neuron: a network needs at least two");
     }
@@ -119,7 +122,7 @@ public final class RecordedNetwork {
     Inputs inputs = design.inputs();
     timescaleMs = timescaleMs(rates);
     decayMs = couplings.map(SessionCouplings::tauMs)
-        .orElse(inputs == Inputs.CUES ? cueDecayMs : requiredDecayMs(rates, inputs).orElse(Math.min(2 * timescaleMs, LONGEST_MS)));
+        .orElse(inputs == Inputs.CUES ? maxDecayMs : requiredDecayMs(rates, inputs).orElse(Math.min(2 * timescaleMs, maxDecayMs)));
     excitatory =
         couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
             .orElse(known.orElse(Math.ceilDiv(rates.neurons(), 2)));
@@ -161,7 +164,8 @@ public final class RecordedNetwork {
     FitDesign design = FitDesign.of(NetworkTraits.generated(inputs, couplings.isPresent()), overrides);
     RatesToLearn rates = all.undisturbed();
     List<float[]> ratesHz = rates.tablesHz();
-    RecordedNetwork network = new RecordedNetwork(rates, design, couplings, excitatory, cueDecayMs);
+    double maxDecayMs = inputs == Inputs.TILED && all.tasks() > rates.tasks() ? STIMULATED_DECAY_MS : LONGEST_MS;
+    RecordedNetwork network = new RecordedNetwork(rates, design, couplings, excitatory, inputs == Inputs.CUES ? cueDecayMs : maxDecayMs);
     String recurrent = network.recurrent(ratesHz) + window(network.timescaleMs);
     return inputs == Inputs.NONE
         ? recurrent

@@ -15,12 +15,14 @@
  * <li><b>Recurrent weights.</b> {@link io.entrain.coupling.CouplingWeights} converts the couplings to weights and limits their loop gain.
  * {@link io.entrain.fit.CouplingStart} adds the penalty that keeps them.
  * <li><b>Targets.</b> {@link io.entrain.experiment.TargetPlan} converts the rates to currents, by Ricciardi's formula.
+ * <li><b>Stimulations.</b> {@link io.entrain.fit.calibration.StimulationWeights} corrects the weights from stimulated neurons, so that they
+ * have their recorded effects.
  * <li><b>Variability.</b> {@link io.entrain.fit.variability.RecordedVariability} measures how single trials vary, and
  * {@link io.entrain.fit.variability.VariabilityFit} chooses trial currents that reproduce it.
  * <li><b>Input weights.</b> {@link io.entrain.fit.calibration.TonicWeights} provides the mean current of each neuron, and
  * {@link io.entrain.fit.calibration.RegressionStart} its time course, by ridge regression.
  * <li><b>Calibration.</b> {@link io.entrain.fit.calibration.Calibration} corrects the targets for the
- * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last two steps each time. With couplings and a
+ * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last three steps each time. With couplings and a
  * regression, these runs have frozen weights.
  * {@link io.entrain.fit.calibration.CouplingFallback} removes couplings with which the network misses the responses.
  * <li><b>Training.</b> Recursive least squares runs for the loops of the {@link io.entrain.fit.TrainingSchedule}.

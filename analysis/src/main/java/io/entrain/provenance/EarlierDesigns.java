@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class EarlierDesigns {
   /** The settings of release 0.6.0 that still matter after a calibration. They must not follow later defaults. */
   private static final DesignOverrides SETTINGS = DesignOverrides.parse(
-      "loops=50,loops_after_regression=20,max_loop_gain=0.6,max_loop_gain_at_high_rates=1e300,"
+      "loops=50,loops_after_regression=20,max_loop_gain=0.6,max_loop_gain_at_high_rates=1e300,stimulation_weights=false,"
           + "weak_response_factor=1,min_test_trials=50,max_test_trials=400,test_neuron_seconds=250000");
 
   private static final int LOOPS_BEFORE_DENOISING = 50;

@@ -92,6 +92,9 @@ final class FitMethods {
         when(stored.design().start().regression(), "input weights were initialised by ridge regression of the target currents"),
         when(pulses, "all weights were initialised by ridge regression of the target currents"),
         when(ExperimentFiles.stimulations(directory).stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
+        when(
+            stored.design().start().stimulations(),
+            "the weights from the stimulated neurons were adjusted to reproduce the recorded changes of the mean rates of the others"),
         when(!spec.predict().isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", spec.predict())),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)"
             + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),

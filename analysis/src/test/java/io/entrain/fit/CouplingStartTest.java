@@ -61,7 +61,7 @@ class CouplingStartTest {
   @Test
   void shouldEndAtTheCouplingsWhenAllUpdatesHavePulledAtTheWeights() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings start = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), _ -> {});
+    InitialCouplings start = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), new BitSet(), _ -> {});
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
     double end = start.weights()[0][1] * penalty / (penalty + updates);
@@ -75,7 +75,7 @@ class CouplingStartTest {
   void shouldBeginAtTheCouplingsIfInputsAreTiled() {
     ExperimentConfig config = config(ALL_INPUTS);
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
-    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), _ -> {}).weights()[0])
+    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), new BitSet(), _ -> {}).weights()[0])
         .containsExactly(CouplingWeights.of(COUPLINGS, transfers, DESIGN.start().maxLoopGain(), _ -> {}).row(0));
   }
 
@@ -83,9 +83,10 @@ class CouplingStartTest {
   void shouldStoreHalfOfTheElementsOfASparsePenalty() {
     int[][] pairs = {{0}, {1, 2}, {1, 2}, {3}};
     List<BitSet> held = List.of(BitSet.valueOf(new long[] {0b0110}));
-    ChangePenalty dense = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, held, _ -> {}).penalty();
+    ChangePenalty dense = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, held, new BitSet(), _ -> {}).penalty();
     ChangePenalty sparse =
-        CouplingStart.of(oneSession(couplings(SparseMatrix.dense(COVARIANCE).select(pairs))), config(ALL_INPUTS), DESIGN, 1, held, _ -> {})
+        CouplingStart.of(
+            oneSession(couplings(SparseMatrix.dense(COVARIANCE).select(pairs))), config(ALL_INPUTS), DESIGN, 1, held, new BitSet(), _ -> {})
             .penalty();
     assertThat(sparse.elements().stored()).isEqualTo(5);
     assertThat(sparse.matrix()).isDeepEqualTo(dense.matrix());
@@ -93,12 +94,13 @@ class CouplingStartTest {
 
   @Test
   void shouldCallThoseExcitatoryThatExciteMost() {
-    BitSet excitatory = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), _ -> {}).excitatory();
+    BitSet excitatory =
+        CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), new BitSet(), _ -> {}).excitatory();
     assertThat(excitatory.stream().toArray()).containsExactly(0, 1, 3);
     BitSet two =
         CouplingStart.of(
             oneSession(COUPLINGS), config(ALL_INPUTS.replace("Ne = 3", "Ne = 2").replace("Lexc = 3", "Lexc = 2")), DESIGN, 1, List.of(),
-            _ -> {})
+            new BitSet(), _ -> {})
             .excitatory();
     assertThat(two.stream().toArray()).containsExactly(1, 3);
   }
@@ -116,9 +118,9 @@ class CouplingStartTest {
   @Test
   void shouldBeginWithTheEstimatedCurrentFromAGroupAndHoldIt() {
     ExperimentConfig config = config(ALL_INPUTS);
-    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), _ -> {});
+    InitialCouplings free = CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), new BitSet(), _ -> {});
     InitialCouplings held =
-        CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(BitSet.valueOf(new long[] {0b0110})), _ -> {});
+        CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(BitSet.valueOf(new long[] {0b0110})), new BitSet(), _ -> {});
     double[] estimated =
         CouplingWeights
             .of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), DESIGN.start().maxLoopGain(), _ -> {})
@@ -136,8 +138,9 @@ class CouplingStartTest {
         new SessionCouplings.Part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty()),
         new SessionCouplings.Part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS)));
     ExperimentConfig config = config(ALL_INPUTS.replace("Ncells = 4, Ne = 3", "Ncells = 8, Ne = 7").replace("Lexc = 3", "Lexc = 4"));
-    InitialCouplings pooled = CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, DESIGN, 1, List.of(), _ -> {});
-    InitialCouplings alone = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), _ -> {});
+    InitialCouplings pooled =
+        CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, DESIGN, 1, List.of(), new BitSet(), _ -> {});
+    InitialCouplings alone = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), new BitSet(), _ -> {});
     assertThat(CouplingStart.tauMs(config, 4)).hasValue(40);
     assertThat(pooled.incoming().get(3, odd)).containsExactly(alone.weights()[1]);
     assertThat(pooled.inputs().get(3).stream().toArray()).containsExactly(odd);

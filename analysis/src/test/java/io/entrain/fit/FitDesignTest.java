@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FitDesignTest {
   static final Stimulation LIGHT = new Stimulation(1, 0, "light", 0, 100, new BitSet(), true);
@@ -81,7 +82,8 @@ class FitDesignTest {
     List<NetworkTraits> networks = List.of(
         NetworkTraits.generated(Inputs.TILED, true), NetworkTraits.generated(Inputs.TILED, false),
         NetworkTraits.generated(Inputs.CUES, false), NetworkTraits.generated(Inputs.PULSES, false),
-        new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()));
+        new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()),
+        NetworkTraits.of(config(Inputs.TILED, ""), true, List.of(LIGHT)));
     assertThat(networks)
         .anyMatch(network -> !FitDesign.of(network, DesignOverrides.parse(override)).equals(FitDesign.of(network, DesignOverrides.NONE)));
   }
@@ -95,9 +97,11 @@ class FitDesignTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, false", "false, true"})
-  void shouldLimitTheGainAtHighRatesUnlessAStimulationIsLearned(boolean learned, boolean limited) {
+  @ValueSource(booleans = {true, false})
+  void shouldLimitTheGainAtHighRatesAndRestoreOnlyLearnedEffects(boolean learned) {
     NetworkTraits traits = NetworkTraits.of(config(Inputs.TILED, ""), true, List.of(LIGHT.with(learned)));
-    assertThat(FitDesign.of(traits, DesignOverrides.NONE).start().maxLoopGain().atHighRates() <= 1).isEqualTo(limited);
+    FitDesign.Start start = FitDesign.of(traits, DesignOverrides.NONE).start();
+    assertThat(start.maxLoopGain().atHighRates()).isEqualTo(1);
+    assertThat(start.stimulations()).isEqualTo(learned);
   }
 }

@@ -17,7 +17,7 @@ class InputGroupsTest {
         weights[neuron][(neuron + 16 * i) % neurons] = -1;
       }
     }
-    return InputGroups.of(SparseMatrix.dense(weights), 40);
+    return InputGroups.of(SparseMatrix.dense(weights), 40, new BitSet());
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentCopy;
 import io.entrain.experiment.ExperimentDirectory;
@@ -18,6 +19,7 @@ import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.PulseParameters;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.CouplingFallback;
+import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
@@ -181,7 +183,15 @@ public final class CalibrationStage {
   private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
     double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
     double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-    return new Calibration(draft, design, afterMs, sigmas, variability, NeuronAttributes.read(draft(), draft.model().neurons()));
+    return new Calibration(
+        draft, design, afterMs, sigmas, variability, NeuronAttributes.read(draft(), draft.model().neurons()),
+        design.start().stimulations() ? learnedStimulations() : List.of());
+  }
+
+  private List<LearnedStimulation> learnedStimulations() {
+    Provenance provenance = storedDraft.provenance();
+    RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
+    return LearnedStimulation.of(rates.session(), Objects.requireNonNullElse(provenance.heldOutFold(), 0));
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {

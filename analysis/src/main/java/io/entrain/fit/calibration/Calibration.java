@@ -21,6 +21,7 @@ import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Lazy;
 import io.entrain.parallel.Parallel;
+import io.entrain.recording.Stimulation;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrialBatch;
 import java.util.ArrayList;
@@ -91,6 +92,7 @@ public final class Calibration {
   private final Optional<RecordedVariability> variability;
   private final Lazy<RegressionStart> regression;
   private final Lazy<PulseStart> pulseStart;
+  private final Lazy<StimulationWeights> stimulationWeights;
   /** The changes of the targets that each pilot run has led to, which all later runs need again. */
   private final IdentityHashMap<PilotErrors, List<float[]>> changes = new IdentityHashMap<>();
 
@@ -130,7 +132,7 @@ public final class Calibration {
    */
   public Calibration(
       Experiment draft, FitDesign design, double afterMs, double[] sigmas, Optional<RecordedVariability> variability,
-      AttributeTable neurons) {
+      AttributeTable neurons, List<LearnedStimulation> stimulations) {
     this.variability = variability;
     this.draft = draft;
     this.design = design;
@@ -141,6 +143,7 @@ public final class Calibration {
     targetHz = Parallel.map(draft.tasks(), task -> ratesHz(task.targets(), transfers, external));
     regression = new Lazy<>(() -> new RegressionStart(draft, targetHz, afterMs));
     pulseStart = new Lazy<>(() -> new PulseStart(draft, targetHz, neurons, transfers));
+    stimulationWeights = new Lazy<>(() -> new StimulationWeights(draft, targetHz, afterMs, transfers, stimulations));
   }
 
   /** The last loop of a pilot run; 0 if it is not trained. */
@@ -167,7 +170,8 @@ public final class Calibration {
   /** The number of trials of each task that follow a pilot run, for a recording of this number of sessions. */
   public int trials(Round round, int sessions) {
     TimeConfig time = draft.config().time();
-    BinnedTargets targets = new BinnedTargets(targetHz, transfers.length, time.learnEveryMs(), afterMs);
+    List<float[]> responsesHz = targetHz.subList(0, draft.undisturbed().tasks().size());
+    BinnedTargets targets = new BinnedTargets(responsesHz, transfers.length, time.learnEveryMs(), afterMs);
     double wanted = targets.totalHz() / (MEAN_RATE_NOISE * targets.varianceOverTime()) / (time.trainDurationMs() / 1000);
     if (variability.isPresent()) {
       wanted = Math.max(wanted, MIN_VARIABILITY_TRIALS);
@@ -192,7 +196,7 @@ public final class Calibration {
     int[] trained = IntStream.range(0, transfers.length).map(neuron -> draft.isTrained(neuron) ? neuron : -1).toArray();
     SpikeTrains spikes = SpikeTrains.of(simulated, config).ofNeurons(trained);
     int undisturbed = draft.undisturbed().tasks().size();
-    PilotErrors errors = PilotErrors.of(spikes, targetHz, undisturbed, config.time().learnEveryMs(), afterMs);
+    PilotErrors errors = PilotErrors.of(spikes, targetHz, draft.stimulations(), config.time().learnEveryMs(), afterMs);
     return variability.map(recorded -> errors.with(VariabilityErrors.of(spikes.select(trial -> trial.task() < undisturbed), recorded)))
         .orElse(errors);
   }
@@ -227,7 +231,9 @@ public final class Calibration {
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, calibrate)
         : fallback.choose(calibrate);
-    return new Result(network(choice.removal(), applied(choice.corrections())), rounds.get());
+    // A recording with stimulations may have no other responses. Its loss is then noise, and must not take back their corrections.
+    boolean keepsAll = draft.hasStimulations() && choice.unexplained() <= SMALL_LOSS;
+    return new Result(network(choice.removal(), keepsAll ? choice.corrections() : applied(choice.corrections())), rounds.get());
   }
 
   /** Repeats the pilot run of a network, which is given the errors so far, as long as this is worthwhile. Returns all errors. */
@@ -250,14 +256,20 @@ public final class Calibration {
     return diverged ? errors.subList(0, before) : errors;
   }
 
+  private SynapseTable plastic(Removal removal, List<PilotErrors> corrections) {
+    SynapseTable couplings = removal.applyTo(draft.model().plasticSynapses());
+    return design.start().stimulations() ? stimulationWeights.get().addTo(couplings, isFrozen() ? corrections : List.of()) : couplings;
+  }
+
   private Experiment network(Removal removal, List<PilotErrors> corrections) {
-    SynapseTable plastic = removal.applyTo(draft.model().plasticSynapses());
+    SynapseTable plastic = plastic(removal, corrections);
     Experiment network = draft.withPlasticSynapses(plastic);
     if (!isBalanced() && !hasPulses() && variability.isEmpty()) {
       network = TonicWeights.addTo(network, targetHz);
     }
     for (PilotErrors errors : corrections) {
-      network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors, plastic)));
+      List<PilotErrors> earlier = corrections.subList(0, corrections.indexOf(errors));
+      network = corrected(network, changes.computeIfAbsent(errors, _ -> changes(errors, plastic(removal, earlier))));
     }
     if (variability.isPresent()) {
       VariabilityFit fit = new VariabilityFit(variability.get(), transfers, plastic, design.retainedFraction());
@@ -282,10 +294,12 @@ public final class Calibration {
     double[] biases = errors.biases();
     List<float[]> excessHz =
         Parallel.map(targetHz.size(), task -> withWholeBias(errors.excessHz().get(task), targetHz.get(task), biases, errors::measuredBias));
+    draft.stimulations().forEach(each -> enlargeErrorOfEffect(each, excessHz, errors));
     List<float[]> all = IntStream.range(0, excessHz.size()).mapToObj(task -> changes(task, excessHz.get(task))).toList();
     if (isFrozen()) {
       // A part of each error has come through frozen couplings, and will vanish when its sources are corrected (Newton's method).
-      RecurrentCurrents passedOn = new RecurrentCurrents(draft.model(), excessHz, afterMs);
+      // In tasks with a stimulation, only the targets of the stimulated neurons are used, and these receive no synaptic current.
+      RecurrentCurrents passedOn = new RecurrentCurrents(draft.model(), excessHz.subList(0, draft.undisturbed().tasks().size()), afterMs);
       int rows = draft.config().time().targetRows();
       Parallel.forEach(transfers.length, neuron -> {
         double[] currents = passedOn.onto(neuron, plastic);
@@ -296,6 +310,17 @@ public final class Calibration {
       });
     }
     return all;
+  }
+
+  /** Training shrinks the effect of a stimulation, and with it each correction, so its error is corrected in full. */
+  private void enlargeErrorOfEffect(Stimulation stimulation, List<float[]> excessHz, PilotErrors errors) {
+    TimeConfig time = draft.config().time();
+    int end = transfers.length * stimulation.endRow(time.learnEveryMs(), time.targetRows());
+    for (int i = transfers.length * stimulation.firstRow(time.learnEveryMs(), time.targetRows()); i < end; i++) {
+      if (!stimulation.stimulates(i % transfers.length)) {
+        excessHz.get(stimulation.task())[i] = (float) (errors.excessHz().get(stimulation.task())[i] / STEP_SIZE);
+      }
+    }
   }
 
   private float[] changes(int task, float[] excessHz) {

@@ -4,11 +4,14 @@ import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.rates.ResponseEstimate;
+import io.entrain.fit.rates.StimulatedRates;
 import io.entrain.fit.variability.VariabilityErrors;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -53,14 +56,20 @@ public record PilotErrors(
    * Measures the errors.
    *
    * @param targetHz the rates to be learned, for each task; 0 stands for a missing target
-   * @param undisturbed the number of tasks, the first ones, without a stimulation
+   * @param stimulations those of the last tasks
    * @param afterMs time of the rates to be learned after the centres of their rows
    */
-  static PilotErrors of(SpikeTrains spikes, List<float[]> targetHz, int undisturbed, double rowMs, double afterMs) {
+  static PilotErrors of(SpikeTrains spikes, List<float[]> targetHz, List<Stimulation> stimulations, double rowMs, double afterMs) {
     int neurons = spikes.neurons();
-    List<float[]> excessHz = ResponseEstimate.excess(spikes, targetHz, rowMs, afterMs);
+    int undisturbed = targetHz.size() - stimulations.size();
     List<float[]> responsesHz = targetHz.subList(0, undisturbed);
     SpikeTrains trials = spikes.select(trial -> trial.task() < undisturbed);
+    List<float[]> excessHz = new ArrayList<>(ResponseEstimate.excess(trials, responsesHz, rowMs, afterMs));
+    for (Stimulation each : stimulations) {
+      float[] own = StimulatedRates.excessHz(spikes, each, targetHz.get(each.task()), rowMs);
+      System.arraycopy(excessHz.get(each.undisturbed()), 0, own, 0, neurons * each.firstRow(rowMs, own.length / neurons));
+      excessHz.add(own);
+    }
     double[] modelHz = new double[neurons];
     double[] wantedHz = new double[neurons];
     for (int neuron = 0; neuron < neurons; neuron++) {

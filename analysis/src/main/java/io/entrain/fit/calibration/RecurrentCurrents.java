@@ -42,6 +42,11 @@ final class RecurrentCurrents {
     return trace;
   }
 
+  /** The trace of a neuron at the end of each row, task after task; not copied. */
+  double[] trace(int neuron) {
+    return traces.get(neuron);
+  }
+
   /** The current onto a neuron at the end of each row, task after task. */
   double[] onto(int neuron, SynapseTable plastic) {
     double[] current = new double[traces.getFirst().length];

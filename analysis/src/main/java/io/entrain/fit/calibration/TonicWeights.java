@@ -1,6 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.TaskTables;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
@@ -18,10 +19,12 @@ final class TonicWeights {
   static Experiment addTo(Experiment network, List<float[]> targetHz) {
     SynapseTable plastic = network.model().plasticSynapses();
     int neurons = network.model().neurons();
+    List<TaskTables> tasks = network.undisturbed().tasks();
+    List<float[]> responsesHz = targetHz.subList(0, tasks.size());
     double[] tracesPerMs = new double[neurons + network.model().feedForward()];
     Arrays.setAll(
         tracesPerMs,
-        i -> (i < neurons ? targetHz.stream().mapToDouble(rates -> rates[i]).average().orElseThrow() : tonicHz(network, i - neurons))
+        i -> (i < neurons ? responsesHz.stream().mapToDouble(rates -> rates[i]).average().orElseThrow() : tonicHz(network, i - neurons))
             / 1000);
     double tonicPerMs = Arrays.stream(tracesPerMs).skip(neurons).sum();
     if (tonicPerMs == 0) {
@@ -30,7 +33,7 @@ final class TonicWeights {
     double[] weights = IntStream.range(0, plastic.synapses()).mapToDouble(plastic.weights()::get).toArray();
     int[] sources = plastic.partners();
     Parallel.forEach(neurons, neuron -> {
-      double lacking = network.tasks().stream().mapToDouble(task -> task.targets().get(0, neuron)).average().orElseThrow();
+      double lacking = tasks.stream().mapToDouble(task -> task.targets().get(0, neuron)).average().orElseThrow();
       for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
         lacking -= weights[synapse] * tracesPerMs[sources[synapse]];
       }

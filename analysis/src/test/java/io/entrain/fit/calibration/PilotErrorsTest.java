@@ -24,7 +24,8 @@ class PilotErrorsTest {
     }).toList();
     float[] targetHz = new float[50];
     Arrays.fill(targetHz, 50);
-    assertThat(PilotErrors.of(new SpikeTrains(1, 1000, trials), List.of(targetHz), 1, 20, 0).unexplained()).isCloseTo(6.5, within(0.01));
+    assertThat(PilotErrors.of(new SpikeTrains(1, 1000, trials), List.of(targetHz), List.of(), 20, 0).unexplained())
+        .isCloseTo(6.5, within(0.01));
   }
 
   /** The population fires 10 % too much, but not its first neuron. The last one has four spikes instead of one. */
@@ -47,7 +48,7 @@ class PilotErrorsTest {
   void shouldLoseTheWholeScoreIfBriefResponsesAreMissing() {
     SpikeTrains.Trial even = new SpikeTrains.Trial(0, 0, IntStream.range(0, 16).mapToDouble(i -> 25 * i + 10).toArray(), new int[16]);
     float[] targetHz = EstimatedRates.single(IntStream.range(0, 80).mapToDouble(row -> row / 10 % 2 == 0 ? 20 : 60).toArray());
-    assertThat(PilotErrors.of(new SpikeTrains(1, 400, Collections.nCopies(4, even)), List.of(targetHz), 1, 5, 0).scoreLoss())
+    assertThat(PilotErrors.of(new SpikeTrains(1, 400, Collections.nCopies(4, even)), List.of(targetHz), List.of(), 5, 0).scoreLoss())
         .isCloseTo(1, within(0.01));
   }
 }
