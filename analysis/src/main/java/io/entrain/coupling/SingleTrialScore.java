@@ -1,6 +1,8 @@
 package io.entrain.coupling;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * How well weights predict single trials that were held out: correlation of the fluctuations of a neuron with those that follow from the
@@ -10,8 +12,9 @@ import java.util.List;
  * @param chance the same if the synapses come from other neurons
  * @param couplings with the couplings that were estimated from the fitted trials: about the best that can be reached
  * @param factors with shared factors alone, without any connection; NaN in scores that earlier releases have stored
+ * @param error the standard error over held-out trials of the distance to the {@link #threshold}; NaN if it is not known
  */
-public record SingleTrialScore(double network, double chance, double couplings, double factors) {
+public record SingleTrialScore(double network, double chance, double couplings, double factors, double error) {
   /** Part of the best score that a network must reach. */
   private static final double NEEDED = 0.5;
 
@@ -24,6 +27,33 @@ public record SingleTrialScore(double network, double chance, double couplings, 
   /** A score without the factor control. */
   public SingleTrialScore(double network, double chance, double couplings) {
     this(network, chance, couplings, Double.NaN);
+  }
+
+  /** A score without a standard error. */
+  public SingleTrialScore(double network, double chance, double couplings, double factors) {
+    this(network, chance, couplings, factors, Double.NaN);
+  }
+
+  /** The score that the weights must reach. */
+  @JsonProperty(value = "threshold", access = JsonProperty.Access.READ_ONLY)
+  public double threshold() {
+    return Math.max(Math.max(NEEDED * couplings, MIN_RATIO_TO_CHANCE * chance), Double.isNaN(factors) ? 0 : MIN_RATIO_TO_FACTORS * factors);
+  }
+
+  /** The rule of the check and the certainty of its result, in sentences for people. */
+  @JsonProperty(value = "rule", access = JsonProperty.Access.READ_ONLY)
+  public String rule() {
+    String rule = String.format(
+        Locale.ROOT, "The check needs r = %.3f, the largest of %s times the shuffle control, %s times the factor control and %s times the "
+            + "score of the couplings.",
+        threshold(), MIN_RATIO_TO_CHANCE, MIN_RATIO_TO_FACTORS, NEEDED);
+    double distance = Math.abs(network - threshold());
+    return Double.isNaN(error)
+        ? rule
+        : rule + String.format(
+            Locale.ROOT, " The weights are %.3f \u00b1 %.3f (s.e. over trials) %s it%s.", distance, error,
+            isDetermined() ? "above" : "below",
+            distance < 2 * error ? ", so more trials could change the result" : "");
   }
 
   /** Whether the score fails only because shared factors alone predict about as well. */
@@ -51,6 +81,7 @@ public record SingleTrialScore(double network, double chance, double couplings, 
         scores.stream().mapToDouble(SingleTrialScore::network).average().orElseThrow(),
         scores.stream().mapToDouble(SingleTrialScore::chance).average().orElseThrow(),
         scores.stream().mapToDouble(SingleTrialScore::couplings).average().orElseThrow(),
-        scores.stream().mapToDouble(SingleTrialScore::factors).average().orElseThrow());
+        scores.stream().mapToDouble(SingleTrialScore::factors).average().orElseThrow(),
+        scores.stream().mapToDouble(SingleTrialScore::error).reduce(0, StrictMath::hypot) / scores.size());
   }
 }

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,10 +33,15 @@ import java.util.stream.Stream;
 public record Identifiability(List<CheckpointScore> scores, String reason) {
   static final String FILE = "single-trials.json";
 
-  static final String PULSES = "with `inputs` pulses, it learns mean responses only, without couplings and trial currents, and many other "
-      + "networks would generate the same responses";
+  private static final String PULSES =
+      "with `inputs` pulses, it learns mean responses only, without couplings and trial currents, and many other "
+          + "networks would generate the same responses";
   private static final String POOR_FIT = "poor_fit";
   private static final String FACTORS = "factors";
+  private static final String ERROR = "error";
+  private static final String DO_NOT_RELY = "Do not rely on such effects.";
+  private static final String NEXT_STEP = "Perturbation trials can support an effect all the same: drive or silence the neurons in about "
+      + "40 trials, and convert with `stimulations`.";
 
   /**
    * The score of the weights of a checkpoint.
@@ -68,6 +74,9 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
       if (!Double.isNaN(each.score.factors())) {
         entry.put(FACTORS, each.score.factors());
       }
+      if (!Double.isNaN(each.score.error())) {
+        entry.put(ERROR, each.score.error());
+      }
       entry.put("loop", each.loop()).put("network", each.score.network()).put("chance", each.score.chance())
           .put("couplings", each.score.couplings()).put(POOR_FIT, each.poorFit).set(ResultInputs.FIELD, Json.of(each.inputs));
     }
@@ -76,6 +85,9 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
 
   /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */
   public static Identifiability read(StoredNetwork network) {
+    if (EventPulses.areInputsOf(network.config())) {
+      return new Identifiability(List.of(), PULSES);
+    }
     Path directory = network.path();
     try {
       return ChecksummedJson.read(directory.resolve(FILE)).filter(json -> json.text("experiment").equals(identity(directory)))
@@ -95,7 +107,8 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
     return new CheckpointScore(
         json.has(ResultInputs.FIELD) ? ResultInputs.in(json) : new ResultInputs(json.integer("loop"), "", "", 0, 0),
         new SingleTrialScore(
-            json.real("network"), json.real("chance"), json.real("couplings"), json.has(FACTORS) ? json.real(FACTORS) : Double.NaN),
+            json.real("network"), json.real("chance"), json.real("couplings"), json.node().path(FACTORS).asDouble(Double.NaN),
+            json.node().path(ERROR).asDouble(Double.NaN)),
         json.node().path(POOR_FIT).asBoolean(poorFitOfFile));
   }
 
@@ -105,7 +118,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   }
 
   /**
-   * What users must know before they believe what the weights of a network say: one sentence; empty if the recording determines them, or if
+   * What users must know before they believe what the weights of a network say; empty if the recording determines them, or if
    * the network has not learned a recording.
    *
    * @param loop checkpoint that is used; 0: the untrained network
@@ -113,8 +126,12 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   static Optional<Warning> warning(StoredNetwork network, int loop) {
     return loop == 0 || !learnedRecording(network.path())
         ? Optional.empty()
-        : (EventPulses.areInputsOf(network.config()) ? new Identifiability(List.of(), PULSES) : read(network)).warning(loop)
-            .map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, text));
+        : read(network).warning(loop);
+  }
+
+  /** The finding of such a warning, and then its rule and its advice. */
+  public static List<String> paragraphs(Warning warning) {
+    return List.of(warning.message().split("(?<=" + Pattern.quote(DO_NOT_RELY) + ") "));
   }
 
   /** Whether a network has learned recorded rates. */
@@ -137,15 +154,19 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
     return scores.stream().anyMatch(each -> each.loop() == loop && each.poorFit);
   }
 
-  private Optional<String> warning(int loop) {
+  private Optional<Warning> warning(int loop) {
+    String advice = scoreOf(loop).map(score -> score.rule() + " ").orElse("") + NEXT_STEP;
+    return finding(loop).map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, String.join(" ", text, DO_NOT_RELY, advice)));
+  }
+
+  private Optional<String> finding(int loop) {
     Optional<SingleTrialScore> score = scoreOf(loop);
     if (score.isEmpty()) {
       String why = reason.isEmpty()
           ? "the network of loop " + loop + " was not compared with it; test this checkpoint with `spikes` all, and compare it"
           : reason;
       return Optional.of(
-          "Nothing shows that the recording determines the weights of this network and the effects of perturbations: " + why
-              + ". Do not rely on such effects.");
+          "Nothing shows that the recording determines the weights of this network and the effects of perturbations: " + why + ".");
     }
     if (score.get().resemblesSharedInput()) {
       return Optional.of(
@@ -153,15 +174,14 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
               Locale.ROOT,
               "The recording does not determine the weights of this network, nor the effects of perturbations: the weights predict single "
                   + "trials with a correlation of %.3f, but shared factors without any connection reach %.3f. This is common in real "
-                  + "recordings, and says nothing against the fit of the responses. Do not rely on such effects.",
+                  + "recordings, and says nothing against the fit of the responses.",
               score.get().network(), score.get().factors()));
     }
     return score.filter(known -> !known.isDetermined()).map(
         known -> String.format(
             Locale.ROOT,
             "The recording does not determine the weights of this network, nor the effects of perturbations: the weights predict single "
-                + "trials with a correlation of %.3f, shuffled ones with %.3f, and couplings estimated from the recording with %.3f. "
-                + "Do not rely on such effects.",
+                + "trials with a correlation of %.3f, shuffled ones with %.3f, and couplings estimated from the recording with %.3f.",
             known.network(), known.chance(), known.couplings()));
   }
 }

@@ -62,7 +62,7 @@ record SingleTrialCheck(
 
   private Identifiability addScore(Identifiability known) {
     if (EventPulses.areInputsOf(stored.config())) {
-      return known.withReason(Identifiability.PULSES);
+      return known;
     }
     if (heldOutFold == 0) {
       boolean single = sessions.stream().allMatch(session -> session.part().trials().length == 1);

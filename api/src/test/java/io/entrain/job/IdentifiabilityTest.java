@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class IdentifiabilityTest {
   @TempDir
@@ -92,7 +94,9 @@ final class IdentifiabilityTest {
   @Test
   void shouldSayWhyThereIsNoScore() {
     new Identifiability(List.of(), "it is a test").write(directory);
-    assertThat(warning(50).orElseThrow().message()).endsWith(": it is a test. Do not rely on such effects.");
+    List<String> paragraphs = Identifiability.paragraphs(warning(50).orElseThrow());
+    assertThat(paragraphs.getFirst()).endsWith(": it is a test. Do not rely on such effects.");
+    assertThat(paragraphs.getLast()).contains("about 40 trials", "`stimulations`");
   }
 
   @Test
@@ -128,5 +132,13 @@ final class IdentifiabilityTest {
     new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058), false)), "").write(directory);
 
     assertThat(warning(50).orElseThrow().message()).contains("any connection reach 0.058", "Do not rely");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.002, 'below it, so more trials could change the result.'", "0.001, below it. Perturbation trials"})
+  void shouldGiveTheRuleAndTheUncertainty(double error, String conclusion) {
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.132, 0.05, 0.14, 0.123, error), false)), "").write(directory);
+    assertThat(warning(50).orElseThrow().message())
+        .contains("needs r = 0.135", "1.1 times the factor control", "0.003 \u00b1 " + error, conclusion);
   }
 }
