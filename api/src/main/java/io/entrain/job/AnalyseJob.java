@@ -69,6 +69,7 @@ public final class AnalyseJob {
           reporter.context().threadsFor(directory.loaded().experiment()));
       networks.add(new Network(path, analysis, Identifiability.warning(StoredNetwork.in(directory), analysis.loop())));
       networks.getLast().doubt().ifPresent(reporter::warn);
+      InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
       reporter.report(networks.getLast());
     }
     List<Agreement> agreement = networks.size() < 2

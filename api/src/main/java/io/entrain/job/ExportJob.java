@@ -9,6 +9,7 @@ import io.entrain.export.ExportFormat;
 import io.entrain.export.ExportedNetwork;
 import io.entrain.export.NetworkExport;
 import io.entrain.network.SynapseTable;
+import io.entrain.provenance.StoredNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +41,7 @@ public final class ExportJob {
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
     directory.loaded().parameters().stream().filter(parameter -> parameter.key().equals("cell_model"))
         .forEach(model -> request.format().requireCells(model.value()));
+    InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
     SynapseTable synapses = new LearnedReader(directory, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(directory, request.checkpoint())).synapses(experiment);
