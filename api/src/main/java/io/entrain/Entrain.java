@@ -283,7 +283,7 @@ public final class Entrain {
   public PerturbationEffect perturb(Perturbation perturbation) {
     PerturbJob.Result result = PerturbJob.run(perturbation.request(directory()), context());
     PerturbJob.Effect effect = result.effects().getFirst();
-    return new PerturbationEffect(effect.results(), effect.verdicts(), 0, result.warnings());
+    return new PerturbationEffect(effect.results(), effect.verdicts(), effect.sessions(), 0, result.warnings());
   }
 
   /**

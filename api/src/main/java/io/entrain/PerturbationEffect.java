@@ -7,6 +7,7 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.SessionEffect;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
@@ -18,12 +19,15 @@ import java.util.stream.IntStream;
 public final class PerturbationEffect {
   private final PerturbationResults results;
   private final List<EffectVerdict> verdicts;
+  private final List<SessionEffect> sessions;
   private final int task;
   private final List<Warning> warnings;
 
-  PerturbationEffect(PerturbationResults results, List<EffectVerdict> verdicts, int task, List<Warning> warnings) {
+  PerturbationEffect(
+      PerturbationResults results, List<EffectVerdict> verdicts, List<SessionEffect> sessions, int task, List<Warning> warnings) {
     this.results = results;
     this.verdicts = verdicts;
+    this.sessions = sessions;
     this.task = task;
     this.warnings = warnings;
   }
@@ -38,12 +42,17 @@ public final class PerturbationEffect {
     if (index < 0 || index >= tasks()) {
       throw new ConfigException("task " + index + ": must be 0 to " + (tasks() - 1));
     }
-    return new PerturbationEffect(results, verdicts, index, warnings);
+    return new PerturbationEffect(results, verdicts, sessions, index, warnings);
   }
 
   /** For each area or group of neurons, the change of its mean rate over all tasks, and whether the recording supports it. */
   public List<EffectVerdict> verdicts() {
     return verdicts;
+  }
+
+  /** The verdicts for each session of a pooled network; none for other networks. */
+  public List<SessionEffect> sessions() {
+    return sessions;
   }
 
   /** What must be known before the effect is believed, such as that the recording does not determine it. */

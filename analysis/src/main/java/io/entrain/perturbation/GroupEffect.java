@@ -1,10 +1,17 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.AttributeTable;
+import io.entrain.linalg.BitSets;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TaskEffects.Members;
 import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.recording.SessionPart;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -17,14 +24,17 @@ import java.util.stream.IntStream;
  * @param rateHz without the perturbation
  * @param changeHz with the standard error over pairs of trials; NaN if the perturbation lies outside of the training period
  * @param cutFraction for a neuron of the network, the fraction of the group from which its synapses are cut
+ * @param sessions the effect on its neurons in each session; empty unless the network has several
  */
 public record GroupEffect(
-    String name, int series, int[] neurons, boolean driven, double rateHz, Estimate changeHz, IntToDoubleFunction cutFraction) {
+    String name, int series, int[] neurons, boolean driven, double rateHz, Estimate changeHz, IntToDoubleFunction cutFraction,
+    Map<String, GroupEffect> sessions) {
   /** The index of the perturbed neurons in {@link PlannedPerturbation#groups}. */
   private static final int PERTURBED = 1;
 
   /** The effects on the driven neurons, and on the other neurons of each area, or on all others if there is only one area. */
-  static List<GroupEffect> of(PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, int recorded) {
+  static List<GroupEffect> of(
+      PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, AttributeTable attributes, int recorded) {
     boolean drives = perturbation.choice().change() instanceof Change.Drive;
     int[] areas = IntStream.range(0, groups.size()).filter(group -> groups.get(group).isArea()).toArray();
     IntStream others = drives && perturbation.neurons().nextClearBit(0) >= recorded
@@ -32,14 +42,23 @@ public record GroupEffect(
         : areas.length == 0 ? IntStream.of(0) : Arrays.stream(areas);
     int from = tasks.getFirst().bins().begin(Period.DURING);
     int to = tasks.getFirst().bins().end(Period.DURING);
+    Map<String, int[]> sessions = attributes.select(IntStream.range(0, recorded).toArray()).groups(SessionPart.COLUMN);
     return IntStream.concat(drives ? IntStream.of(PERTURBED) : IntStream.empty(), others).mapToObj(series -> {
-      int[] neurons = groups.get(series).neurons();
       boolean driven = drives && series == PERTURBED;
-      return new GroupEffect(
+      BiFunction<int[], Map<String, GroupEffect>, GroupEffect> measure = (neurons, parts) -> new GroupEffect(
           driven ? "driven" : groups.get(series).name(), series, neurons, driven,
           Estimate.average(tasks.stream().map(task -> task.aloneHz(neurons, from, to)).toList()).mean(),
           Estimate.average(tasks.stream().map(task -> task.changeHz(neurons, from, to)).toList()),
-          source -> perturbation.cut().map(cut -> cut.fraction(source, neurons)).orElse(0.0));
+          source -> perturbation.cut().map(cut -> cut.fraction(source, neurons)).orElse(0.0), parts);
+      BitSet members = BitSets.of(Arrays.stream(groups.get(series).neurons()));
+      Map<String, GroupEffect> bySession = new LinkedHashMap<>();
+      sessions.forEach((session, neurons) -> {
+        int[] own = Arrays.stream(neurons).filter(members::get).toArray();
+        if (sessions.size() > 1 && own.length > 0) {
+          bySession.put(session, measure.apply(own, Map.of()));
+        }
+      });
+      return measure.apply(groups.get(series).neurons(), bySession);
     }).toList();
   }
 }

@@ -184,7 +184,7 @@ public final class PerturbationRunner {
     }).toList();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), cutSynapses, controls, options.trials(), network.weightsId(),
-        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, recorded),
+        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, attributes, recorded),
         Recovery.of(bins, reference.other(), reference.trials(), changed, recorded), recorded);
   }
 

@@ -56,11 +56,19 @@ final class VerdictsSection {
     String[] explanations = new String[rows.rows()];
     for (int row = 0; row < rows.rows(); row++) {
       Optional<Reason> reason = named(Reason.values(), rows.textOr("reason", row, ""));
+      String learned = rows.textOr("learned", row, "");
       String stored = rows.textOr("verdict", row, "");
-      verdicts[row] = named(Verdict.values(), stored).map(verdict -> reason.map(verdict::text).orElse(verdict.text())).orElse(stored);
+      verdicts[row] = named(Verdict.values(), stored)
+          .map(verdict -> reason.map(known -> words(verdict, known, learned)).orElse(verdict.text())).orElse(stored);
       explanations[row] = rows.textOr("explanation", row, reason.map(Reason::text).orElse(""));
     }
     return rows.with("verdict_text", verdicts).with("explanation", explanations);
+  }
+
+  /** Tables of releases before 0.7.0 do not say whether perturbation trials were learned, so they cannot confirm anything. */
+  private static String words(Verdict verdict, Reason reason, String learned) {
+    boolean byTrials = reason == Reason.CONFIRMED || reason == Reason.SIGN_ONLY;
+    return byTrials && learned.isEmpty() ? verdict.text() : verdict.text(reason, learned.equals("yes"));
   }
 
   private static <E extends Enum<E>> Optional<E> named(E[] constants, String name) {

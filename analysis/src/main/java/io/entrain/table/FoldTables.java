@@ -61,7 +61,7 @@ public final class FoldTables {
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
         "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
-        "high_hz", "verdict", "reason", "release");
+        "high_hz", "verdict", "reason", "release", "explanation", "learned");
     Map<Path, String> releases = new HashMap<>();
     for (FoldEffects group : groups) {
       for (FoldEffects.InFit fit : group.fits()) {
@@ -70,7 +70,7 @@ public final class FoldTables {
             group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
             fit.checkpointLoop(), fit.weightsDigest(), effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(),
             effect.highHz(), VerdictTable.name(effect.verdict()), VerdictTable.name(effect.reason()),
-            releases.computeIfAbsent(fit.directory(), NetworkReleases::of));
+            releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no");
       }
     }
     Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + EFFECTS_SUFFIX);

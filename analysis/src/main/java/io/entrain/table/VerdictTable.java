@@ -6,6 +6,7 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +26,7 @@ public final class VerdictTable {
       String recordingSha256) {
     CsvTable table = new CsvTable(
         "perturbation", "from_ms", "to_ms", "checkpoint_loop", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
-        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials");
+        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials", "learned");
     double originMs = recorded.map(RecordedTrials::startMs).orElse(0.0);
     TimeBins bins = results.bins();
     for (EffectVerdict each : verdicts) {
@@ -33,10 +34,25 @@ public final class VerdictTable {
           results.choice().change().text(), originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING)),
           originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING)), results.checkpointLoop(), each.group(), each.neurons(), each.rateHz(),
           each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()), name(each.reason()), each.explanation(),
-          results.weights().digest(), recordingSha256, results.trials());
+          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no");
     }
     String name = results.choice().fileName() + PerturbationResultsFile.VERDICTS_SUFFIX;
     return table.write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(name));
+  }
+
+  /** Writes the effects in each session of a pooled network, and returns the file. */
+  public static Path writeSessions(PerturbationResults results, List<SessionEffect> effects, Path directory) {
+    CsvTable table = new CsvTable(
+        "session", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "reason", "learned", WeightsId.LOOP,
+        WeightsId.DIGEST);
+    for (SessionEffect row : effects) {
+      EffectVerdict each = row.effect();
+      table.add(
+          row.session(), each.group(), each.neurons(), each.rateHz(), each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()),
+          name(each.reason()), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest());
+    }
+    return table
+        .write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName() + "-sessions.csv"));
   }
 
   /** A verdict or a reason as tables spell it. */

@@ -2,7 +2,6 @@ package io.entrain.verdict;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.coupling.LinearModel;
-import io.entrain.coupling.StimulationResponse;
 import io.entrain.coupling.WeakenedLoops;
 import io.entrain.linalg.BitSets;
 import io.entrain.perturbation.Estimate;
@@ -27,13 +26,10 @@ import java.util.stream.IntStream;
 
 /** Checks the effects that a network predicts against the recording that it has learned. */
 public final class EffectChecks {
-  /** Recorded neurons count as silenced if they lose this fraction of their rate. */
-  private static final double MIN_SILENCING = 0.8;
   /** The checks were validated with simultaneous recordings, so they need both sides in this fraction of the trials. */
   private static final double MIN_OBSERVED_TOGETHER = 0.8;
 
   private final LinearModel model;
-  private final List<StimulationResponse> stimulations;
   private final List<String> areas;
   private final Supplier<Optional<WeakenedLoops>> loops;
 
@@ -48,23 +44,23 @@ public final class EffectChecks {
       Supplier<Optional<WeakenedLoops>> loops) {
     this.loops = loops;
     model = new LinearModel(recording.select(trial -> Stimulation.in(stimulations, trial.task()).isEmpty()), tauMs);
-    this.stimulations = StimulationResponse.of(recording, stimulations);
     this.areas = areas;
   }
 
   /** The verdicts if the same reason applies to all groups. */
-  public static List<EffectVerdict> forAll(PerturbationResults results, Reason reason) {
-    return results.groups().stream().map(group -> EffectVerdict.of(group, reason, 0)).toList();
+  public static List<EffectVerdict> forAll(List<GroupEffect> groups, Reason reason) {
+    return groups.stream().map(group -> EffectVerdict.of(group, reason, 0)).toList();
   }
 
   /**
    * The verdicts for a network of several sessions. None is supported. A perturbation can show its effect only in the sessions that have
    * perturbed neurons, so a group is doubted unless most of it was recorded in these.
    */
-  public static List<EffectVerdict> ofPooled(PerturbationResults results, List<SessionPart> sessions, Optional<Reason> doubt) {
+  public static List<EffectVerdict> ofPooled(
+      PerturbationResults results, List<GroupEffect> groups, List<SessionPart> sessions, Optional<Reason> doubt) {
     int[] sessionOf = new int[sessions.stream().mapToInt(session -> session.neurons().length).sum()];
     IntStream.range(0, sessions.size()).forEach(i -> Arrays.stream(sessions.get(i).neurons()).forEach(neuron -> sessionOf[neuron] = i));
-    return results.groups().stream().map(group -> {
+    return groups.stream().map(group -> {
       BitSet reached = BitSets.of(Arrays.stream(perturbed(results, group)).map(i -> sessionOf[i]));
       long together = Arrays.stream(group.neurons()).filter(neuron -> reached.isEmpty() || reached.get(sessionOf[neuron])).count();
       boolean apart = together < MIN_OBSERVED_TOGETHER * group.neurons().length;
@@ -88,7 +84,7 @@ public final class EffectChecks {
   }
 
   /**
-   * Judges each group. Recorded trials with the same perturbation decide if they can.
+   * Judges each group by the trials without a stimulation.
    *
    * @param results of a perturbation that is not {@link #uncheckable}
    * @param doubt what is wrong with the network as a whole
@@ -100,14 +96,12 @@ public final class EffectChecks {
     BitSet circuit = inAreasOf(groups.getFirst().neurons());
     List<Reason> reasons =
         drives ? ofDriving(evidence, i -> circuit.get(groups.get(i).neurons()[0])) : evidence.stream().map(Evidence::ofSilencing).toList();
-    Optional<StimulationResponse> recorded = stimulations.stream().filter(response -> isSame(results, response)).findFirst();
     return IntStream.range(0, groups.size()).mapToObj(i -> {
       Evidence own = evidence.get(i);
-      Reason reason = recorded.map(response -> response.changeHz(groups.get(i).neurons()))
-          .flatMap(drives ? own::ofRecordedDriving : own::ofRecordedSilencing).or(() -> doubt).orElse(
-              reasons.get(i).verdict() == Verdict.SUPPORTED && !isValidated(results, groups.get(i))
-                  ? Reason.NOT_VALIDATED
-                  : reasons.get(i));
+      Reason reason = doubt.orElse(
+          reasons.get(i).verdict() == Verdict.SUPPORTED && !isValidated(results, groups.get(i))
+              ? Reason.NOT_VALIDATED
+              : reasons.get(i));
       if (model.observedTogether(perturbed(results, groups.get(i)), groups.get(i).neurons()) < MIN_OBSERVED_TOGETHER) {
         reason = Reason.NOT_RECORDED_TOGETHER;
       }
@@ -191,24 +185,5 @@ public final class EffectChecks {
     }
     return IntStream.range(0, evidence.size()).mapToObj(i -> local.test(i) ? Reason.SIGN_ONLY : evidence.get(i).ofDrivingRemotely())
         .toList();
-  }
-
-  /** Whether the same neurons were silenced, or made to fire more, for at least half of the same time. */
-  private static boolean isSame(PerturbationResults results, StimulationResponse response) {
-    Stimulation stimulation = response.stimulation();
-    int[] neurons = results.perturbed().neurons();
-    double fromMs = results.bins().edgeMs(results.bins().begin(Period.DURING));
-    double toMs = results.bins().edgeMs(results.bins().end(Period.DURING));
-    double shared = Math.min(toMs, stimulation.toMs()) - Math.max(fromMs, stimulation.fromMs());
-    if (!Arrays.equals(neurons, stimulation.neurons().stream().toArray())
-        || shared < Math.max(toMs - fromMs, stimulation.toMs() - stimulation.fromMs()) / 2) {
-      return false;
-    }
-    double changeHz = response.changeHz(neurons).mean();
-    double[] ratesHz = results.ratesHz();
-    double rateHz = Arrays.stream(neurons).mapToDouble(neuron -> ratesHz[neuron]).average().orElse(0);
-    return results.choice().change() instanceof Change.Drive(var _, double current)
-        ? changeHz * current > 0
-        : changeHz <= -MIN_SILENCING * rateHz;
   }
 }

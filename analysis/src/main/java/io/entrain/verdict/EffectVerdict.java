@@ -19,6 +19,8 @@ public record EffectVerdict(
     String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, Verdict verdict, Reason reason,
     String explanation) {
   private static final double STANDARD_ERRORS = 1.96;
+  private static final String LEARNED_SIZE = "it has about their size, which is no independent test";
+  private static final String LEARNED_SIGN = "it has their sign, which is no independent test";
 
   /** {@code fitErrorHz}: the standard error that the finite number of recorded trials adds. */
   static EffectVerdict of(GroupEffect effect, Reason reason, double fitErrorHz) {
@@ -35,9 +37,21 @@ public record EffectVerdict(
     return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, doubt.verdict(), doubt, "weakened loops change its size");
   }
 
+  /** The same for a network that has learned the trials that decide the verdict. */
+  EffectVerdict asLearned() {
+    String words = reason == Reason.SIGN_ONLY ? LEARNED_SIGN : LEARNED_SIZE;
+    return verdict == Verdict.SUPPORTED ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words) : this;
+  }
+
+  /** Whether the effect is supported by trials that the network has learned, so that it is reproduced, not predicted. */
+  @JsonProperty(value = "learned", access = JsonProperty.Access.READ_ONLY)
+  public boolean learned() {
+    return explanation.equals(LEARNED_SIZE) || explanation.equals(LEARNED_SIGN);
+  }
+
   /** The verdict in words for people. */
   @JsonProperty(value = "verdict_text", access = JsonProperty.Access.READ_ONLY)
   public String verdictText() {
-    return verdict.text(reason);
+    return verdict.text(reason, learned());
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.verdict;
 
 import io.entrain.perturbation.Estimate;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 
 /**
  * What a network predicts for a group of neurons, what undisturbed trials say of it, and the rules that decide.
@@ -42,7 +43,7 @@ record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate ba
       }
       return exists && !isSymmetric() && !isExplained() ? Reason.UNRECORDED_INPUTS : Reason.NO_INFLUENCE;
     }
-    boolean agrees = isWithin(MAX_DISAGREEMENT, Math.max(-rateHz, forward.mean()));
+    boolean agrees = isWithin(MAX_DISAGREEMENT, predictedHz / Math.max(-rateHz, forward.mean()));
     return remoteDoubt().orElse(agrees ? Reason.DIRECTED_INFLUENCE : Reason.LINEAR_MODEL_DISAGREES);
   }
 
@@ -76,18 +77,21 @@ record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate ba
   }
 
   /** Compares the prediction with trials in which the same neurons were silenced; empty if they are too few to decide. */
-  Optional<Reason> ofRecordedSilencing(Estimate recordedHz) {
-    boolean bothNegligible = isNegligible(predictedHz) && isNegligible(recordedHz.mean()) && isNegligible(recordedHz.error());
-    if (bothNegligible || recordedHz.isBeyondErrors() && isWithin(MAX_ERROR, recordedHz.mean())) {
+  static Optional<Reason> ofRecordedSilencing(double rateHz, double predictedHz, Estimate recordedHz) {
+    boolean bothNegligible =
+        DoubleStream.of(predictedHz, recordedHz.mean(), recordedHz.error()).allMatch(hz -> Math.abs(hz) <= NEGLIGIBLE * rateHz);
+    if (bothNegligible || recordedHz.isBeyondErrors() && isWithin(MAX_ERROR, predictedHz / recordedHz.mean())) {
       return Optional.of(Reason.CONFIRMED);
     }
     Estimate difference = new Estimate(predictedHz - recordedHz.mean(), recordedHz.error());
-    return difference.isBeyondErrors() && !isNegligible(difference.mean()) ? Optional.of(Reason.CONTRADICTED) : Optional.empty();
+    return difference.isBeyondErrors() && Math.abs(difference.mean()) > NEGLIGIBLE * rateHz
+        ? Optional.of(Reason.CONTRADICTED)
+        : Optional.empty();
   }
 
   /** The same for driven neurons. The strength of the stimulation is not known, so only signs are compared. */
-  Optional<Reason> ofRecordedDriving(Estimate recordedHz) {
-    boolean agrees = !isNegligible(predictedHz) && hasPredictedSign(recordedHz);
+  static Optional<Reason> ofRecordedDriving(double rateHz, double predictedHz, Estimate recordedHz) {
+    boolean agrees = Math.signum(recordedHz.mean()) * predictedHz > NEGLIGIBLE * rateHz;
     return recordedHz.isBeyondErrors() ? Optional.of(agrees ? Reason.SIGN_ONLY : Reason.CONTRADICTED) : Optional.empty();
   }
 
@@ -108,8 +112,7 @@ record Evidence(double rateHz, double predictedHz, Estimate forward, Estimate ba
     return Math.abs(changeHz) <= NEGLIGIBLE * rateHz;
   }
 
-  private boolean isWithin(double factor, double changeHz) {
-    double ratio = predictedHz / changeHz;
+  private static boolean isWithin(double factor, double ratio) {
     return ratio >= 1 / factor && ratio <= factor;
   }
 }

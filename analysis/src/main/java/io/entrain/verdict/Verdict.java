@@ -27,4 +27,9 @@ public enum Verdict {
     }
     return reason == Reason.NO_INFLUENCE ? "inconclusive" : text;
   }
+
+  /** The same for an effect that may have been {@link EffectVerdict#learned}. */
+  public String text(Reason reason, boolean learned) {
+    return learned ? text + ", learned from perturbation trials" : text(reason);
+  }
 }

@@ -52,14 +52,14 @@ class EvidenceTest {
     "-0.6, -0.5, 0.4,", "0.05, 0, 1,"
   })
   void shouldLetRecordedTrialsDecideIfTheyArePreciseEnough(double predicted, double recorded, double error, @Nullable Reason reason) {
-    assertThat(evidence(predicted, 0, 0, 0).ofRecordedSilencing(new Estimate(recorded, error))).isEqualTo(Optional.ofNullable(reason));
+    assertThat(Evidence.ofRecordedSilencing(6, predicted, new Estimate(recorded, error))).isEqualTo(Optional.ofNullable(reason));
   }
 
   @Test
   void shouldCompareOnlySignsOfDriving() {
+    assertThat(Evidence.ofRecordedDriving(6, -0.9, new Estimate(-4, 0.3))).hasValue(Reason.SIGN_ONLY);
+    assertThat(Evidence.ofRecordedDriving(6, -0.9, new Estimate(2, 0.3))).hasValue(Reason.CONTRADICTED);
     Evidence evidence = evidence(-0.9, -0.7, 0.5, 0);
-    assertThat(evidence.ofRecordedDriving(new Estimate(-4, 0.3))).hasValue(Reason.SIGN_ONLY);
-    assertThat(evidence.ofRecordedDriving(new Estimate(2, 0.3))).hasValue(Reason.CONTRADICTED);
     assertThat(evidence.showsLocalEffect()).isTrue();
     assertThat(evidence(0.44, 0.45, 0.36, 0.1).showsLocalEffect()).isFalse();
     assertThat(evidence.ofDrivingRemotely()).isEqualTo(Reason.UNRECORDED_INPUTS);

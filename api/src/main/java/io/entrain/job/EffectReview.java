@@ -3,6 +3,8 @@ package io.entrain.job;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.WeakenedLoops;
+import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.SafeText;
 import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.CouplingStart;
@@ -11,6 +13,7 @@ import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedCouplings;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Lazy;
+import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.provenance.Provenance;
@@ -18,14 +21,20 @@ import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
+import io.entrain.recording.Stimulation;
 import io.entrain.verdict.EffectChecks;
 import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.PerturbationTrials;
 import io.entrain.verdict.Reason;
+import io.entrain.verdict.SessionEffect;
 import io.entrain.verdict.Verdict;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the effects of perturbations their verdicts, from what a data directory knows and from the recording that it has learned. */
@@ -38,6 +47,7 @@ final class EffectReview {
   private final AttributeTable neurons;
   private final Reporter reporter;
   private final Optional<RecordingFile> recording;
+  private final Lazy<List<PerturbationTrials>> perturbationTrials = new Lazy<>(this::readPerturbationTrials);
   private @Nullable EffectChecks checks;
 
   /** {@code given}: the recording, if it is not where the directory has recorded it. */
@@ -54,10 +64,39 @@ final class EffectReview {
     return recording.map(RecordingFile::sha256).orElse("");
   }
 
-  List<EffectVerdict> verdicts(PerturbationResults results) {
+  /** The effects in each session of a pooled network, group after group; none for other networks. */
+  List<SessionEffect> bySession(PerturbationResults results) {
+    List<Map.Entry<String, GroupEffect>> parts = results.groups().stream().flatMap(group -> group.sessions().entrySet().stream()).toList();
+    if (parts.isEmpty() || recording.filter(file -> SessionPart.of(file.session()).size() == 1).isPresent()) {
+      return List.of();
+    }
+    List<EffectVerdict> verdicts = verdicts(results, parts.stream().map(Map.Entry::getValue).toList());
+    return IntStream.range(0, parts.size()).mapToObj(i -> new SessionEffect(parts.get(i).getKey(), verdicts.get(i))).toList();
+  }
+
+  /** Recorded trials with the same perturbation decide if they can. */
+  List<EffectVerdict> verdicts(PerturbationResults results, List<GroupEffect> groups) {
+    List<EffectVerdict> others = withoutPerturbationTrials(results, groups);
+    boolean checkable = EffectChecks.uncheckable(results).isEmpty();
+    return IntStream.range(0, groups.size()).mapToObj(i -> {
+      boolean open = checkable && !Set.of(Reason.NO_RECORDING, Reason.NOT_RECORDED_TOGETHER).contains(others.get(i).reason());
+      Stream<PerturbationTrials> sessions = open ? perturbationTrials.get().stream() : Stream.empty();
+      return sessions.flatMap(trials -> trials.judge(results, groups.get(i)).stream()).findFirst().orElse(others.get(i));
+    }).toList();
+  }
+
+  private List<PerturbationTrials> readPerturbationTrials() {
+    List<Stimulation> stimulations = ExperimentFiles.stimulations(network.path());
+    return recording
+        .filter(
+            file -> !stimulations.isEmpty() && file.hasTrials() && file.session().neurons().rows() == HiddenNeurons.first(network.config()))
+        .stream().flatMap(file -> file.trials().stream()).map(session -> new PerturbationTrials(session, stimulations)).toList();
+  }
+
+  private List<EffectVerdict> withoutPerturbationTrials(PerturbationResults results, List<GroupEffect> groups) {
     int loop = results.checkpointLoop();
     if (loop == 0 || !Identifiability.learnedRecording(network.path())) {
-      return EffectChecks.forAll(results, Reason.NO_RECORDING);
+      return EffectChecks.forAll(groups, Reason.NO_RECORDING);
     }
     Identifiability known = Identifiability.read(network);
     Optional<Reason> doubt = Identifiability.warning(network, loop).map(_ -> Reason.UNDETERMINED_WEIGHTS)
@@ -68,11 +107,11 @@ final class EffectReview {
     Optional<Reason> forAll = EffectChecks.uncheckable(results)
         .or(() -> checkable ? Optional.empty() : Optional.of(session.isEmpty() ? Reason.MISSING_RECORDING : Reason.OUTSIDE_RECORDING));
     if (forAll.isPresent()) {
-      return EffectChecks.forAll(results, doubt.orElse(forAll.get()));
+      return EffectChecks.forAll(groups, doubt.orElse(forAll.get()));
     }
     List<SessionPart> parts = SessionPart.of(session.orElseThrow());
     if (parts.size() > 1) {
-      return EffectChecks.ofPooled(results, parts, doubt);
+      return EffectChecks.ofPooled(results, groups, parts, doubt);
     }
     return reporter.during("checking the effects against the recording", () -> checks(session.orElseThrow()).judge(results, doubt));
   }
@@ -106,7 +145,7 @@ final class EffectReview {
       return Optional.empty();
     }
     Optional<Warning> undetermined = Identifiability.warning(network, results.checkpointLoop());
-    if (undetermined.isPresent()) {
+    if (undetermined.isPresent() && doubted.getFirst().reason() != Reason.CONTRADICTED) {
       return undetermined;
     }
     String groups = SafeText.list(doubted, MAX_NAMED, each -> SafeText.printableWords(each.group()));
@@ -126,7 +165,7 @@ final class EffectReview {
       case MISSING_RECORDING -> "The checks need the converted file that the network has learned: name it with `recording`.";
       case POOR_FIT -> "The network explains too little of the held-out responses; the fit has said what limits it.";
       case NOT_RECORDED_TOGETHER -> "To settle it, fit a session in which the perturbed neurons and these were recorded together.";
-      case CONTRADICTED -> "Believe the recorded trials with this perturbation.";
+      case CONTRADICTED -> "Believe the recorded trials with this perturbation. A fit without `predict` learns them.";
       case OUTSIDE_RECORDING -> "Only recorded trials with this perturbation can settle it.";
       default -> "To settle it, " + experiment;
     };

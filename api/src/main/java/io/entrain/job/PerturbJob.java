@@ -24,6 +24,7 @@ import io.entrain.provenance.StoredNetwork;
 import io.entrain.simulation.Backend;
 import io.entrain.table.VerdictTable;
 import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class PerturbJob {
    * The effect of one perturbation, which is reported as soon as it is known.
    *
    * @param verdicts for each group of neurons, the change of its rate, and whether the recording supports it
+   * @param sessions the same for each session, if several are pooled
    * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one
    * @param recorded what is known of the trials that the network has learned
    * @param doubt the warning, if an effect is doubted
@@ -69,6 +71,7 @@ public final class PerturbJob {
   public record Effect(
       PerturbationResults results,
       List<EffectVerdict> verdicts,
+      List<SessionEffect> sessions,
       List<Path> files,
       ExperimentConfig config,
       AttributeTable neurons,
@@ -111,14 +114,18 @@ public final class PerturbJob {
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();
       PerturbationRunner.run(reporter.context().experiment(directory, hardware), choices, options, reporter, results -> {
-        List<EffectVerdict> verdicts = review.verdicts(results);
+        List<EffectVerdict> verdicts = review.verdicts(results, results.groups());
         List<Path> files = new ArrayList<>();
         files.add(PerturbationResultsFile.file(path, results.choice()));
         files.add(VerdictTable.write(results, verdicts, path, recorded, review.recordingSha256()));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(path, results.choice()).resolve(spikes.fileName()));
         }
-        measured.add(new Effect(results, verdicts, files, config, neurons, recorded, review.warning(results, verdicts)));
+        List<SessionEffect> sessions = review.bySession(results);
+        if (!sessions.isEmpty()) {
+          files.add(VerdictTable.writeSessions(results, sessions, path));
+        }
+        measured.add(new Effect(results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts)));
         reporter.report(measured.getLast());
       });
       return measured;
@@ -129,6 +136,9 @@ public final class PerturbJob {
           "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "
               + "perturbation. "
               + "For a network that has to remember the condition, fit with `inputs` pulses.");
+    }
+    if (choices.stream().anyMatch(choice -> InferredSigns.areUsedBy(choice.change().condition(), neurons))) {
+      InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
     }
     effects.stream().flatMap(effect -> effect.doubt().stream()).distinct().forEach(reporter::warn);
     return new Result(effects, reporter.warnings());

@@ -165,6 +165,7 @@ final class PerturbationOutput extends JobConsole {
     if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
       VerdictOutput.table(effect.verdicts()).lines().forEach(screen::line);
     }
+    VerdictOutput.printSessions(effect, screen);
     VerdictOutput.recovery(effect).ifPresent(screen::text);
     screen.line("wrote " + file);
     if (figures != null) {
@@ -267,6 +268,7 @@ final class PerturbationOutput extends JobConsole {
     fields.put("recovery", results.recovery().isDefined() ? results.recovery().atEnd() : null);
     fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
     fields.put("effects", effect.verdicts());
+    fields.put("sessions", effect.sessions());
     return fields;
   }
 }

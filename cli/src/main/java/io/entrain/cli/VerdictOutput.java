@@ -17,8 +17,10 @@ import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
+import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints a row with a verdict for each group of neurons that a perturbation may affect, and draws their rates. */
 final class VerdictOutput extends JobConsole {
+  private static final int MAX_SESSION_ROWS = 20;
+
   /** One perturbation as JSON. Times count from the event that the recorded trials are aligned to. */
   private record Fields(
       String perturbation,
@@ -39,6 +43,7 @@ final class VerdictOutput extends JobConsole {
       int neurons,
       int pairs,
       List<EffectVerdict> effects,
+      List<SessionEffect> sessions,
       @Nullable Estimate recovery,
       List<Path> files,
       List<Warning> warnings) {}
@@ -81,6 +86,7 @@ final class VerdictOutput extends JobConsole {
     screen.text(
         "The 95 % interval of sampling noise leaves out the errors of the model."
             + (effect.recorded().isPresent() ? " What happens after the perturbation is not validated." : ""));
+    printSessions(effect, screen);
     recovery(effect).ifPresent(screen::text);
     if (!results.controls().isEmpty()) {
       screen.text(controls(results));
@@ -97,7 +103,7 @@ final class VerdictOutput extends JobConsole {
     screen.result(
         new Fields(
             results.choice().change().text(), fromS, toS, results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
-            effect.verdicts(), results.recovery().isDefined() ? results.recovery().atEnd() : null, files,
+            effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null, files,
             effect.doubt().stream().toList()));
   }
 
@@ -109,6 +115,23 @@ final class VerdictOutput extends JobConsole {
           hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()), each.verdictText() + ": " + each.explanation());
     }
     return table;
+  }
+
+  /** Prints the largest effects in the sessions of a pooled network. Sessions that the perturbation has not reached are left out. */
+  static void printSessions(PerturbJob.Effect effect, Screen screen) {
+    TextTable table = new TextTable("  SESSION", "NEURONS", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT");
+    effect.sessions().stream().filter(row -> row.effect().changeHz() != 0)
+        .sorted(Comparator.comparingDouble(row -> -Math.abs(row.effect().changeHz()))).limit(MAX_SESSION_ROWS).forEach(row -> {
+          EffectVerdict each = row.effect();
+          table.add(
+              "  " + SafeText.printableWords(row.session()), each.neurons() + " of " + SafeText.printableWords(each.group()),
+              String.format(Locale.ROOT, "%.2f", each.rateHz()), hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()),
+              each.verdictText());
+        });
+    if (table.rows() > 0) {
+      screen.text("The largest effects by session; all are in " + effect.files().getLast());
+      table.lines().forEach(screen::line);
+    }
   }
 
   /** Says how much of the difference between conditions returns; empty if this is not defined. */
