@@ -27,6 +27,9 @@ public record ComparisonResults(
     AttributeTable neurons,
     List<StimulationEffect> stimulations,
     String baseline) {
+  /** Neurons hardly respond unless at least this fraction of the variance of their PSTHs is certainly not noise. */
+  private static final double MIN_EXPLAINABLE = 0.1;
+
   public ComparisonResults {
     shares = List.copyOf(shares);
     areas = List.copyOf(areas);
@@ -37,6 +40,21 @@ public record ComparisonResults(
   /** The main result: the share of the trained neurons in the last group of trials, which are the held-out ones if there are any. */
   public VarianceShare score() {
     return shares.reversed().stream().filter(share -> share.neurons().equals(NeuronRole.TRAINED)).findFirst().orElse(shares.getLast());
+  }
+
+  /** Whether the neurons hardly respond to anything but stimulations, so that the score says little about the network. */
+  public boolean respondsOnlyToStimulations() {
+    VarianceShare.Share explainable = score().explainable();
+    return !stimulations.isEmpty() && explainable.value() - 2 * explainable.error() < MIN_EXPLAINABLE;
+  }
+
+  /** Whether the network has failed to reproduce responses that the recording has. */
+  public boolean isPoorFit() {
+    return score().isPoor() && !respondsOnlyToStimulations();
+  }
+
+  public List<StimulationScore> stimulationScores() {
+    return stimulations.stream().map(StimulationEffect::score).toList();
   }
 
   /** The recorded trials in which single neurons are scored: {@code held out}, {@code all}, or {@code fold 2} and so on. */

@@ -3,15 +3,16 @@ package io.entrain.comparison;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.Quantiles;
+import io.entrain.linalg.Vectors;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -23,9 +24,11 @@ import java.util.stream.IntStream;
  * @param correlation of predicted and recorded changes; NaN if they do not vary
  * @param ceiling the highest correlation to be expected, because recorded changes contain noise; NaN if there are too few trials to know it
  * @param chance correlation that one of 20 predictions exceeds in which neurons are exchanged at random
+ * @param errorOfSumHz standard error of the sum of the recorded changes
  */
 public record StimulationEffect(
-    String name, boolean learned, int trials, List<Change> changes, double correlation, double ceiling, double chance) {
+    String name, boolean learned, int trials, List<Change> changes, double correlation, double ceiling, double chance,
+    double errorOfSumHz) {
   private static final int EXCHANGES = 400;
   private static final double CHANCE = 0.95;
 
@@ -36,9 +39,10 @@ public record StimulationEffect(
    * @param neuron the neuron, from 0
    * @param networkErrorHz standard error of the change in the network; NaN if there is only one trial
    * @param recordedErrorHz the same of the recorded change
+   * @param commonFactorHz the change that the {@link CommonFactor} predicts
    */
   public record Change(
-      int task, int neuron, double networkHz, double recordedHz, double networkErrorHz, double recordedErrorHz) {}
+      int task, int neuron, double networkHz, double recordedHz, double networkErrorHz, double recordedErrorHz, double commonFactorHz) {}
 
   public StimulationEffect {
     changes = List.copyOf(changes);
@@ -54,6 +58,19 @@ public record StimulationEffect(
     return changes.stream().mapToDouble(Change::recordedHz).average().orElse(Double.NaN);
   }
 
+  /** The measures that depend on the size of the changes. */
+  public StimulationScore score() {
+    return new StimulationScore(
+        name, learned, networkHz(), recordedHz(), errorOfSumHz / changes.size(), explained(Change::networkHz),
+        changes.stream().mapToDouble(Change::commonFactorHz).average().orElse(Double.NaN), explained(Change::commonFactorHz));
+  }
+
+  private double explained(ToDoubleFunction<Change> predictedHz) {
+    double[] recorded = changes.stream().mapToDouble(Change::recordedHz).toArray();
+    double[] errors = changes.stream().mapToDouble(change -> predictedHz.applyAsDouble(change) - change.recordedHz).toArray();
+    return 1 - Vectors.dot(errors, errors) / Vectors.dot(recorded, recorded);
+  }
+
   /**
    * Compares all stimulations. Conditions without recorded trials are left out.
    *
@@ -65,20 +82,25 @@ public record StimulationEffect(
     Map<String, List<Stimulation>> byName = new LinkedHashMap<>();
     stimulations.forEach(each -> byName.computeIfAbsent(each.name(), _ -> new ArrayList<>()).add(each));
     Predicate<Trial> heldOut = trial -> heldOutFold == 0 || trial.fold() == heldOutFold - 1;
+    CommonFactor baseline = new CommonFactor(heldOutFold == 0 ? recorded : recorded.select(heldOut.negate()), stimulations);
     List<StimulationEffect> effects = new ArrayList<>();
     byName.forEach((name, conditions) -> {
       List<Change> changes = new ArrayList<>();
       int trials = 0;
+      double errorHz = 0;
       for (Stimulation condition : conditions) {
-        Rates stimulated = new Rates(recorded, condition.task(), condition, condition.learned() ? heldOut : _ -> true);
-        Rates undisturbed = new Rates(recorded, condition.undisturbed(), condition, heldOut);
-        if (stimulated.trials > 0 && undisturbed.trials > 0) {
-          trials += stimulated.trials;
-          changes.addAll(changes(model, condition, stimulated, undisturbed));
+        WindowRates stimulated = new WindowRates(recorded, condition.task(), condition, condition.learned() ? heldOut : _ -> true);
+        WindowRates undisturbed = new WindowRates(recorded, condition.undisturbed(), condition, heldOut);
+        if (stimulated.trials() > 0 && undisturbed.trials() > 0) {
+          trials += stimulated.trials();
+          List<Change> own = changes(model, condition, stimulated, undisturbed, baseline.changesHz(condition));
+          int[] neurons = own.stream().mapToInt(Change::neuron).toArray();
+          errorHz = StrictMath.hypot(errorHz, StrictMath.hypot(stimulated.errorOfSumHz(neurons), undisturbed.errorOfSumHz(neurons)));
+          changes.addAll(own);
         }
       }
       if (!changes.isEmpty()) {
-        effects.add(of(name, conditions.getFirst().learned(), trials, changes));
+        effects.add(of(name, conditions.getFirst().learned(), trials, changes, errorHz));
       }
     });
     return effects;
@@ -94,35 +116,39 @@ public record StimulationEffect(
     return byName.values().stream().map(
         same -> of(
             same.getFirst().name, same.getFirst().learned, same.stream().mapToInt(StimulationEffect::trials).sum(),
-            same.stream().flatMap(effect -> effect.changes.stream()).toList()))
+            same.stream().flatMap(effect -> effect.changes.stream()).toList(),
+            same.stream().mapToDouble(StimulationEffect::errorOfSumHz).reduce(0, StrictMath::hypot)))
         .toList();
   }
 
   private StimulationEffect ofNeurons(int[] numbers) {
     List<Change> renumbered = changes.stream()
-        .map(one -> new Change(one.task, numbers[one.neuron], one.networkHz, one.recordedHz, one.networkErrorHz, one.recordedErrorHz))
+        .map(
+            one -> new Change(
+                one.task, numbers[one.neuron], one.networkHz, one.recordedHz, one.networkErrorHz, one.recordedErrorHz, one.commonFactorHz))
         .toList();
-    return new StimulationEffect(name, learned, trials, renumbered, correlation, ceiling, chance);
+    return new StimulationEffect(name, learned, trials, renumbered, correlation, ceiling, chance, errorOfSumHz);
   }
 
-  private static List<Change> changes(SpikeTrains model, Stimulation condition, Rates stimulated, Rates undisturbed) {
-    Rates with = new Rates(model, condition.task(), condition, _ -> true);
-    Rates without = new Rates(model, condition.undisturbed(), condition, _ -> true);
-    if (with.trials == 0 || without.trials == 0) {
+  private static List<Change> changes(
+      SpikeTrains model, Stimulation condition, WindowRates stimulated, WindowRates undisturbed, double[] baselineHz) {
+    WindowRates with = new WindowRates(model, condition.task(), condition, _ -> true);
+    WindowRates without = new WindowRates(model, condition.undisturbed(), condition, _ -> true);
+    if (with.trials() == 0 || without.trials() == 0) {
       throw new ConfigException("the network has no trials with stimulation " + condition.name() + "; test it again with --spikes all");
     }
-    return IntStream.range(0, Math.min(with.meanHz.length, stimulated.meanHz.length))
-        .filter(neuron -> !condition.stimulates(neuron) && !Double.isNaN(stimulated.meanHz[neuron] + undisturbed.meanHz[neuron]))
+    return IntStream.range(0, Math.min(model.neurons(), baselineHz.length))
+        .filter(neuron -> !condition.stimulates(neuron) && !Double.isNaN(stimulated.meanHz(neuron) + undisturbed.meanHz(neuron)))
         .mapToObj(
             neuron -> new Change(
-                condition.task(), neuron, with.meanHz[neuron] - without.meanHz[neuron],
-                stimulated.meanHz[neuron] - undisturbed.meanHz[neuron],
-                Math.sqrt(with.squaredError(neuron) + without.squaredError(neuron)),
-                Math.sqrt(stimulated.squaredError(neuron) + undisturbed.squaredError(neuron))))
+                condition.task(), neuron, with.meanHz(neuron) - without.meanHz(neuron),
+                stimulated.meanHz(neuron) - undisturbed.meanHz(neuron),
+                StrictMath.hypot(with.errorHz(neuron), without.errorHz(neuron)),
+                StrictMath.hypot(stimulated.errorHz(neuron), undisturbed.errorHz(neuron)), baselineHz[neuron]))
         .toList();
   }
 
-  private static StimulationEffect of(String name, boolean learned, int trials, List<Change> changes) {
+  private static StimulationEffect of(String name, boolean learned, int trials, List<Change> changes, double errorOfSumHz) {
     double[] network = changes.stream().mapToDouble(Change::networkHz).toArray();
     double[] recording = changes.stream().mapToDouble(Change::recordedHz).toArray();
     double noise = changes.stream().mapToDouble(Change::recordedErrorHz).map(error -> error * error).average().orElse(Double.NaN);
@@ -131,7 +157,8 @@ public record StimulationEffect(
     double[] exchanged =
         IntStream.range(0, EXCHANGES).mapToDouble(number -> BinnedSpikes.correlation(exchanged(network, number), recording)).toArray();
     return new StimulationEffect(
-        name, learned, trials, changes, BinnedSpikes.correlation(network, recording), ceiling, Quantiles.of(exchanged).at(CHANCE));
+        name, learned, trials, changes, BinnedSpikes.correlation(network, recording), ceiling, Quantiles.of(exchanged).at(CHANCE),
+        errorOfSumHz);
   }
 
   /** The values in random order, always the same for a number. */
@@ -145,41 +172,5 @@ public record StimulationEffect(
       order[other] = value;
     }
     return order;
-  }
-
-  /** Rates of all neurons in some trials of a task, while others are stimulated. */
-  private static final class Rates {
-    private final int trials;
-    private final double[] meanHz;
-    /** The rate of each neuron in the trials in which it was observed. */
-    private final double[][] observedHz;
-
-    Rates(SpikeTrains spikes, int task, Stimulation stimulation, Predicate<Trial> chosen) {
-      double seconds = (stimulation.toMs() - stimulation.fromMs()) / 1000;
-      List<double[]> rates = new ArrayList<>();
-      for (Trial trial : spikes.trials()) {
-        if (trial.task() == task && chosen.test(trial)) {
-          double[] own = new double[spikes.neurons()];
-          for (int spike = 0; spike < trial.neurons().length; spike++) {
-            boolean during = trial.timesMs()[spike] >= stimulation.fromMs() && trial.timesMs()[spike] < stimulation.toMs();
-            own[trial.neurons()[spike]] += during ? trial.count(spike) / seconds : 0;
-          }
-          Arrays.setAll(own, neuron -> trial.observes(neuron, stimulation.fromMs(), stimulation.toMs()) ? own[neuron] : Double.NaN);
-          rates.add(own);
-        }
-      }
-      trials = rates.size();
-      observedHz = IntStream.range(0, spikes.neurons())
-          .mapToObj(neuron -> rates.stream().mapToDouble(own -> own[neuron]).filter(hz -> !Double.isNaN(hz)).toArray())
-          .toArray(double[][]::new);
-      meanHz = Arrays.stream(observedHz).mapToDouble(own -> Arrays.stream(own).average().orElse(Double.NaN)).toArray();
-    }
-
-    /** Of the mean; NaN if there is only one trial. */
-    double squaredError(int neuron) {
-      int count = observedHz[neuron].length;
-      double squares = Arrays.stream(observedHz[neuron]).map(hz -> hz - meanHz[neuron]).map(d -> d * d).sum();
-      return count > 1 ? squares / count / (count - 1) : Double.NaN;
-    }
   }
 }

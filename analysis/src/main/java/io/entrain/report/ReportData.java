@@ -12,6 +12,7 @@ import io.entrain.checkpoint.SavedCheckpoint;
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.FoldScore;
+import io.entrain.comparison.StimulationScore;
 import io.entrain.config.Parameter;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
@@ -53,7 +54,6 @@ import org.jspecify.annotations.Nullable;
  * for a directory of any size. Thread-safe.
  */
 public final class ReportData {
-  private static final String STIMULATIONS = "comparison-stimulations.csv";
   private static final String CHANGES = "comparison-changes.csv";
   private static final int MOST_CHANGES = 3000;
   private static final int MAX_PERTURBATIONS = 200;
@@ -114,6 +114,7 @@ public final class ReportData {
     new StudySection(directory, scores).addTo(json, fits);
     Ablation.mean(scores.stream().map(score -> score.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList())
         .ifPresent(mean -> json.set("ablation", Json.of(mean)));
+    addStimulationScores(json, scores.stream().map(FoldScore::directory).toList());
     scores.stream().map(FoldScore::directory)
         .filter(fit -> StoredResults.in(fit).test().filter(test -> test.state() == StoredResult.State.CURRENT).isPresent()).findFirst()
         .ifPresent(fit -> {
@@ -163,8 +164,9 @@ public final class ReportData {
           json.set(name, table(AttributeCsv.read(file)));
         }
       }
-      if (Files.exists(directory.resolve(STIMULATIONS)) && Files.exists(directory.resolve(CHANGES))) {
-        json.set("stimulations", table(AttributeCsv.read(directory.resolve(STIMULATIONS))));
+      if (Files.exists(directory.resolve(StimulationScore.FILE)) && Files.exists(directory.resolve(CHANGES))) {
+        json.set("stimulations", table(AttributeCsv.read(directory.resolve(StimulationScore.FILE))));
+        addStimulationScores(json, List.of(directory));
         json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
       }
     });
@@ -178,6 +180,10 @@ public final class ReportData {
         .forEach(
             result -> json.withArrayProperty("perturbations")
                 .add(VerdictsSection.perturbation(directory.resolve(result.file()), units.get())));
+  }
+
+  private static void addStimulationScores(ObjectNode json, List<Path> fits) {
+    StimulationScore.read(fits).forEach(score -> json.withArrayProperty("stimulation_scores").add(Json.of(score)));
   }
 
   /** Returns whether the page may show a result. Unless the result is current, this adds its message to the page. */

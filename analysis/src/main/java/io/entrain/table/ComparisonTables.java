@@ -7,6 +7,7 @@ import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.StimulationEffect.Change;
+import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.Directories;
@@ -37,7 +38,7 @@ public final class ComparisonTables {
     replace(results.variability().map(ComparisonTables::variability), directory.resolve("comparison-variability.csv"))
         .ifPresent(files::add);
     if (!results.stimulations().isEmpty()) {
-      files.add(stimulations(results.stimulations()).write(directory.resolve("comparison-stimulations.csv")));
+      files.add(stimulations(results.stimulations()).write(directory.resolve(StimulationScore.FILE)));
       files.add(changes(results.stimulations(), results.neurons()).write(directory.resolve("comparison-changes.csv")));
     }
     return files;
@@ -102,24 +103,30 @@ public final class ComparisonTables {
   /** A row for each stimulation. */
   private static CsvTable stimulations(List<StimulationEffect> effects) {
     CsvTable table =
-        new CsvTable("trials", "network_hz", "recorded_hz", "correlation", "ceiling", "chance", "learned", "stimulation");
-    effects.forEach(
-        effect -> table.add(
-            effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(), effect.ceiling(), effect.chance(),
-            effect.learned() ? "yes" : "no", effect.name()));
+        new CsvTable(
+            "trials", "network_hz", "recorded_hz", "correlation", "ceiling", "chance", "learned", "stimulation", "recorded_error_hz",
+            "size_error", "explained", "common_factor_hz", "common_factor_explained");
+    for (StimulationEffect effect : effects) {
+      StimulationScore score = effect.score();
+      table.add(
+          effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(), effect.ceiling(), effect.chance(),
+          effect.learned() ? "yes" : "no", effect.name(), score.recordedErrorHz(), score.sizeError(), score.explained(),
+          score.commonFactorHz(), score.commonFactorExplained());
+    }
     return table;
   }
 
   /** A row for each neuron that is not stimulated, and each condition. */
   private static CsvTable changes(List<StimulationEffect> effects, AttributeTable neurons) {
     CsvTable table = new CsvTable(
-        "task", "neuron", "network_hz", "recorded_hz", "network_error_hz", "recorded_error_hz", "id", "area", "stimulation");
+        "task", "neuron", "network_hz", "recorded_hz", "network_error_hz", "recorded_error_hz", "id", "area", "stimulation",
+        "common_factor_hz");
     for (StimulationEffect effect : effects) {
       for (Change change : effect.changes()) {
         table.add(
             change.task() + 1, change.neuron() + 1, change.networkHz(), change.recordedHz(), change.networkErrorHz(),
             change.recordedErrorHz(), neurons.textOr(TestResults.ID, change.neuron(), ""),
-            neurons.textOr(TestResults.AREA, change.neuron(), ""), effect.name());
+            neurons.textOr(TestResults.AREA, change.neuron(), ""), effect.name(), change.commonFactorHz());
       }
     }
     return table;

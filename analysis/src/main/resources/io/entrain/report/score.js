@@ -44,7 +44,7 @@ const Verdicts = () => {
     : fit.passed && html`<p><strong>Connectivity check: ${fit.check}.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
       ${" "}(shuffle control ${fixed(score.chance, 3)}).
       ${score.factors == null ? " " : ` Shared factors without any connection reach r = ${fixed(score.factors, 3)}. `}
-      Shared input from unrecorded neurons can also produce this result.</p>`}
+      Shared input from unrecorded neurons can also produce this result. ${score.rule}</p>`}
     ${others.map(warning => html`<p class="soft">Note: ${withFlags(warning.message)}</p>`)}</section>`;
 };
 
@@ -70,7 +70,7 @@ const Score = () => {
       <b>PSTH baseline:</b> the training trials, only smoothed over time.<//>`}
     ${fit && html`<${Card} value=${fit.check}><b>Connectivity check:</b> do the weights predict single trials?<//>`}
   </section>
-  <${Conclusion} /><${FitOverview} />`;
+  <${Conclusion} /><${StimulationScores} /><${FitOverview} />`;
 };
 
 /** The scores of each area, or of each session. */

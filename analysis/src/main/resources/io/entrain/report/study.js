@@ -65,7 +65,8 @@ const Study = () => {
     : html`<p>This directory has no network yet.</p>`}
     <${NotCurrent} />
     ${data.release_warning && html`<p class="problem caption" id="releases">${data.release_warning}</p>`}
-    ${complete.length > 0 && html`<${StudyScore} complete=${complete} /><${Ablation} scores=${data.ablation} /><${FitOverview}>
+    ${complete.length > 0 && html`<${StudyScore} complete=${complete} /><${Ablation} scores=${data.ablation} /><${StimulationScores} />
+      <${FitOverview}>
       <${ScoreBars} kind="fit" rows=${bars} all=${complete.length} baseline=${denoised ? undefined : "PSTH baseline"} /><//>`}
     ${data.fits.length > 0 && html`<${Folds} fits=${data.fits} />`}
     ${data.effects && html`<${FoldEffects} />`}

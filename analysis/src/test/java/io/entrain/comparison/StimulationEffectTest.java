@@ -91,4 +91,31 @@ class StimulationEffectTest {
     assertThatThrownBy(() -> StimulationEffect.of(untested, trials(40, 2, 1), 0, stimulation(true)))
         .isInstanceOf(ConfigException.class).hasMessageContaining("light");
   }
+
+  /** The factor predicts the mean of changes from 0 to 15 Hz, which is three quarters of their squares. */
+  @Test
+  void shouldScoreTheSizeBesideACommonFactor() {
+    StimulationScore score = StimulationEffect.of(trials(400, 1, 1), trials(1000, 2, 1), 1, stimulation(true)).getFirst().score();
+    assertThat(score.sizeError()).isCloseTo(7.5 / score.recordedHz() - 1, within(0.04));
+    assertThat(score.recordedErrorHz()).isCloseTo(Math.sqrt((20 + 27.5) / 0.5 / 100 / 59), within(0.03));
+    assertThat(score.explained()).isGreaterThan(0.96);
+    assertThat(score.commonFactorHz()).isCloseTo(7.5, within(0.3));
+    assertThat(score.commonFactorExplained()).isCloseTo(0.75, within(0.04));
+    assertThat(score.text()).contains("light (learned)", "% in size", ", better than the 0.7");
+  }
+
+  @Test
+  void shouldNameAWrongSignAndTakeNoFactorFromAPredictedStimulation() {
+    StimulationScore score = StimulationEffect.of(trials(100, 1, -1), trials(200, 2, 1), 1, stimulation(false)).getFirst().score();
+    assertThat(score.explained()).isCloseTo(-3, within(0.4));
+    assertThat(score.commonFactorHz()).isNaN();
+    assertThat(score.text()).contains("light (predicted)", "the sign is wrong").doesNotContain("factor");
+  }
+
+  @Test
+  void shouldGiveNoRelativeErrorOfAChangeThatMayBeNoise() {
+    StimulationScore score = new StimulationScore("light", true, 0.1, -0.05, 0.1, 0.5, 0, 0.49);
+    assertThat(score.sizeError()).isNaN();
+    assertThat(score.text()).contains("about as good as").doesNotContain("sign", "size");
+  }
 }

@@ -192,7 +192,7 @@ public final class CompareJob {
     Path folder = folder(provenance, inputs);
     Optional<SingleTrialScore> singleTrials = renumbered || !folder.equals(directory)
         ? Optional.empty()
-        : new SingleTrialCheck(network, estimates, sessions, heldOutFold, inputs, results.score().isPoor()).run(reporter);
+        : new SingleTrialCheck(network, estimates, sessions, heldOutFold, inputs, results.isPoorFit()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.addAll(writeRates(compared, heldOutFold, folder, inputs.weights()));
     files.add(inputs.writeForComparison(folder));

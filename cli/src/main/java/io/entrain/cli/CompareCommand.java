@@ -66,6 +66,7 @@ final class CompareCommand extends BaseCommand {
     try (JobConsole console = new JobConsole(output.screen(out(), err()))) {
       CompareJob.Result result = CompareJob.run(request, console.context(null));
       CompareOutput.print(result, console);
+      CompareOutput.printScores(result.results().stimulationScores(), console.screen);
       CompareOutput.printJson(result, console.screen);
       CompareOutput.draw(result, format, console);
     }

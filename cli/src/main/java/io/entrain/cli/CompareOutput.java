@@ -6,6 +6,7 @@ import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.StimulationEffect;
+import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.Json;
@@ -81,15 +82,25 @@ final class CompareOutput {
     }
     for (StimulationEffect effect : result.results().stimulations()) {
       screen.result(
-          new StimulationFields(
-              effect.name(), effect.learned(), effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(),
-              effect.ceiling(), effect.chance()));
+          Json.of(
+              new StimulationFields(
+                  effect.name(), effect.learned(), effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(),
+                  effect.ceiling(), effect.chance()))
+              .<ObjectNode>setAll(Json.of(effect.score())));
     }
   }
 
   static void draw(CompareJob.Result result, Format format, JobConsole console) {
     List<Path> figures = console.during("drawing figures", () -> ComparisonFigure.write(result.results(), result.folder(), format));
     Stream.concat(figures.stream(), result.files().stream()).forEach(file -> console.screen.detail("wrote " + file));
+  }
+
+  /** Prints the size of each effect beside its baseline. */
+  static void printScores(List<StimulationScore> stimulations, Screen screen) {
+    if (!stimulations.isEmpty()) {
+      screen.line("");
+      stimulations.forEach(score -> screen.text(score.text()));
+    }
   }
 
   private static void printVariability(Variability variability, Screen screen) {

@@ -92,6 +92,7 @@ final class CrossValidationOutput extends JobConsole {
               .formatted(percent(result.denoisedBaseline()), percent(result.denoisedDifference())));
     }
     Optional.ofNullable(result.ablation()).ifPresent(mean -> screen.text(mean.text()));
+    CompareOutput.printScores(result.stimulations(), screen);
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));

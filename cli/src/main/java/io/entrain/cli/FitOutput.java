@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.DerivedFiles;
@@ -51,6 +52,7 @@ final class FitOutput extends TrainOutput {
       @Nullable Variability variability,
       @Nullable FitVerdict verdict,
       @Nullable Ablation ablation,
+      List<StimulationScore> stimulations,
       List<Path> files,
       List<Warning> warnings) {}
 
@@ -179,7 +181,7 @@ final class FitOutput extends TrainOutput {
             results.map(ComparisonResults::score).orElse(null), results.map(ComparisonResults::shares).orElse(List.of()),
             results.map(ComparisonResults::sessions).orElse(List.of()), results.flatMap(ComparisonResults::variability).orElse(null),
             evaluation.flatMap(FitJob.Evaluation::verdict).orElse(null), evaluation.flatMap(FitJob.Evaluation::ablation).orElse(null),
-            evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
+            results.map(ComparisonResults::stimulationScores).orElse(List.of()), evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
             result.warnings()));
   }
 

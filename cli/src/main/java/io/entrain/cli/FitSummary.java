@@ -6,6 +6,7 @@ import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
+import io.entrain.job.Identifiability;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitJob;
 import io.entrain.linalg.Quantiles;
@@ -66,6 +67,7 @@ final class FitSummary {
     });
     evaluation.ablation().ifPresent(ablation -> screen.text(ablation.text()));
     warnings.stream().filter(warning -> warning.kind() == Warning.Kind.WRONG_RATES).forEach(warning -> screen.text(warning.message()));
+    evaluation.comparison().ifPresent(comparison -> CompareOutput.printScores(comparison.results().stimulationScores(), screen));
     Optional<Warning> doubt = first(warnings, Warning.Kind.UNDETERMINED_WEIGHTS);
     Optional<SingleTrialScore> singleTrials = evaluation.comparison().flatMap(CompareJob.Result::singleTrials);
     printConnectivity(singleTrials, doubt, first(warnings, Warning.Kind.FAILED_FIT).isPresent(), screen);
@@ -137,7 +139,7 @@ final class FitSummary {
       screen.line("Connectivity check: " + ConnectivityCheck.of(score.isPresent(), doubt.isPresent(), failedFit).text());
     }
     if (doubt.isPresent()) {
-      screen.text("  " + Screen.withFlags(doubt.get().message()));
+      Identifiability.paragraphs(doubt.get()).forEach(paragraph -> screen.text("  " + Screen.withFlags(paragraph)));
     } else if (score.isPresent() && failedFit) {
       screen.line("  The weights say nothing about a network that does not reproduce the responses.");
     } else if (score.isPresent()) {
@@ -147,6 +149,7 @@ final class FitSummary {
               score.get().chance()));
       screen.line(String.format(Locale.ROOT, "  Shared factors without any connection reach r = %.3f.", score.get().factors()));
       screen.line("  Shared input from unrecorded neurons can also produce this result.");
+      screen.text("  " + score.get().rule());
     }
   }
 }

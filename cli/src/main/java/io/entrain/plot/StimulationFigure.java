@@ -2,6 +2,7 @@ package io.entrain.plot;
 
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.StimulationEffect.Change;
+import io.entrain.comparison.StimulationScore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -43,9 +44,11 @@ final class StimulationFigure {
   }
 
   private static String title(StimulationEffect effect) {
-    String ceiling = Double.isNaN(effect.ceiling()) ? "" : String.format(Locale.ROOT, ", at most %.2f", effect.ceiling());
+    StimulationScore score = effect.score();
+    String baseline =
+        Double.isNaN(score.commonFactorExplained()) ? "" : String.format(Locale.ROOT, ", factor %.2f", score.commonFactorExplained());
     return String
-        .format(Locale.ROOT, "%s%s: r = %.2f%s", effect.name(), effect.learned() ? "" : " (not learned)", effect.correlation(), ceiling);
+        .format(Locale.ROOT, "%s%s: R\u00b2 %.2f%s", effect.name(), effect.learned() ? "" : " (not learned)", score.explained(), baseline);
   }
 
   /** {@code scale}: of both axes, in all panels. */

@@ -67,15 +67,16 @@ class StimulationIT {
     Path network = temporary.resolve("network");
     CommandRun fit = CommandRun.of("fit", network, session, "-n", 8, "--predict", "second");
     assertThat(fit.code()).as(fit.err()).isZero();
-    assertThat(fit.out()).contains("STIMULATION", "second (not learned)");
+    assertThat(fit.out()).contains("STIMULATION", "second (not learned)", "Stimulation second (predicted)", "of a common factor");
     assertThat(network.resolve("comparison-stimulations.csv")).content().contains("yes,first", "no,second");
     assertThat(Files.readAllLines(network.resolve("comparison-changes.csv"))).hasSize(1 + 4 * 15);
     CommandRun json = CommandRun.of("compare", network, session, "--fold", 1, "--output", "json");
     JsonNode last = new ObjectMapper().readTree(json.out().lines().toList().getLast());
     assertThat(last.path("stimulation").asText()).isEqualTo("second");
     assertThat(last.path("recorded_hz").asDouble()).isNegative();
+    assertThat(last.path("common_factor_hz").asDouble()).isNegative();
     assertThat(CommandRun.of("report", network).code()).isZero();
-    assertThat(network.resolve("report.html")).content().contains("\"changes\"");
+    assertThat(network.resolve("report.html")).content().contains("\"changes\"", "Stimulation first (learned)");
     assertThat(CommandRun.of("test", network, "-n", 4, "--silence", "10%").out()).contains("; your units ").doesNotContain("stimulation")
         .contains("they bring it back to this condition");
     assertThat(CommandRun.of("analyse", network, "-n", 2).code()).isZero();

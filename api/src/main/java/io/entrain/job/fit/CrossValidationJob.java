@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.FoldScore;
+import io.entrain.comparison.StimulationScore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
@@ -109,6 +110,12 @@ public final class CrossValidationJob {
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public @Nullable Ablation ablation() {
       return Ablation.mean(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList()).orElse(null);
+    }
+
+    /** The mean over the fits of their scores in each stimulation. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public List<StimulationScore> stimulations() {
+      return StimulationScore.read(fits.stream().map(FoldScore::directory).toList());
     }
   }
 

@@ -112,9 +112,11 @@ record FitEvaluation(
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
     Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
-        compared -> VerdictRules.of(
-            compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
-            design.inputs(), design.start().couplings(), alignment));
+        compared -> compared.results().respondsOnlyToStimulations() && alignment.isEmpty()
+            ? VerdictRules.ONLY_STIMULATIONS
+            : VerdictRules.of(
+                compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
+                design.inputs(), design.start().couplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
@@ -146,7 +148,7 @@ record FitEvaluation(
     CompareJob.Request request = new CompareJob.Request(directory.path(), recording.path(), CompareJob.DEFAULT_BIN_MS, fold, null);
     CompareJob.Result comparison = CompareJob.run(request, network, recording, estimates, reporter.context());
     reporter.report(comparison);
-    if (comparison.results().score().isPoor()) {
+    if (comparison.results().isPoorFit()) {
       reporter.warn(
           Warning.Kind.FAILED_FIT,
           "This fit has failed: the network explains much less than the baseline. Do not rely on effects of perturbations in it.");

@@ -17,6 +17,11 @@ import java.util.Optional;
 
 /** Decides the {@link FitVerdict} of a fit, without side effects. */
 final class VerdictRules {
+  /** The verdict if the recording has no other responses. */
+  static final FitVerdict ONLY_STIMULATIONS = new FitVerdict(
+      Limit.NOISE, "Without a stimulation, the responses hardly stand out from the noise, so their score says little. Judge the network by "
+          + "the stimulations.");
+
   /** Uncertainty of the explained share above which nothing else is said. */
   private static final double MAX_ERROR = 0.1;
 

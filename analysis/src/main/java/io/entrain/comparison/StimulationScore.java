@@ -1,0 +1,85 @@
+package io.entrain.comparison;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.entrain.attributes.AttributeCsv;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.files.SafeText;
+import io.entrain.linalg.Vectors;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * How well a network predicts the size of what a stimulation changes in the other neurons. Unknown values are NaN.
+ *
+ * @param learned whether the network has learned other trials with this stimulation
+ * @param networkHz the predicted change of their mean rate
+ * @param recordedHz the recorded one
+ * @param recordedErrorHz its standard error over trials
+ * @param explained the R^2 of the changes of single neurons, relative to predicting no change. It is not corrected for noise
+ * @param commonFactorHz the change of the mean rate that the baseline predicts, which multiplies all rates by one learned factor
+ * @param commonFactorExplained the R^2 of this baseline
+ */
+public record StimulationScore(
+    String stimulation, boolean learned, double networkHz, double recordedHz, double recordedErrorHz, double explained,
+    double commonFactorHz, double commonFactorExplained) {
+  /** The table of a comparison with these scores. */
+  public static final String FILE = "comparison-stimulations.csv";
+
+  /** A smaller difference to the R^2 of the baseline counts as none. */
+  private static final double MIN_GAIN = 0.02;
+
+  /** The relative error of the mean change: -1 if none is predicted. NaN unless the recorded one exceeds two standard errors. */
+  @JsonProperty(value = "size_error", access = JsonProperty.Access.READ_ONLY)
+  public double sizeError() {
+    return Math.abs(recordedHz) > 2 * recordedErrorHz ? networkHz / recordedHz - 1 : Double.NaN;
+  }
+
+  /** The result in sentences for people. */
+  @JsonProperty(value = "text", access = JsonProperty.Access.READ_ONLY)
+  public String text() {
+    return String.format(
+        Locale.ROOT, "Stimulation %s (%s): the other neurons change by %+.2f Hz in the network and by %+.2f%s Hz in the recording%s.%s",
+        SafeText.printableWords(stimulation), learned ? "learned" : "predicted", networkHz, recordedHz,
+        Double.isNaN(recordedErrorHz) ? "" : String.format(Locale.ROOT, " \u00b1 %.2f", recordedErrorHz), size(), singleNeurons());
+  }
+
+  private String size() {
+    if (Double.isNaN(sizeError())) {
+      return "";
+    }
+    return sizeError() < -1
+        ? ", so the sign is wrong"
+        : String.format(Locale.ROOT, ", an error of %+d %% in size", Math.round(100 * sizeError()));
+  }
+
+  private String singleNeurons() {
+    if (!Double.isFinite(explained)) {
+      return "";
+    }
+    double gain = explained - commonFactorExplained;
+    String relation = gain > MIN_GAIN ? "better than" : gain < -MIN_GAIN ? "worse than" : "about as good as";
+    String baseline = Double.isFinite(gain)
+        ? String.format(Locale.ROOT, ", %s the %.2f of a common factor for all rates", relation, commonFactorExplained)
+        : "";
+    return String.format(Locale.ROOT, " R\u00b2 over neurons is %.2f%s.", explained, baseline);
+  }
+
+  /** The stored scores of one comparison, or their means in several. Those share trials, so their mean has no smaller error. */
+  public static List<StimulationScore> read(List<Path> directories) {
+    List<AttributeTable> tables =
+        directories.stream().map(each -> each.resolve(FILE)).filter(Files::exists).map(AttributeCsv::readTexts).toList();
+    AttributeTable all = AttributeTable.concatenate(tables);
+    return all.groups("stimulation").values().stream().map(all::select).map(
+        rows -> new StimulationScore(
+            rows.text("stimulation", 0), rows.text("learned", 0).equals("yes"), mean(rows, "network_hz"), mean(rows, "recorded_hz"),
+            mean(rows, "recorded_error_hz"), mean(rows, "explained"), mean(rows, "common_factor_hz"),
+            mean(rows, "common_factor_explained")))
+        .toList();
+  }
+
+  private static double mean(AttributeTable rows, String column) {
+    return rows.has(column) ? Vectors.mean(rows.numbers(column)) : Double.NaN;
+  }
+}
