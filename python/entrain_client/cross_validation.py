@@ -9,7 +9,7 @@ import numpy as np
 
 from . import alignment, arguments, command, stored
 from .command import EntrainError
-from .record import Record
+from .record import Record, Records
 from .recordings import FittedNetwork
 from .tables import Tables
 from .units import Neurons
@@ -24,7 +24,8 @@ class CrossValidation:
     ``release`` is the version of Entrain that made the fit. Results that were stored before 0.7.0 lack it, and ``checked``.
     The attributes ``explained``, ``baseline``, ``difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
-    ``ablation`` is the mean of :attr:`FittedNetwork.ablation` over the fits. Each of the ``warnings`` has a ``kind`` and a ``message``.
+    ``ablation`` is the mean of :attr:`FittedNetwork.ablation` over the fits, and ``stimulations`` that of the scores of each stimulation.
+    Each of the ``warnings`` has a ``kind`` and a ``message``.
     """
 
     def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
@@ -37,6 +38,7 @@ class CrossValidation:
         self.denoised_baseline = _estimate(result.get("denoised_baseline", unknown))
         self.denoised_difference = _estimate(result.get("denoised_difference", unknown))
         self.ablation: Optional[Record] = result.get("ablation")
+        self.stimulations = Records(result.get("stimulations", ()))
         self.warnings = list(result.warnings)
 
     @classmethod

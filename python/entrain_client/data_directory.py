@@ -219,7 +219,7 @@ class Experiment:
         given.update(controls=controls, restore=restore, spikes=spikes)
         given.update(arguments.changed_inputs(shift, strength, mix))
         shown = command.run("test", self._ready(), *command.options({**given, **options}))
-        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned)
+        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned, shown[0].get("sessions", ()))
 
     def sweep(
         self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object

@@ -22,6 +22,7 @@ from .tables import Tables, read_ids, read_table
 _COMPARED_RATES = "comparison-rates.h5"
 _COMPARISON = "comparison-variance.csv"
 _VARIABILITY = "comparison-variability.csv"
+_STIMULATIONS = "comparison-stimulations.csv"
 
 
 class Recording:
@@ -78,10 +79,14 @@ class Comparison(Tables):
     ``areas``, ``sessions``: as ``variance``, with the ``name`` of each area or session, if there are several.
     ``variability``: the ``fano_factor``, ``noise_correlation_match`` and ``shared_variance`` of the simulated, the training and the
     held-out ``trials``; None if they were not measured. Like the warnings, it is left out of loops.
+    ``stimulations``: for each ``stimulation``, the mean change of the other neurons (``network_hz``, ``recorded_hz``), its relative
+    ``size_error``, and the R² of the network (``explained``) and of the baseline (``common_factor_explained``), as fractions. It is None
+    without stimulations, and is left out of loops, too.
     ``warnings``: each with a ``kind`` and a ``message``.
     """
 
     variability: Optional[Record] = None
+    stimulations: Optional[Record] = None
 
     @property
     def explained(self) -> float:
@@ -158,12 +163,15 @@ class FittedNetwork(Experiment):
         """Whether the weights predict the residuals of held-out single trials. None if that was not checked for the current weights.
 
         It has their ``correlation``, those of the ``shuffle_control`` and of the ``factor_control``, and whether the check has ``passed``.
-        Fits before 0.6.0 have no factor control.
+        To pass, the correlation must reach the ``threshold``; ``error`` is the standard error of their difference.
+        Fits before 0.7.0 lack these two, and those before 0.6.0 the factor control.
         """
         found = alignment.read_json(self.directory / "fit.json").get("single_trials") if self._state("fit.json") == "current" else None
         if not found:
             return None
-        return Record(correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), passed=found.determined)
+        return Record(
+            correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), passed=found.determined,
+            threshold=found.get("threshold"), error=found.get("error"))
 
     @property
     def ablation(self) -> Optional[Record]:
@@ -393,6 +401,8 @@ def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Compar
     comparison = Comparison(tables, warnings=warnings)
     if (folder / _VARIABILITY).exists():
         comparison.variability = read_table(folder / _VARIABILITY)
+    if (folder / _STIMULATIONS).exists():
+        comparison.stimulations = read_table(folder / _STIMULATIONS)
     return comparison
 
 

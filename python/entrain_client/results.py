@@ -150,14 +150,17 @@ class PerturbationResults:
     conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the
     perturbation on the same clock; None if they are not known.
 
+    ``sessions``: in a pooled network, the ``verdicts`` for each ``session``.
     ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
     """
 
     def __init__(
-        self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = (), alignment: Alignment = Alignment()
+        self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = (), alignment: Alignment = Alignment(),
+        sessions: Sequence[Record] = (),
     ) -> None:
         self.warnings = list(warnings)
         self.verdicts = Records(verdicts)
+        self.sessions = Records(Record(session=row.session, **row.effect) for row in sessions)
         with h5py.File(file, "r") as source:
             perturbation = source.attrs["perturbation"]
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation

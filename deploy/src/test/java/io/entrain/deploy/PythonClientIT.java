@@ -99,6 +99,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldScoreStimulations() throws IOException, InterruptedException {
+    assertThat(run(on(engine), python, TESTS.resolve("test_stimulations.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldPassArgumentsUnchangedAndStopTheEngine() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_process.py").toString())).endsWith("OK\n");
   }
