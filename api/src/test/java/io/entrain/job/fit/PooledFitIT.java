@@ -19,10 +19,12 @@ import io.entrain.job.SyntheticSessions;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
+import io.entrain.verdict.SessionEffect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,5 +90,34 @@ class PooledFitIT {
     List<StimulationEffect.Change> changes = fit("network", study, 10, 2).results().stimulations().getFirst().changes();
     assertThat(changes).extracting(StimulationEffect.Change::neuron).containsExactly(5, 6, 7);
     assertThat(changes.getFirst().recordedHz()).isCloseTo(60, within(20.0));
+  }
+
+  @Test
+  void shouldKeepTheTimesOfLightOfEachSessionAndGiveItsOwnEffect() {
+    Path stimulations = data.table("light", "name,trials,units,from,to", List.of("light,side == 'on',id < 3,laser,laser+200ms"));
+    ConversionResult study =
+        data.pooled(ConvertOptions.defaults().folds(4).stimulations(stimulations), lit("a", 40, 40), lit("b", 280, 8), lit("c", 42, 40));
+    assertThat(ConvertedRecording.stimulations(study.file())).extracting(each -> each.fromMs() + " " + each.toMs() + " " + each.neurons())
+        .containsExactly("40.0 242.0 {0, 1, 2, 12, 13, 14}", "280.0 480.0 {6, 7, 8}");
+    assertThat(study.warnings()).noneMatch(warning -> warning.message().contains("lack"));
+    assertThat(fit("network", study, 30, 2).results().stimulationScores()).singleElement()
+        .satisfies(score -> assertThat(score.explained()).as(score.text()).isGreaterThan(0.85));
+    List<SessionEffect> effects =
+        Entrain.open(folder.resolve("network")).perturb(Perturbation.drive("7:9", 0.8).during(280, 480)).sessions();
+    assertThat(effects).extracting(row -> row.session() + " " + row.effect().group() + " " + row.effect().learned())
+        .containsExactly("b driven true", "a others false", "b others true", "c others false");
+    assertThat(effects.get(2).effect().changeHz()).isLessThan(-6);
+  }
+
+  /** A session in which light drives three units for 200 ms, so that three others go from 20 Hz to this rate. */
+  private String lit(String name, double fromMs, double othersHz) {
+    SyntheticSessions.Rates rates =
+        (unit, light, ms) -> light.equals("on") && ms >= fromMs && ms < fromMs + 200 ? unit < 3 ? 90 : othersHz : 20;
+    String row = data.session(name, 6, 160, rates, "off", "on");
+    List<String> trials = SyntheticSessions.trials(160, "off", "on");
+    data.table(
+        name + "-trials", "start_time,stop_time,side,laser",
+        IntStream.range(0, trials.size()).mapToObj(i -> trials.get(i) + "," + (i + fromMs / 1000)).toList());
+    return row;
   }
 }
