@@ -28,6 +28,7 @@ class Recording:
     file: str
     options: str
     selection: Optional[Callable[[Arrays], Arrays]] = None
+    fit_options: tuple[str, ...] = ()
 
     @property
     def seed(self) -> int:

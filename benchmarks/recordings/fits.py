@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -52,10 +53,10 @@ class Fit:
             self.converted.parent.mkdir(parents=True, exist_ok=True)
             if not self.converted.exists():
                 source = self.recording.source(self.data, self.converted.parent)
-                self.command("convert", source, self.converted, *self.recording.options.split(), "--folds", FOLDS)
+                self.command("convert", source, self.converted, *shlex.split(self.recording.options), "--folds", FOLDS)
             shutil.rmtree(self.network, ignore_errors=True)
             options = ["--fold", self.fold, "--seed", self.seed, "--threads", 1, *([] if self.variability else ["--no-variability"])]
-            result = self.command("fit", self.network, self.converted, "--inputs", self.inputs, *options)
+            result = self.command("fit", self.network, self.converted, "--inputs", self.inputs, *options, *self.recording.fit_options)
             if self.design and not json.loads((self.network / "fit-plan.json").read_text()).get("design_overrides"):
                 raise CommandError(f"{self.entrain}: has ignored --design, which needs release 0.7.0 or a later one")
             stored.with_suffix(".tmp").write_text(json.dumps(result))

@@ -8,10 +8,10 @@ import h5py
 import numpy as np
 
 from network import PERTURBED_MS, WINDOW_MS, Array, Network, Perturbation
-from teachers import A
 
 AREAS = "ABC"
 TRIALS = 300
+LIGHT_TRIALS = 40
 TRUTH_TRIALS = 60
 TRIAL_PERIOD_S = 3.0
 BIN_MS = 10.0
@@ -30,19 +30,24 @@ def count(network: Network, spikes: tuple[Array, Array], edges_ms: Array) -> Arr
     return np.histogram2d(*spikes, bins=[edges_ms, np.arange(len(network.recorded) + 1)])[0].astype(np.float32)
 
 
-def record(network: Network, file: Path, silenced_trials: int) -> Recording:
-    """Writes a session that 'entrain convert' reads. In its last trials, area A is silenced."""
+def record(network: Network, folder: Path, lights: dict[str, Perturbation]) -> Recording:
+    """Writes session.h5 and stimulations.csv for 'entrain convert'. The last trials have the lights."""
     random = np.random.default_rng(network.seed)
-    sides = np.concatenate([random.permutation(np.resize([1, -1], trials)) for trials in (TRIALS, silenced_trials)]).astype(int)
-    light = Perturbation(np.flatnonzero(network.area == A))
-    trials = [network.trial(number, side, WINDOW_MS[1], light if number >= TRIALS else None) for number, side in enumerate(sides)]
+    names = ["off"] * TRIALS + [name for name in lights for _ in range(LIGHT_TRIALS)]
+    sides = np.concatenate([random.permutation(np.resize([1, -1], trials)) for trials in [TRIALS] + [LIGHT_TRIALS] * len(lights)])
+    trials = [network.trial(number, side, WINDOW_MS[1], lights.get(names[number])) for number, side in enumerate(sides)]
+    with (folder / "stimulations.csv").open("w") as table:
+        print("name,trials,units,from,to", file=table)
+        for name, light in lights.items():
+            ids = ",".join(map(str, np.flatnonzero(np.isin(network.recorded, light.neurons))))
+            print(name, f"light == '{name}'", f'"{ids}"', *(f"{ms}ms" for ms in light.period_ms), sep=",", file=table)
     cues = TRIAL_PERIOD_S * (1 + np.arange(len(trials)))
     texts = {
         "units/area": np.array(list(AREAS))[network.area[network.recorded]],
         "units/type": np.where(network.is_excitatory[network.recorded], "exc", "inh"),
-        "trials/side": np.where(sides > 0, "left", "right"), "trials/light": np.where(np.arange(len(sides)) >= TRIALS, "on", "off"),
+        "trials/side": np.where(sides > 0, "left", "right"), "trials/light": np.array(names),
     }
-    with h5py.File(file, "w") as session:
+    with h5py.File(folder / "session.h5", "w") as session:
         session["spike_times"] = np.concatenate([cue + times / 1000 for cue, (times, _) in zip(cues, trials)])
         session["spike_clusters"] = np.concatenate([units for _, units in trials])
         session["units/id"] = np.arange(len(network.recorded))
@@ -61,3 +66,11 @@ def rates(network: Network, perturbation: Optional[Perturbation] = None) -> tupl
         np.mean([count(network, spikes, np.array(period))[0] for spikes in trials], axis=0) * 1000 / (period[1] - period[0])
         for period in (PERTURBED_MS, WINDOW_MS))
     return during, throughout
+
+
+def final_selectivity(network: Network, perturbation: Optional[Perturbation] = None) -> Array:
+    """The difference between the two sides in the spike count of each recorded neuron, in the last 200 ms of new trials."""
+    edges = np.array([WINDOW_MS[1] - 200, WINDOW_MS[1]])
+    return np.asarray(sum(
+        (-1) ** trial * count(network, network.trial(10 * TRIALS + trial, (-1) ** trial, WINDOW_MS[1], perturbation), edges)[0]
+        for trial in range(TRUTH_TRIALS)))

@@ -48,10 +48,11 @@ def simulator() -> ctypes.CDLL:
 
 @dataclass(frozen=True)
 class Perturbation:
-    """Neurons that are silenced, or that get a current, during PERTURBED_MS."""
+    """Neurons that are silenced, or that get a current, for a period."""
 
     neurons: Array
     current: Optional[float] = None
+    period_ms: tuple[float, float] = PERTURBED_MS
 
 
 class Network:
@@ -146,7 +147,7 @@ class Network:
         currents = signals.T @ np.vstack([matrix for matrix, _ in self.inputs])
         silenced = np.zeros(currents.shape, np.uint8)
         if perturbation is not None:
-            cells = np.ix_((times > PERTURBED_MS[0]) & (times < PERTURBED_MS[1]), perturbation.neurons)
+            cells = np.ix_((times > perturbation.period_ms[0]) & (times < perturbation.period_ms[1]), perturbation.neurons)
             silenced[cells] = perturbation.current is None
             currents[cells] += perturbation.current or 0
         steps = int((end_ms - BEGIN_MS) / STEP_MS)

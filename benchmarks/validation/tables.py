@@ -3,8 +3,7 @@
 import csv
 import math
 import re
-import statistics
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Any, Iterable, Sequence
 
@@ -22,7 +21,7 @@ class Effect:
 
     teacher: str
     seed: int
-    silenced_trials: int
+    light: str
     kind: str
     question: str
     group: str
@@ -34,7 +33,7 @@ class Effect:
     high: float
     verdict: str
     reason: str
-    variability: int
+    inputs: str
 
     def is_right(self, of_glm: bool = False) -> bool:
         prediction = self.glm if of_glm else self.predicted
@@ -45,15 +44,17 @@ class Effect:
 
 @dataclass(frozen=True)
 class Result:
-    """explained and psth: the held-out scores of the network and of its baseline."""
+    """explained and psth: the held-out scores of the network and of its baseline. memory and together: rows of those tables."""
 
-    explained: float
-    psth: float
-    effects: list[Effect]
+    explained: float = math.nan
+    psth: float = math.nan
+    effects: list[Effect] = field(default_factory=list)
+    memory: list[str] = field(default_factory=list)
+    together: list[str] = field(default_factory=list)
 
     @staticmethod
     def of(fields: dict[str, Any]) -> "Result":
-        return Result(fields["explained"], fields["psth"], [Effect(**each) for each in fields["effects"]])
+        return replace(Result(**fields), effects=[Effect(**each) for each in fields["effects"]])
 
 
 def table(header: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
@@ -65,8 +66,7 @@ def fraction(values: Iterable[bool]) -> str:
     return f"{sum(outcomes)} of {len(outcomes)}" if outcomes else "none"
 
 
-def by_kind(effects: list[Effect]) -> str:
-    kinds = {effect.kind: [each for each in effects if each.kind == effect.kind] for effect in effects} | {"all": effects}
+def by_kind(kinds: dict[str, list[Effect]]) -> str:
     return table(["question", "wrong among supported", "among doubted", "among unchecked", "among all", "GLM"], (
         [
             kind,
@@ -76,25 +76,14 @@ def by_kind(effects: list[Effect]) -> str:
         ] for kind, own in kinds.items()))
 
 
-def by_variability(effects: list[Effect]) -> str:
-    """The error is relative to the rate of the group, and leaves out driving, whose strength is arbitrary."""
-    def row(name: str, own: list[Effect]) -> list[str]:
-        errors = [abs(each.predicted - each.true) / each.rate for each in own if not each.question.startswith("drive")]
-        return [
-            name, fraction(not each.is_right() for each in own if each.verdict == "supported"),
-            fraction(not each.is_right() for each in own), f"{100 * statistics.median(errors):.1f} %"]
-
-    return table(["fit", "wrong among supported", "among all", "median error, of the rate"], (
-        row(name, [each for each in effects if each.variability == varies])
-        for varies, name in enumerate(["without trial currents", "with trial currents"])))
-
-
 def with_silenced_trials(effects: list[Effect]) -> str:
-    without = {(each.teacher, each.seed, each.question, each.group): each for each in effects if not each.silenced_trials}
-    rows = ((each, without[each.teacher, each.seed, each.question, each.group]) for each in effects if each.silenced_trials)
-    return table(["teacher", "true", "without these trials", "with them", "reason"], (
-        [each.teacher, *(f"{hz:+.2f}".replace("-", "−") for hz in (each.true, plain.predicted, each.predicted)), f"`{each.reason}`"]
-        for each, plain in rows))
+    of_a = [each for each in effects if each.question == "silence area == 'A'"]
+    without = {(each.teacher, each.seed, each.inputs): each.predicted for each in of_a if each.light == "none"}
+    return table(["teacher", "inputs", "true", "without these trials", "with them", "verdict"], (
+        [
+            each.teacher, each.inputs,
+            *(f"{hz:+.2f}" for hz in (each.true, without[each.teacher, each.seed, each.inputs], each.predicted)), each.verdict,
+        ] for each in of_a if each.light != "none"))
 
 
 def draw(effects: list[Effect], file: Path) -> None:
@@ -116,22 +105,28 @@ def draw(effects: list[Effect], file: Path) -> None:
 def write_page(results: list[Result], page: Path) -> None:
     """Replaces the table that follows each line such as <!-- summary -->, and the files that the page links to."""
     effects = [effect for result in results for effect in result.effects]
-    of_default = [effect for effect in effects if effect.variability]
-    plain = [effect for effect in of_default if not effect.silenced_trials]
-    shortfalls = sorted(100 * (result.psth - result.explained) for result in results if result.effects[0].variability)
+    plain = [each for each in effects if (each.light, each.inputs) == ("none", "tiled")]
+    kinds = {effect.kind: [each for each in plain if each.kind == effect.kind] for effect in plain} | {
+        "all of these": plain,
+        "all, with pulses (`attractor`)": [each for each in effects if (each.light, each.inputs) == ("none", "pulses")],
+        "all, after learning a silencing of A": [each for each in effects if each.light != "none"]}
+    shortfalls = sorted(100 * (result.psth - result.explained) for result in results if result.effects)
     tables = {
-        "summary": by_kind(plain), "silenced-trials": with_silenced_trials(of_default),
-        "variability": by_variability([effect for effect in effects if not effect.silenced_trials]),
+        "summary": by_kind(kinds), "silenced-trials": with_silenced_trials(effects),
+        "together": table(["teacher", "inputs", "network", "common factor"], (each.together for each in results if each.together)),
+        "memory": table(
+            ["seed", "silencing learned", "A silenced: teacher", "network", "B silenced: teacher", "network"],
+            (each.memory for each in results if each.memory)),
         "intervals": table(["", "result"], [
             ["supported effects whose interval of sampling noise contains the truth",
              fraction(each.low <= each.true <= each.high for each in plain if each.verdict == "supported")],
             ["held-out score of the network less that of the PSTH, in points: median, and worst",
-             f"{-shortfalls[len(shortfalls) // 2]:+.0f}, {-shortfalls[-1]:+.0f}".replace("-", "−")],
+             f"{-shortfalls[len(shortfalls) // 2]:+.0f}, {-shortfalls[-1]:+.0f}"],
         ]),
     }
     text = page.read_text(encoding="utf-8")
     for name, rows in tables.items():
-        text = re.sub(rf"(<!-- {name} -->\n)(\|.*\n)*", lambda match: match[1] + rows, text)
+        text = re.sub(rf"(<!-- {name} -->\n)(\|.*\n)*", lambda match: match[1] + re.sub(r"-(?=\d)", "−", rows), text)
     page.write_text(text, encoding="utf-8")
     with Path(__file__).with_name("results.csv").open("w", newline="", encoding="utf-8") as file:
         writer = csv.DictWriter(file, [*asdict(effects[0]), "right"], lineterminator="\n")
