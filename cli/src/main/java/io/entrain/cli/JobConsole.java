@@ -7,6 +7,7 @@ import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;
 import io.entrain.initialisation.InitReport;
+import io.entrain.job.Identifiability;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -83,7 +84,8 @@ class JobConsole implements JobListener, AutoCloseable {
   void show(Warning warning) {
     String message = Screen.withFlags(warning.message());
     switch (warning.kind()) {
-      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, UNDETERMINED_WEIGHTS, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
+      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
+      case UNDETERMINED_WEIGHTS -> Identifiability.paragraphs(warning).stream().map(Screen::withFlags).forEach(screen::text);
       default -> screen.text("note: " + message);
     }
   }
