@@ -31,41 +31,23 @@
     <!-- Not "release": that hides the incubating vector module. -->
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.4</nullaway.version>
-    <!-- Number of JVMs that run test classes side by side; most tests use one processor. -->
-    <test.processes>2</test.processes>
+    <!-- Numbers of JVMs that run test classes side by side. Most tests use one processor, but each JVM compiles the same code again. -->
+    <unit-test.processes>2</unit-test.processes>
+    <integration-test.processes>2</integration-test.processes>
+    <!-- Further options for these JVMs. -->
+    <test.jvm-options/>
     <!--
       Tests compile the kernels as the commands do. They do without aligned objects, with which the JVM starts more slowly. The two sizes,
       here and in .mvn/jvm.config, save full collections: without the optimising compiler, the code cache has only 48 MiB by default.
     -->
     <jvm.flags>
       --enable-native-access=ALL-UNNAMED -XX:+UseParallelGC "@${maven.multiModuleProjectDirectory}/cli/compute.options"
-      -XX:ObjectAlignmentInBytes=8 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m
+      -XX:ObjectAlignmentInBytes=8 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${test.jvm-options}
     </jvm.flags>
     <!-- Unit tests end before the optimising compiler has paid for itself. Modules that test vector kernels need it, and set 4. -->
     <unit-test.compiler-level>1</unit-test.compiler-level>
     <!-- Integration tests get the same level if the slow ones are left out. -->
     <integration-test.compiler-level>4</integration-test.compiler-level>
-    <!-- Off is what this code means as it stands: arrays in records, literals with all digits of their source, sentinels compared by ==. -->
-    <errorprone.flags>
-      -Xep:ArrayRecordComponent:OFF
-      -Xep:FloatingPointLiteralPrecision:OFF
-      -Xep:ImmutableEnumChecker:OFF
-      -Xep:InlineFormatString:OFF
-      -Xep:InlineMeSuggester:OFF
-      -Xep:MissingSummary:OFF
-      -Xep:NarrowCalculation:OFF
-      -Xep:OperatorPrecedence:OFF
-      -Xep:ReferenceEquality:OFF
-      -Xep:StringSplitter:OFF
-      -Xep:ThreadPriorityCheck:OFF
-      -XepExcludedPaths:.*/target/lint/.*
-      -XepOpt:NullAway:OnlyNullMarked=true
-      -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec
-      -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup
-    </errorprone.flags>
-    <errorprone.module-flags/>
     <surefire.version>3.6.1</surefire.version>
     <!-- "-DskipTests" skips the long tests too. -->
     <skipTests>false</skipTests>
@@ -340,7 +322,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${jvm.flags} -XX:TieredStopAtLevel=${integration-test.compiler-level}</argLine>
-            <forkCount>${test.processes}</forkCount>
+            <forkCount>${integration-test.processes}</forkCount>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           </configuration>
         </plugin>
@@ -375,7 +357,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${jvm.flags} -XX:TieredStopAtLevel=${unit-test.compiler-level}</argLine>
-            <forkCount>${test.processes}</forkCount>
+            <forkCount>${unit-test.processes}</forkCount>
           </configuration>
         </plugin>
         <plugin>
@@ -516,58 +498,16 @@
         </pluginManagement>
       </build>
     </profile>
-    <!--
-      The linters: "./mvnw -Plint test-compile", as in .ci/lint. Error Prone needs the options in .mvn/jvm.config, and compiles three times
-      as slowly as javac alone. The profile has a separate folder, so that it can run beside the tests.
-    -->
+    <!-- The linters that .ci/check-java runs in Maven. The profile has a separate folder, so that it can run beside the tests. -->
     <profile>
       <id>lint</id>
       <properties>
         <build.output>target/lint</build.output>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.test.skip>true</maven.test.skip>
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.module-flags} -Xep:NullAway:ERROR</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <!-- Tests also pass null on purpose. -->
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.module-flags} -Xep:NullAway:OFF</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
@@ -614,7 +554,7 @@
               <dependency>
                 <groupId>com.puppycrawl.tools</groupId>
                 <artifactId>checkstyle</artifactId>
-                <version>12.3.1</version>
+                <version>14.4.0</version>
               </dependency>
             </dependencies>
             <configuration>

@@ -49,7 +49,7 @@ def print_phases() -> None:
 def print_tests() -> bool:
     """Returns whether there are tests, of which none has failed."""
     suites = read_suites()
-    print("Slowest test classes, in seconds (up to two run at the same time):")
+    print("Slowest test classes, in seconds (several run at the same time):")
     for suite in sorted(suites, key=lambda suite: float(suite.attrib["time"]), reverse=True)[:MAX_CLASSES]:
         print(f"{float(suite.attrib['time']):8.1f}  {suite.attrib['name']}")
     cases = [case for suite in suites for case in suite.iter("testcase")]

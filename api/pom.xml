@@ -13,6 +13,8 @@
   <properties>
     <!-- Integration tests here fit networks, which takes several times as long without the optimising compiler. -->
     <integration-test.compiler-level>4</integration-test.compiler-level>
+    <!-- Fits use all processors, so a second JVM would only compile their code again. -->
+    <integration-test.processes>1</integration-test.processes>
   </properties>
 
   <dependencies>

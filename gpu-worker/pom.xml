@@ -68,7 +68,7 @@
             </goals>
             <configuration>
               <target>
-                <unzip dest="${project.build.outputDirectory}">
+                <unzip dest="${project.build.outputDirectory}" overwrite="false">
                   <fileset file="${org.jcuda:jcuda-natives:jar:linux-x86_64}"/>
                   <fileset file="${org.jcuda:jcuda-natives:jar:windows-x86_64}"/>
                   <patternset includes="lib/*JCudaDriver*"/>

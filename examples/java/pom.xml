@@ -11,10 +11,6 @@
   <name>Entrain examples</name>
   <description>Programs that use the Java API. The documents quote them.</description>
 
-  <properties>
-    <!-- Like the programs of users, these are in no package. -->
-    <errorprone.module-flags>-Xep:DefaultPackage:OFF</errorprone.module-flags>
-  </properties>
   <dependencies>
     <!-- The API and the figures. -->
     <dependency>

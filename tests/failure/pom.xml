@@ -13,7 +13,7 @@
 
   <properties>
     <!-- The tests share clusters, and run side by side in one JVM. -->
-    <test.processes>1</test.processes>
+    <integration-test.processes>1</integration-test.processes>
   </properties>
 
   <dependencies>
