@@ -22,9 +22,13 @@ public final class CoupledRecording {
   private CoupledRecording() {}
 
   public static Path write(Path folder) throws IOException {
+    return write(folder, 1);
+  }
+
+  public static Path write(Path folder, long seed) throws IOException {
     StringBuilder spikes = new StringBuilder("unit,time\n");
     StringBuilder trials = new StringBuilder("start_time,stop_time,cue\n");
-    SplittableRandom random = new SplittableRandom(1);
+    SplittableRandom random = new SplittableRandom(seed);
     for (int trial = 0; trial < TRIALS; trial++) {
       trials.append(trial + "," + (trial + 0.4) + "," + (trial + 0.05) + "\n");
       double[] traces = new double[UNITS];

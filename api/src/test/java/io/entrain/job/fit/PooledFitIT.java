@@ -66,9 +66,8 @@ class PooledFitIT {
 
   @Test
   void shouldCoupleNeuronsOnlyWithinTheirSession() throws IOException {
-    for (String name : List.of("a", "b")) {
-      CoupledRecording.write(Files.createDirectory(folder.resolve(name)));
-    }
+    CoupledRecording.write(Files.createDirectory(folder.resolve("a")), 1);
+    CoupledRecording.write(Files.createDirectory(folder.resolve("b")), 2);
     Path table = data.table("sessions", "source,trials,area", List.of("a/spikes.csv,a/trials.csv,A", "b/spikes.csv,b/trials.csv,B"));
     ConversionResult study = Entrain.convertSessions(table, folder.resolve("study.h5"), ConvertOptions.defaults().folds(3));
     assertThat(fit("network", study, 10, 2).singleTrials().orElseThrow().isDetermined()).isTrue();

@@ -42,20 +42,20 @@ final class Laptop {
     String java = JavaCommand.of(jvm, List.of()).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     Path forPython = Files.writeString(folder.resolve("entrain"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
     assertThat(forPython.toFile().setExecutable(true)).isTrue();
-    record();
+    record("spikes.csv", 1);
     entrain("convert", "spikes.csv", RECORDING, "--trials", "trials.csv", "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
   }
 
-  /** Replaces the recording by one that pools two sessions with its spikes. */
+  /** Replaces the recording by one that pools it with a second session. */
   void poolSessions() throws IOException {
-    Files.copy(folder.resolve("spikes.csv"), folder.resolve("later.csv"));
+    record("later.csv", 2);
     Files.writeString(folder.resolve("sessions.csv"), "source,trials\nspikes.csv,trials.csv\nlater.csv,trials.csv\n");
     entrain("convert", "--sessions", "sessions.csv", RECORDING, "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
   }
 
   /** Each unit fires most at another time after the cue. */
-  private void record() throws IOException {
-    SplittableRandom random = new SplittableRandom(1);
+  private void record(String file, long seed) throws IOException {
+    SplittableRandom random = new SplittableRandom(seed);
     StringBuilder spikes = new StringBuilder("unit,time\n");
     StringBuilder trials = new StringBuilder("cue\n");
     for (int trial = 0; trial < TRIALS; trial++) {
@@ -69,7 +69,7 @@ final class Laptop {
         }
       }
     }
-    Files.writeString(folder.resolve("spikes.csv"), spikes);
+    Files.writeString(folder.resolve(file), spikes);
     Files.writeString(folder.resolve("trials.csv"), trials);
   }
 
