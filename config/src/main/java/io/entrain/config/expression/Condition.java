@@ -1,18 +1,25 @@
 package io.entrain.config.expression;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * A condition on the columns of a table, such as {@code area == "ALM" && depth > 500}. Comparisons are {@code == != < <= > >=}; they are
- * combined with {@code && || !} or {@code and or not}, and with parentheses. Texts are in quotation marks. A cell that is not a number
- * differs from every number, and is neither below nor above it. A column of truth values is a condition by itself, as in {@code not
- * correct}; {@code true}, {@code yes} and 1 are the same in all letter cases, and so are {@code false}, {@code no} and 0.
+ * combined with {@code && || !} or {@code and or not}, and with parentheses. A value in quotation marks is compared as a text, so that
+ * {@code '3.1'} and {@code '3.10'} differ. A cell that is not a number differs from every number, and is neither below nor above it. A
+ * column of truth values is a condition by itself, as in {@code not correct}; {@code true}, {@code yes} and 1 are the same in all letter
+ * cases, and so are {@code false}, {@code no} and 0.
  */
 public final class Condition {
   private static final int MAX_DEPTH = 100;
+  private static final Pattern ZERO_FRACTION = Pattern.compile("^(-?\\d+)\\.0+$");
+  /** Single precision keeps all decimal numbers with this many digits apart. */
+  private static final MathContext SINGLE_PRECISION = new MathContext(6);
 
   /** Whole numbers from this one on may differ although they are the same as {@code double}. */
   private static final double EXACT = 1L << 53;
@@ -86,6 +93,20 @@ public final class Condition {
     }
   }
 
+  /** Returns 3 for 3.0, as programs write whole numbers beside missing ones. Other texts stay as they are. */
+  public static String withoutZeroFraction(String cell) {
+    return ZERO_FRACTION.matcher(cell).replaceFirst("$1");
+  }
+
+  /** Returns 0.1 for 0.10000000149011612, its value in single precision. Numbers that are no such rounded decimals stay as they are. */
+  public static double asTyped(double number) {
+    if (number != (float) number || number == Math.rint(number)) {
+      return number;
+    }
+    double decimal = BigDecimal.valueOf(number).round(SINGLE_PRECISION).doubleValue();
+    return (float) decimal == number ? decimal : number;
+  }
+
   /** Whether a cell says that something is true or false. */
   public static boolean isTruthValue(String cell) {
     double value = numberOrTruth(cell);
@@ -93,7 +114,7 @@ public final class Condition {
   }
 
   /** As {@link #number}; 1 for true and 0 for false. */
-  private static double numberOrTruth(String cell) {
+  public static double numberOrTruth(String cell) {
     return switch (cell.toLowerCase(Locale.ROOT)) {
       case "true", "yes" -> 1;
       case "false", "no" -> 0;
@@ -158,10 +179,14 @@ public final class Condition {
   }
 
   private static Predicate<UnaryOperator<String>> equality(Operand left, Operand right) {
+    boolean quoted = left instanceof Operand.Text || right instanceof Operand.Text;
     return row -> {
       String a = left.in(row);
       String b = right.in(row);
-      return a.equals(b) || numberOrTruth(a) == numberOrTruth(b) && Math.abs(numberOrTruth(a)) < EXACT;
+      if (quoted && !Double.isNaN(number(a) + number(b))) {
+        return withoutZeroFraction(a).equals(withoutZeroFraction(b));
+      }
+      return a.equals(b) || asTyped(numberOrTruth(a)) == asTyped(numberOrTruth(b)) && Math.abs(numberOrTruth(a)) < EXACT;
     };
   }
 
@@ -170,7 +195,7 @@ public final class Condition {
     if (left instanceof Operand.Text || right instanceof Operand.Text) {
       throw scanner.error("a text can only be compared with == and !=", position);
     }
-    return row -> holds.test(number(left.in(row)), number(right.in(row)));
+    return row -> holds.test(asTyped(number(left.in(row))), asTyped(number(right.in(row))));
   }
 
   private Operand operand() throws ValueException {
