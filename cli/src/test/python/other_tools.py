@@ -38,6 +38,12 @@ def write() -> None:
     valid.assign(**{name: pd.to_timedelta(valid[name], "s") for name in ("start_time", "stop_time", "cue")}).to_csv("timedelta.csv")
     write_typed_cells(valid)
     pd.DataFrame({unit: pd.Series(own) for unit, own in zip(UNITS, spikes)}).to_excel("columns.xlsx", index=False)
+    lists = pd.DataFrame({"unit": UNITS, "spike_times": spikes})
+    lists.to_parquet("lists.parquet")
+    lists.explode("spike_times").to_csv("rows.csv.gz")
+    with pd.ExcelWriter("second-sheet.xlsx") as book:
+        pd.DataFrame({"animal": ["m1"], "weight": [24]}).to_excel(book, sheet_name="Notes", index=False)
+        lists.explode("spike_times").to_excel(book, sheet_name="Spikes", index=False)
     coordinates = {"neuron": UNITS, "time": np.arange(100) / 100, "side": ("trial", trials.side.tolist())}
     xr.DataArray(counts, dims=("trial", "neuron", "time"), coords=coordinates, name="counts").to_netcdf("counts.nc", engine="h5netcdf")
 

@@ -25,6 +25,8 @@ public final class ConvertOptions {
   private int folds = 1;
   private boolean contiguous;
   private boolean simultaneous;
+  private boolean blocks;
+  private boolean imputeConditions;
   private @Nullable String foldColumn;
   private double bin = ConvertJob.DEFAULT_BIN_MS / 1000.0;
   private String smooth = ConvertJob.DEFAULT_SMOOTHING;
@@ -41,6 +43,8 @@ public final class ConvertOptions {
   private boolean keepSilence;
   private boolean dropSilence;
   private List<String> unitId = List.of();
+  private List<String> trialId = List.of();
+  private List<String> sessionId = List.of();
   private Progress progress = Progress.NONE;
 
   private ConvertOptions() {}
@@ -65,6 +69,18 @@ public final class ConvertOptions {
   /** Several sources are one session on one clock, such as two probes or a file for each unit. Without this, each is a session. */
   public ConvertOptions simultaneous() {
     simultaneous = true;
+    return this;
+  }
+
+  /** The sources of a session are consecutive blocks of the same units, which are matched by their ids. */
+  public ConvertOptions blocks() {
+    blocks = true;
+    return this;
+  }
+
+  /** Accepts sessions that have no condition in common. The rates of a session in the conditions that it lacks are imputed. */
+  public ConvertOptions imputeConditions() {
+    imputeConditions = true;
     return this;
   }
 
@@ -164,7 +180,7 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** Spike times are numbers of samples at this rate. */
+  /** Spike times are numbers of samples at this rate, or frames of calcium imaging follow each other at it. */
   public ConvertOptions samplingRate(double hz) {
     samplingRate = hz;
     return this;
@@ -212,6 +228,18 @@ public final class ConvertOptions {
     return this;
   }
 
+  /** The columns or arrays that together name the trial of a spike, such as the block and the number. */
+  public ConvertOptions trialId(String... columns) {
+    trialId = List.of(columns);
+    return this;
+  }
+
+  /** The columns that together name a session, in the table of sessions or in a source; {@code none} if a source has only one. */
+  public ConvertOptions sessionId(String... columns) {
+    sessionId = List.of(columns);
+    return this;
+  }
+
   /** Receives progress and warnings, and can cancel the job. */
   public ConvertOptions progress(Progress listener) {
     progress = listener;
@@ -221,12 +249,12 @@ public final class ConvertOptions {
   ReadingHints hints() {
     return new ReadingHints(
         timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence,
-        dropSilence, unitId);
+        dropSilence, unitId, trialId, sessionId);
   }
 
   ConvertJob.Request request(List<Path> sources, @Nullable Path table, Path target) {
     return new ConvertJob.Request(
-        new ConvertSources(sources, simultaneous, table),
+        new ConvertSources(sources, simultaneous, blocks, imputeConditions, table),
         target, hints(), trials, align, window, by, keepTrials, keepUnits, stimulations,
         new FoldRule(folds, contiguous, foldColumn),
         bin, smooth);

@@ -16,9 +16,11 @@ import java.util.stream.Stream;
  * @param unitChoice which units are neurons of the result
  * @param trialChoice which trials were used
  * @param notes what the user should know about the trials, one line each
+ * @param activityChecksum identifies the unsmoothed activity of the neurons in the trials that were used
  */
 public record Conversion(
-    ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, int[] trialsOfTask, List<String> notes) {
+    ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, int[] trialsOfTask, List<String> notes,
+    String activityChecksum) {
   /** Number of dropped units or trials that a message names. */
   public static final int MAX_NAMED = 10;
 
@@ -28,14 +30,15 @@ public record Conversion(
 
   /** The same with other notes before its own. */
   Conversion withNotes(List<String> others) {
-    return new Conversion(result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList());
+    return new Conversion(
+        result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList(), activityChecksum);
   }
 
   Conversion withProvenance(String provenance) {
     ConvertedRecording other = new ConvertedRecording(
         result.neurons(), result.trials(), result.tasks(), result.timing(), result.rates(), result.folds(), result.activity(),
         result.stimulations(), provenance);
-    return new Conversion(other, units, unitChoice, trialChoice, trialsOfTask, notes);
+    return new Conversion(other, units, unitChoice, trialChoice, trialsOfTask, notes, activityChecksum);
   }
 
   /** The sessions that are pooled; none if the recording is a single one. */

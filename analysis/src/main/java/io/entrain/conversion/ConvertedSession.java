@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,6 +28,10 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
   record Rows(AttributeTable table, Choice choice, int[] positions) {
     private Rows after(int others) {
       return new Rows(table, choice, Arrays.stream(positions).map(position -> others + position).toArray());
+    }
+
+    Rows withTable(AttributeTable other) {
+      return new Rows(other, choice, positions);
     }
 
     private Rows dropped() {
@@ -56,11 +61,17 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
       IntFunction<float[]> rates,
       List<IntFunction<float[]>> fitted,
       List<IntFunction<float[]>> heldOut,
-      Optional<StoredActivity> activity,
-      List<Stimulation> stimulations) {}
+      Optional<StoredActivity> activity, List<Stimulation> stimulations, String activityChecksum) {}
 
   /** Converts a session, or leaves it out if the settings leave nothing of it. */
-  static ConvertedSession of(SessionRows rows, Recording recording, ConversionSettings settings, SpillFile spill) {
+  static ConvertedSession of(SessionRows rows, Recording read, ConversionSettings settings, SpillFile spill) {
+    String filters = Stream.of(
+        settings.trials().stream(), settings.units().stream(),
+        settings.stimulations().stream().map(each -> each.trials() + " " + each.units())).flatMap(texts -> texts)
+        .collect(Collectors.joining(" "));
+    Recording recording =
+        read.withUnits(SessionLabels.spelledAsIn(filters, read.units()))
+            .withTrialTable(SessionLabels.spelledAsIn(filters, read.trials().table()));
     List<String> notes = new ArrayList<>();
     AttributeTable table = recording.trials().table();
     List<StimulatedTrials> stimulations = settings.stimulations().stream().filter(each -> {
@@ -81,7 +92,7 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
       int[] trials = table.rows() == 0 ? new int[1] : rows.trials(); // a recording without trials has become one
       return new ConvertedSession(
           rows.name(), new Rows(conversion.units(), conversion.unitChoice(), rows.units()),
-          new Rows(result.trials(), conversion.trialChoice(), trials), notes, Optional.of(store(result, keys, spill)));
+          new Rows(result.trials(), conversion.trialChoice(), trials), notes, Optional.of(store(conversion, keys, spill)));
     } catch (ConfigException e) {
       if (e.getCause() instanceof NothingLeft) {
         return leftOut(rows, recording, e.getMessage());
@@ -90,12 +101,13 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
     }
   }
 
-  private static Content store(ConvertedRecording result, List<TaskKey> keys, SpillFile spill) {
+  private static Content store(Conversion conversion, List<TaskKey> keys, SpillFile spill) {
+    ConvertedRecording result = conversion.result();
     Function<List<float[]>, IntFunction<float[]>> stored = tables -> spill.floats(tables.size(), tables::get);
     return new Content(
         keys, result.timing(), stored.apply(result.rates()), result.folds().stream().map(Fold::fitted).map(stored).toList(),
         result.folds().stream().map(Fold::heldOut).map(stored).toList(), result.activity().map(all -> StoredActivity.of(all, spill)),
-        result.stimulations());
+        result.stimulations(), conversion.activityChecksum());
   }
 
   static ConvertedSession leftOut(SessionRows rows, Recording recording, String reason) {
@@ -107,6 +119,10 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
   /** Its only note gives the reason. */
   ConvertedSession leftOut(String reason) {
     return new ConvertedSession(name, units.dropped(), trials.dropped(), List.of("left-out-session: " + reason), Optional.empty());
+  }
+
+  ConvertedSession withTables(AttributeTable ofUnits, AttributeTable ofTrials) {
+    return new ConvertedSession(name, units.withTable(ofUnits), trials.withTable(ofTrials), notes, content);
   }
 
   /** The same session after these numbers of units and trials of other sources. */

@@ -20,6 +20,7 @@ import io.entrain.session.Trials;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -132,6 +133,7 @@ final class Converter {
     if (kept.length == 0) {
       throw NothingLeft.refusal("no unit is left: " + choice.dropped().keySet() + observedWindow(rates) + foldAdvice(rates));
     }
+    requireNamedUnits(table, kept);
     List<Fold> folds = new ArrayList<>();
     for (int fold = 0; plan.folds() > 1 && fold < plan.folds(); fold++) {
       int part = fold;
@@ -158,7 +160,18 @@ final class Converter {
           partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
               + (partly < kept.length ? ". --keep-units \"observed == 1\" leaves them out" : ""));
     }
-    return new Conversion(result, table, choice, plan.choice(), trials, notes);
+    return new Conversion(
+        result, table, choice, plan.choice(), trials, notes, ActivityChecksum.of(recording, observation, plan, kept, timing));
+  }
+
+  /** Spikes without a unit may be unsorted ones, or belong to the unit in the merged cell above them. */
+  private void requireNamedUnits(AttributeTable table, int[] kept) {
+    if (recording instanceof SpikeRecording && table.rows() > 1 && Collections.frequency(table.texts("id"), "") == 1
+        && Arrays.stream(kept).anyMatch(unit -> table.text("id", unit).isEmpty())) {
+      throw new ConfigException(
+          "some spikes have no unit. If cells are merged, unmerge them and name the unit in each row; if these spikes are unsorted, "
+              + "--keep-units \"id != ''\" leaves them out");
+    }
   }
 
   private List<String> foldNotes() {

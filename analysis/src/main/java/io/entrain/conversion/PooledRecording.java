@@ -7,7 +7,6 @@ import io.entrain.conversion.ConvertedSession.Content;
 import io.entrain.conversion.ConvertedSession.Rows;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.files.Sha256;
 import io.entrain.linalg.BitSets;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
@@ -34,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -113,11 +113,32 @@ final class PooledRecording {
     return new Rows(numbered, session.trials().choice(), session.trials().positions());
   }
 
+  /** Refuses sessions that no common condition links to the others, as if one has left and right, and another L and R. */
+  void requireCommonConditions() {
+    Set<TaskKey> linked = new TreeSet<>(TaskKey::compare);
+    linked.addAll(contents.getFirst().keys());
+    List<Content> apart = new ArrayList<>(contents);
+    for (int before = 0; before != apart.size();) {
+      before = apart.size();
+      List<Content> found = apart.stream().filter(content -> content.keys().stream().anyMatch(linked::contains)).toList();
+      found.forEach(content -> linked.addAll(content.keys()));
+      apart.removeAll(found);
+    }
+    if (!apart.isEmpty()) {
+      Function<Content, String> described = content -> SafeText.printable(used.get(contents.indexOf(content)).name()) + " has "
+          + SafeText.list(content.keys(), 3, key -> SafeText.quoted(key.name(settings)));
+      throw new ConfigException(
+          ("the sessions have no condition in common: %s, and %s. Give equal conditions the same value; if they really differ, "
+              + "--impute-conditions fills in the missing ones")
+              .formatted(described.apply(contents.getFirst()), described.apply(apart.getFirst())));
+    }
+  }
+
   private int task(TaskKey key) {
     return Collections.binarySearch(keys, key, TaskKey::compare);
   }
 
-  /** {@code provenance}: gets the names of the sessions and the checksum of the rates. */
+  /** {@code provenance}: gets the names of the sessions and the checksums. */
   Conversion join(ObjectNode provenance) {
     used.forEach(session -> provenance.withArrayProperty(SessionPart.SESSIONS).add(session.name()));
     AttributeTable neurons = units.table().select(units.choice().kept());
@@ -126,7 +147,6 @@ final class PooledRecording {
     List<SessionPart> parts = SessionPart.of(new Session(neurons, trials.table(), tasks, timing, provenance.toString()));
     Session whole = new Session(neurons, trials.table(), tasks, timing, stimulations(parts, neurons.rows()), "");
     List<float[]> rates = List.copyOf(tables(whole, parts, Content::rates, true));
-    provenance.putObject(RecordingSource.RATES_CHECKSUM).put(settings.smoothing().toString(), Sha256.fingerprint(rates));
     List<Fold> folds = IntStream.range(0, contents.getFirst().fitted().size()).mapToObj(
         fold -> new Fold(
             tables(whole, parts, content -> content.fitted().get(fold), true),
@@ -136,7 +156,10 @@ final class PooledRecording {
         neurons, trials.table(), tasks, timing, rates, folds, activity(whole, parts), whole.stimulations(), Json.pretty(provenance));
     int[] counts = new int[tasks.size()];
     Arrays.stream(trials.table().numbers(ConvertedRecording.TASK)).filter(task -> task > 0).forEach(task -> counts[(int) task - 1]++);
-    return new Conversion(result, units.table(), units.choice(), trials.choice(), counts, missingConditions(parts, tasks));
+    String checksum = contents.stream().map(Content::activityChecksum).collect(Collectors.joining());
+    return RecordingIdentity.addTo(
+        new Conversion(result, units.table(), units.choice(), trials.choice(), counts, missingConditions(parts, tasks), checksum),
+        provenance, settings);
   }
 
   /** The rates of each task, which are read when they are needed. {@code imputed}: whether those of a missing task are, or stay NaN. */

@@ -8,6 +8,7 @@ import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.Doubt;
 import io.entrain.session.format.MissingOption;
+import io.entrain.session.format.ReadingLog;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -29,11 +30,13 @@ import java.util.stream.Stream;
  */
 public final class Readings {
   /** The beginning of a note which says that the data stay as they are, although they could be read in another way. */
-  public static final String IN_DOUBT = "in-doubt: ";
+  public static final String IN_DOUBT = ReadingLog.IN_DOUBT;
 
   private static final int MAX_READINGS = 8;
   private static final double MIN_DURATION_S = 0.05;
   private static final double MAX_RATE_HZ = 500;
+  /** The rate in trials without an end is that in this time after their beginning, s. */
+  private static final double ASSUMED_TRIAL_S = 1;
   /** Above 1000, because trials whose times are in milliseconds have a message of their own. */
   private static final double MAX_SPAN_RATIO = 2000;
 
@@ -53,6 +56,7 @@ public final class Readings {
         case SpikeRecording spikes -> {
           double[] starts = spikes.trials().event(Trials.START);
           double[] stops = spikes.trials().event(Trials.STOP);
+          Arrays.setAll(stops, trial -> Double.isNaN(stops[trial]) ? starts[trial] + ASSUMED_TRIAL_S : stops[trial]);
           double totalS = spikes.hasOneClock()
               ? spikes.lastS() - spikes.firstS()
               : IntStream.range(0, trials).mapToDouble(trial -> stops[trial] - starts[trial]).sum();

@@ -112,10 +112,11 @@ public final class RecordingNotes {
     }
     double[] task = trials.numbers(ConvertedRecording.TASK);
     double[] zero = trials.numbers(settings.text(TrialEvents.ALIGNMENT));
+    double[] unitsS = TrialEvents.secondsPerUnit(trials, settings);
     double[] stop = trials.numbers(Trials.STOP);
     double[] lengths =
         IntStream.range(0, task.length).filter(trial -> task[trial] > 0)
-            .mapToDouble(trial -> settings.real(TrialEvents.TIME_UNIT) * (stop[trial] - zero[trial])).sorted().toArray();
+            .mapToDouble(trial -> unitsS[trial] * (stop[trial] - zero[trial])).sorted().toArray();
     double median = lengths[lengths.length / 2];
     double window = converted.timing().rows() * converted.timing().binWidthS();
     return median > MUCH_LONGER * window

@@ -18,12 +18,13 @@ import io.entrain.session.Misreading;
 import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
-import io.entrain.session.Trials;
 import io.entrain.session.format.Doubt;
+import io.entrain.session.format.Identifiers;
 import io.entrain.session.format.ReadingLog;
 import io.entrain.session.format.ReadingOptions;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.TrialFile;
+import io.entrain.session.format.TrialReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,9 +45,6 @@ import java.util.stream.Stream;
  */
 public record RecordingSource(
     Path path, String format, Recording recording, List<Path> files, List<String> notes, List<ReadingLog.Part> parts) {
-  /** The field of the provenance with a checksum of the mean rates, under the name of the smoothing, on which they depend. */
-  public static final String RATES_CHECKSUM = "rates_sha256";
-
   /** The window in the settings if none was given. */
   static final String SHORTEST_TRIAL = "to the end of the shortest trial";
 
@@ -70,12 +68,13 @@ public record RecordingSource(
    */
   public static RecordingSource read(
       Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
-    return read(RecordingFormat.of(path), path, trials, options, unitGiven, progress);
+    TrialReader reader = (given, log) -> trials.map(file -> TrialFile.read(file, given, log));
+    return read(RecordingFormat.of(path), path, reader, options, unitGiven, progress);
   }
 
   /** The same in a given format. */
   public static RecordingSource read(
-      RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
+      RecordingFormat format, Path path, TrialReader trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
     return naming(path, () -> readFiles(format, path, trials, options, unitGiven, progress, finding -> {
       throw new ConfigException(finding);
     }));
@@ -84,7 +83,7 @@ public record RecordingSource(
   /** As {@link #read}, for a first look: a result that cannot be true gives a note, not an error. */
   public static RecordingSource inspect(Path path, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
     RecordingFormat format = RecordingFormat.of(path);
-    return naming(path, () -> readFiles(format, path, Optional.empty(), options, unitGiven, progress, UnaryOperator.identity()));
+    return naming(path, () -> readFiles(format, path, TrialReader.NONE, options, unitGiven, progress, UnaryOperator.identity()));
   }
 
   /** Takes a step. If it fails because settings do not fit the recording, the message names the recording. */
@@ -98,7 +97,7 @@ public record RecordingSource(
 
   /** {@code onMisreading}: turns a sign that the files were misread into a note, or throws. */
   private static RecordingSource readFiles(
-      RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, boolean unitGiven, ProgressListener progress,
+      RecordingFormat format, Path path, TrialReader trials, ReadingOptions options, boolean unitGiven, ProgressListener progress,
       UnaryOperator<String> onMisreading) {
     progress.advanced("reading", 0, 1);
     Function<Doubt.Reading, Recording> other = reading -> open(format, path, trials, reading.change().apply(options), new ReadingLog());
@@ -108,11 +107,18 @@ public record RecordingSource(
     try {
       usual = Optional.of(open(format, path, trials, options, log));
       decision = Optional.empty();
-    } catch (DataFileException e) {
-      decision = Optional.of(log.doubt().flatMap(doubt -> Readings.decide(doubt, Optional.empty(), other)).orElseThrow(() -> e));
+    } catch (DataFileException | ConfigException e) {
+      decision = Optional.of(
+          log.doubt().filter(doubt -> e instanceof DataFileException || log.hasLabelledSpikes() && doubt.needsChoice())
+              .flatMap(doubt -> Readings.decide(doubt, Optional.empty(), other)).orElseThrow(() -> e));
     }
     if (usual.isPresent() && log.doubt().isPresent()) {
-      decision = Readings.decide(log.doubt().get(), usual, other);
+      Doubt doubt = log.doubt().get();
+      decision = Readings.decide(doubt, usual, other);
+      if (decision.isEmpty() && doubt.needsChoice() && log.hasLabelledSpikes()) {
+        List<String> choices = doubt.readings().stream().map(Doubt.Reading::option).toList();
+        log.note(onMisreading.apply(doubt.reason() + "; choose how to read it: " + String.join("; ", choices)));
+      }
     }
     if (decision.flatMap(Readings.Decision::taken).isPresent()) {
       RecordingSource taken =
@@ -132,12 +138,8 @@ public record RecordingSource(
     return new RecordingSource(path, format.nameOf(path), recording, log.files(), notes, log.parts());
   }
 
-  private static Recording open(RecordingFormat format, Path path, Optional<Path> trials, ReadingOptions options, ReadingLog log) {
-    ReadingLog ofTrials = new ReadingLog();
-    Optional<Trials> separate = trials.map(file -> TrialFile.read(file, options, ofTrials));
-    Recording read = format.open(path, separate.map(options::withNumbersOf).orElse(options), log);
-    log.addAll(ofTrials);
-    Recording joined = separate.map(read::with).orElse(read);
+  private static Recording open(RecordingFormat format, Path path, TrialReader trials, ReadingOptions options, ReadingLog log) {
+    Recording joined = trials.join((given, target) -> format.open(path, given, target), options, log);
     double offsetS = options.trials().clockOffsetS();
     return offsetS == 0 ? joined : joined.shifted(offsetS);
   }
@@ -203,6 +205,17 @@ public record RecordingSource(
     return rule.contiguous() ? TextNode.valueOf(rule.count() + " contiguous") : IntNode.valueOf(rule.count());
   }
 
+  /** Returns this source with the column {@code session} for its units and trials, if other columns divide them into sessions. */
+  public RecordingSource withSessions(ConversionSettings settings, Identifiers given) {
+    List<String> all = new ArrayList<>(notes);
+    try {
+      Recording divided = new SessionColumns(recording, settings, given).resolve(all::add);
+      return new RecordingSource(path, format, divided, files, all, parts);
+    } catch (ConfigException e) {
+      throw failure("", e);
+    }
+  }
+
   /** Whether the units and trials have a column that divides them into sessions, which {@link SessionPool} converts. */
   public boolean hasSessions() {
     return !SessionRows.of(recording).isEmpty();
@@ -220,8 +233,7 @@ public record RecordingSource(
       Recording prepared = Preparation.of(recording, settings, found::add);
       ObjectNode provenance = provenance(program, settings);
       Conversion conversion = Converter.convert(prepared, settings, Json.pretty(provenance), progress);
-      provenance.putObject(RATES_CHECKSUM).put(settings.smoothing().toString(), Sha256.fingerprint(conversion.result().rates()));
-      return conversion.withProvenance(Json.pretty(provenance)).withNotes(found);
+      return RecordingIdentity.addTo(conversion, provenance, settings).withNotes(found);
     } catch (ConfigException e) {
       throw failure("", e);
     }

@@ -1,6 +1,7 @@
 package io.entrain.conversion;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
@@ -10,16 +11,22 @@ import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
+import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.nio.DoubleBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,16 +34,29 @@ import java.util.stream.Stream;
  * Converts several sessions to one recording. Each is converted as it would be alone, and only a few are in memory at a time.
  *
  * @param program name and version of the program, which are stored with the result
+ * @param imputeConditions whether sessions are accepted that have no condition in common
  * @param spill must stay open until the result is written
  */
-public record SessionPool(String program, ConversionSettings settings, SpillFile spill, ProgressListener progress) {
+public record SessionPool(
+    String program, ConversionSettings settings, boolean imputeConditions, SpillFile spill, ProgressListener progress) {
   private static final String PHASE = "converting sessions";
 
   /** A source with one session, or with several that a column tells apart. {@code name}: empty if it is the only source. */
   public record Input(String name, Supplier<RecordingSource> reader) {}
 
-  /** A converted input. {@code startsS}: the beginnings of its trials, if they have one clock. */
-  private record Converted(Input input, ObjectNode provenance, List<String> notes, double[] startsS, List<ConvertedSession> sessions) {
+  /** A converted input. {@code startsS}: the beginnings of its trials, if they have one clock. {@code digest}: of all activity. */
+  private record Converted(
+      Input input, ObjectNode provenance, List<String> notes, double[] startsS, boolean hasTrials,
+      List<Integer> digest, List<ConvertedSession> sessions) {
+    Stream<AttributeTable> trials() {
+      return sessions.stream().map(session -> session.trials().table());
+    }
+
+    /** The unit of the times in its table of trials, s. */
+    double timeUnitS() {
+      return provenance.path("settings").path(TrialEvents.TIME_UNIT).asDouble();
+    }
+
     Stream<Timing> timings() {
       return sessions.stream().flatMap(session -> session.content().stream()).map(ConvertedSession.Content::timing);
     }
@@ -45,28 +65,70 @@ public record SessionPool(String program, ConversionSettings settings, SpillFile
   /** @throws ConfigException if the settings do not fit a session, or if no session is left */
   public Conversion convert(List<Input> inputs) {
     IntConsumer advanced = done -> progress.advanced(PHASE, done, inputs.size());
-    List<Converted> all = SessionPart.map(inputs, input -> convert(input, settings), advanced);
-    List<Timing> timings = all.stream().flatMap(Converted::timings).distinct().toList();
-    if (timings.size() > 1) {
-      Timing common = overlap(timings);
-      ConversionSettings shorter = settings.with(Optional.of(new Window(common.startS(), endS(common))), settings.stimulations());
-      all = SessionPart.map(all, each -> each.timings().allMatch(common::equals) ? each : convert(each.input, shorter), advanced);
-    }
+    List<Converted> first = SessionPart.map(inputs, input -> convert(input, settings, UnaryOperator.identity()), advanced);
+    requireTrials(first);
     SessionNotes notes = new SessionNotes();
+    List<Converted> all = harmonised(first, advanced, note -> notes.add("", note));
     all.forEach(each -> each.notes.forEach(note -> notes.add(each.input.name, note)));
-    sameTrials(all).ifPresent(note -> notes.add("", note));
-    List<ConvertedSession> sessions = sessions(all);
+    doubt(all).ifPresent(note -> notes.add("", note));
+    List<ConvertedSession> sessions = withSameLabels(withoutCopies(sessions(all)), note -> notes.add("", note));
     sessions.forEach(session -> session.notes().forEach(note -> notes.add(session.name(), note)));
     if (sessions.stream().allMatch(session -> session.content().isEmpty())) {
-      ConvertedSession first = sessions.getFirst();
-      throw new ConfigException("no session is left; " + first.notes().getFirst() + " (session " + SafeText.printable(first.name()) + ")");
+      ConvertedSession one = sessions.getFirst();
+      throw new ConfigException("no session is left; " + one.notes().getFirst() + " (session " + SafeText.printable(one.name()) + ")");
     }
-    return new PooledRecording(sessions, settings, inputs.getFirst().name.isEmpty()).join(provenance(all)).withNotes(notes.lines());
+    PooledRecording pooled = new PooledRecording(sessions, settings, inputs.getFirst().name.isEmpty());
+    if (!imputeConditions) {
+      pooled.requireCommonConditions();
+    }
+    return pooled.join(provenance(all)).withNotes(notes.lines());
   }
 
-  private Converted convert(Input input, ConversionSettings own) {
+  /** A recording without trials counts as one trial, which is not what is meant if other sessions have trials. */
+  private static void requireTrials(List<Converted> all) {
+    List<String> without = all.stream().filter(each -> !each.hasTrials).map(each -> each.input.name).toList();
+    if (!without.isEmpty() && without.size() < all.size()) {
+      throw new ConfigException(
+          "session " + SessionNotes.names(without)
+              + ": has no trials, unlike the others; name them in the column trials of a table for --sessions");
+    }
+  }
+
+  /** Converts those inputs again whose default window is longer than the common one, or that spell their conditions differently. */
+  private List<Converted> harmonised(List<Converted> all, IntConsumer advanced, Consumer<String> notes) {
+    List<Timing> timings = all.stream().flatMap(Converted::timings).distinct().toList();
+    Optional<Timing> common = timings.size() > 1 ? Optional.of(overlap(timings)) : Optional.empty();
+    ConversionSettings own =
+        common.map(timing -> settings.with(Optional.of(new Window(timing.startS(), endS(timing))), settings.stimulations()))
+            .orElse(settings);
+    UnaryOperator<AttributeTable> respell =
+        SessionLabels.respelling(all.stream().flatMap(Converted::trials).toList(), settings.conditions(), notes);
+    Predicate<Converted> agrees = each -> common.map(timing -> each.timings().allMatch(timing::equals)).orElse(true)
+        && each.trials().allMatch(table -> respell.apply(table).keys(settings.conditions()).equals(table.keys(settings.conditions())));
+    return all.stream().allMatch(agrees)
+        ? all
+        : SessionPart.map(all, each -> agrees.test(each) ? each : convert(each.input, own, respell), advanced);
+  }
+
+  private static List<ConvertedSession> withSameLabels(List<ConvertedSession> sessions, Consumer<String> notes) {
+    UnaryOperator<AttributeTable> units = SessionLabels.ofTexts(sessions.stream().map(each -> each.units().table()).toList(), notes);
+    UnaryOperator<AttributeTable> trials = SessionLabels.ofTexts(sessions.stream().map(each -> each.trials().table()).toList(), notes);
+    return sessions.stream().map(each -> each.withTables(units.apply(each.units().table()), trials.apply(each.trials().table()))).toList();
+  }
+
+  private static List<ConvertedSession> withoutCopies(List<ConvertedSession> sessions) {
+    Map<String, String> originals = new HashMap<>();
+    return sessions.stream().map(
+        session -> session.content().map(content -> originals.putIfAbsent(content.activityChecksum(), session.name()))
+            .map(original -> session.leftOut("it is a copy of session " + SafeText.printable(original) + ", with the same activity"))
+            .orElse(session))
+        .toList();
+  }
+
+  /** {@code respell}: changes the table of trials. */
+  private Converted convert(Input input, ConversionSettings own, UnaryOperator<AttributeTable> respell) {
     RecordingSource source = input.reader.get();
-    Recording recording = source.recording();
+    Recording recording = source.recording().withTrialTable(respell.apply(source.recording().trials().table()));
     List<SessionRows> parts = SessionRows.of(recording);
     List<ConvertedSession> sessions;
     if (parts.isEmpty()) {
@@ -83,7 +145,15 @@ public record SessionPool(String program, ConversionSettings settings, SpillFile
       }, input.name.isEmpty() ? done -> progress.advanced(PHASE, done, parts.size()) : _ -> {});
     }
     double[] startsS = recording.hasOneClock() ? recording.trials().event(Trials.START) : new double[0];
-    return new Converted(input, source.provenance(program, settings), source.notes(), startsS, sessions);
+    return new Converted(
+        input, source.provenance(program, settings), source.notes(), startsS, recording.trials().count() > 0, digest(recording), sessions);
+  }
+
+  private static List<Integer> digest(Recording recording) {
+    return switch (recording) {
+      case SpikeRecording spikes -> List.of(spikes.times().length, Arrays.hashCode(spikes.times()));
+      case BinnedRecording binned -> List.of(binned.counts().length, Arrays.hashCode(binned.counts()));
+    };
   }
 
   private ConvertedSession convert(RecordingSource source, SessionRows rows, Recording recording, ConversionSettings own) {
@@ -108,10 +178,17 @@ public record SessionPool(String program, ConversionSettings settings, SpillFile
     return new Timing(fromS, settings.binWidthS(), rows);
   }
 
-  /** Trials at the same, irregular times are those of one session. */
-  private static Optional<String> sameTrials(List<Converted> all) {
+  /** Finds inputs with the same activity, or with trials at the same, irregular times. */
+  private static Optional<String> doubt(List<Converted> all) {
+    Map<List<Integer>, String> originals = new HashMap<>();
     Map<DoubleBuffer, String> known = new HashMap<>();
     for (Converted each : all) {
+      String original = originals.putIfAbsent(each.digest, each.input.name);
+      if (original != null) {
+        return Optional.of(
+            Readings.IN_DOUBT + "the sources of the sessions " + SessionNotes.names(List.of(original, each.input.name))
+                + " have the same activity; check whether a file was copied by mistake");
+      }
       double[] starts = each.startsS;
       long intervals = IntStream.range(1, starts.length).mapToLong(i -> Math.round(1000 * (starts[i] - starts[i - 1]))).distinct().count();
       String other = known.putIfAbsent(DoubleBuffer.wrap(starts), each.input.name);
@@ -129,10 +206,15 @@ public record SessionPool(String program, ConversionSettings settings, SpillFile
     int folds = all.stream().flatMap(each -> each.sessions.stream()).flatMap(session -> session.content().stream())
         .mapToInt(content -> content.fitted().size()).max().orElse(0);
     List<ConvertedSession> sessions = new ArrayList<>();
+    boolean sameUnit = all.stream().mapToDouble(Converted::timeUnitS).distinct().count() == 1;
     int units = 0;
     int trials = 0;
     for (Converted each : all) {
-      for (ConvertedSession session : each.sessions) {
+      for (ConvertedSession read : each.sessions) {
+        ConvertedSession session = sameUnit
+            ? read
+            : read.withTables(
+                read.units().table(), read.trials().table().withConstant(TrialEvents.TIME_UNIT, AttributeTable.cell(each.timeUnitS())));
         int own = session.content().map(content -> content.fitted().size()).orElse(folds);
         String reason = "--fold-column " + settings.folds().column() + " has " + own + " values, and " + folds + " in another session";
         sessions.add((own == folds ? session : session.leftOut(reason)).after(units, trials));
@@ -146,13 +228,7 @@ public record SessionPool(String program, ConversionSettings settings, SpillFile
   /** That of the first input, with the files of all. */
   private static ObjectNode provenance(List<Converted> all) {
     ObjectNode json = all.getFirst().provenance;
-    String unit = "/settings/" + TrialEvents.TIME_UNIT;
     for (Converted each : all.subList(1, all.size())) {
-      if (!each.provenance.at(unit).equals(json.at(unit))) {
-        throw new ConfigException(
-            "the times of trials must have one unit in all sessions, but it is %s s in %s, and %s s in %s"
-                .formatted(json.at(unit), json.get("source"), each.provenance.at(unit), each.provenance.get("source")));
-      }
       json.withArrayProperty("files").addAll(each.provenance.withArrayProperty("files"));
     }
     return json;

@@ -1,6 +1,7 @@
 package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.expression.Condition;
 import io.entrain.recording.SessionPart;
 import io.entrain.session.Recording;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ record SessionRows(String name, int[] units, int[] trials) {
   /** A whole number may be written as a fraction in one of the tables. */
   private static Map<String, int[]> groups(AttributeTable table) {
     String[] names = new String[table.rows()];
-    Arrays.setAll(names, row -> table.textOr(SessionPart.COLUMN, row, "").replaceFirst("^(\\d+)\\.0+$", "$1"));
+    Arrays.setAll(names, row -> Condition.withoutZeroFraction(table.textOr(SessionPart.COLUMN, row, "")));
     return table.with(SessionPart.COLUMN, names).groups(SessionPart.COLUMN);
   }
 }

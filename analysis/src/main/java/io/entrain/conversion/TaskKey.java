@@ -39,10 +39,14 @@ record TaskKey(int stimulation, List<String> values, int timing) {
     return String.join(", ", parts);
   }
 
+  private static double number(String value) {
+    return Condition.asTyped(Condition.number(value));
+  }
+
   static int compare(TaskKey left, TaskKey right) {
     int order = Integer.compare(left.stimulation, right.stimulation);
     for (int i = 0; i < left.values.size() && order == 0; i++) {
-      boolean same = Condition.number(left.values.get(i)) == Condition.number(right.values.get(i));
+      boolean same = number(left.values.get(i)) == number(right.values.get(i));
       order = same ? 0 : AttributeTable.compareCells(left.values.get(i), right.values.get(i));
     }
     return order == 0 ? Integer.compare(left.timing, right.timing) : order;

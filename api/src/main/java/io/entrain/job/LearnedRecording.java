@@ -1,11 +1,10 @@
 package io.entrain.job;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
-import io.entrain.conversion.RecordingSource;
+import io.entrain.conversion.RecordingIdentity;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.provenance.InitSources;
@@ -14,7 +13,6 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.TrialEvents;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -59,19 +57,19 @@ public final class LearnedRecording {
     if (provenance.recording() == null && estimatedRates(provenance).isEmpty()) {
       return Files.exists(network.path().resolve(ExperimentFiles.RATES));
     }
-    return sessions(provenance).stream().anyMatch(learned -> haveSameOrigin(learned.provenance(), recording.session().provenance()));
+    return sessions(provenance).stream().anyMatch(learned -> RecordingIdentity.areSame(learned, recording.session()));
   }
 
   /** Whether the rates that a fit has estimated are those of this recording. The fit need not be initialised yet. */
   public static boolean wasEstimatedFrom(Path directory, Session session) {
     return ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES))
-        .filter(learned -> haveSameOrigin(learned.provenance(), session.provenance())).isPresent();
+        .filter(learned -> RecordingIdentity.areSame(learned, session)).isPresent();
   }
 
   /**
    * Checks that a network has learned a recording. Otherwise, it would be judged by activity that it does not know.
    *
-   * @throws ConfigException if the network has learned something else, or the recording converted from other files or with other settings
+   * @throws ConfigException if the network has learned something else, or a recording with other activity or other tables
    */
   public static void requireSame(StoredNetwork network, RecordingFile recording) {
     if (!isSame(network, recording)) {
@@ -80,8 +78,11 @@ public final class LearnedRecording {
       String checksums = learned == null
           ? ""
           : ": its checksum is %s, and that of %s was %s".formatted(recording.sha256(), learned.file(), learned.sha256());
+      String reason = sessions(network.provenance()).stream()
+          .flatMap(known -> RecordingIdentity.differenceOfTables(known, recording.session()).stream()).findFirst().map(": "::concat)
+          .orElse(checksums);
       throw new ConfigException(
-          "%s: is not the recording that the network in %s has learned%s; use a new directory".formatted(recording, directory, checksums));
+          "%s: is not the recording that the network in %s has learned%s; use a new directory".formatted(recording, directory, reason));
     }
   }
 
@@ -170,27 +171,5 @@ public final class LearnedRecording {
               requested, directory,
               heldOut.getAsInt() == 0 ? "has learned the trials of all folds" : "was made with fold " + heldOut.getAsInt() + " held out"));
     }
-  }
-
-  /**
-   * Compares contents of files and settings, but not names of files. Smoothing concerns figures only, and settings that one of them lacks
-   * are from another release. The checksum of the rates shows whether the same files were read in another way.
-   */
-  static boolean haveSameOrigin(String learned, String provenance) {
-    try {
-      ObjectMapper mapper = new ObjectMapper();
-      JsonNode first = mapper.readTree(learned);
-      JsonNode second = mapper.readTree(provenance);
-      return first.at("/files").findValuesAsText("sha256").equals(second.at("/files").findValuesAsText("sha256"))
-          && agree(first.path("settings"), second.path("settings"))
-          && agree(first.path(RecordingSource.RATES_CHECKSUM), second.path(RecordingSource.RATES_CHECKSUM));
-    } catch (JsonProcessingException _) {
-      return learned.equals(provenance);
-    }
-  }
-
-  private static boolean agree(JsonNode first, JsonNode second) {
-    return first.propertyStream().filter(field -> !field.getKey().equals(TrialEvents.SMOOTHING) && second.has(field.getKey()))
-        .allMatch(field -> second.get(field.getKey()).equals(field.getValue()));
   }
 }

@@ -10,6 +10,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.conversion.ConversionAdvice;
 import io.entrain.conversion.RecordingFile;
+import io.entrain.conversion.RecordingIdentity;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.DataFileException;
@@ -271,7 +272,7 @@ final class RecordingValidator {
    * known.
    */
   static Optional<String> otherSession(List<Session> learned, Session session, int fold) {
-    if (learned.isEmpty()) {
+    if (learned.stream().allMatch(known -> RecordingIdentity.haveSameContent(known, session))) {
       return Optional.empty();
     }
     Set<String> files = digests(session);

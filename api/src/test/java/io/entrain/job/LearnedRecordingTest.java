@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
+import io.entrain.conversion.RecordingIdentity;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import java.io.IOException;
@@ -49,6 +50,6 @@ class LearnedRecordingTest {
   void shouldRecogniseTheSameFilesAndSettings(String sha256, String setting, boolean same) {
     String learned = "{'files': [{'file': 'a', 'sha256': 'ab'}], 'settings': {'folds': 5, 'smooth': 'gaussian 10 ms'}}";
     String other = "{'files': [{'file': 'b', 'sha256': '%s'}], 'settings': {%s}}".formatted(sha256, setting);
-    assertThat(LearnedRecording.haveSameOrigin(learned.replace('\'', '"'), other.replace('\'', '"'))).isEqualTo(same);
+    assertThat(RecordingIdentity.haveSameOrigin(learned.replace('\'', '"'), other.replace('\'', '"'))).isEqualTo(same);
   }
 }

@@ -40,7 +40,9 @@ class RequestsTest {
   private static final Path FILE = Path.of("..", "session.h5");
   private static final GivenSettings SETTINGS = new GivenSettings("set", List.of("K = 100"));
   private static final ReadingHints HINTS =
-      new ReadingHints("ms", 30_000.0, 0.01, "counts", null, "spikes", "unit,time", 1, "s", -0.5, true, false, List.of("probe", "unit"));
+      new ReadingHints(
+          "ms", 30_000.0, 0.01, "counts", null, "spikes", "unit,time", 1, "s", -0.5, true, false, List.of("probe", "unit"),
+          List.of("trial"), List.of("day"));
 
   static Stream<Record> requests() {
     TrainOptions training = new TrainOptions(
@@ -49,7 +51,7 @@ class RequestsTest {
     return Stream.of(
         new InspectJob.Request(FILE, HINTS),
         new ConvertJob.Request(
-            new ConvertSources(List.of(FILE), true, null), null, HINTS,
+            new ConvertSources(List.of(FILE), true, false, true, null), null, HINTS,
             "trials.csv", "cue", "-1s:2s", List.of("side"), null, "rate > 1", FILE, FoldRule.interleaved(5), 0.02,
             "none"),
         new InitJob.Request(DIRECTORY, InitSources.ofRates(FILE, 2, "type == \"exc\""), SETTINGS, Inputs.CUES, 0.02),

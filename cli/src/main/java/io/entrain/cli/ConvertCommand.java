@@ -46,11 +46,18 @@ final class ConvertCommand extends BaseCommand {
   @Option(
       names = "--sessions",
       paramLabel = "FILE",
-      description = "In place of SRC: a table with the column source, and perhaps trials, session, and attributes such as animal.")
+      description = "In place of SRC: a table with the column source, and perhaps trials, session, attributes such as animal, "
+          + "and reading options such as clock_offset.")
   private @Nullable Path sessions;
 
   @Option(names = "--simultaneous", description = "All sources are one session on one clock, such as two probes or a file for each unit.")
   private boolean simultaneous;
+
+  @Option(names = "--blocks", description = "The sources of a session are consecutive blocks of the same units, or parts of one table.")
+  private boolean blocks;
+
+  @Option(names = "--impute-conditions", description = "Accept sessions that have no condition in common; missing rates are imputed.")
+  private boolean imputeConditions;
 
   @Option(names = "--dry-run", description = "Only show what would be kept and dropped, and why.")
   private boolean dryRun;
@@ -154,7 +161,7 @@ final class ConvertCommand extends BaseCommand {
       throw new ParameterException(spec().commandLine(), "Missing required parameter: 'OUT'");
     }
     List<Path> paths = Stream.concat(Stream.of(first), others.stream()).toList();
-    ConvertSources sources = new ConvertSources(paths.subList(0, others.size()), simultaneous, sessions);
+    ConvertSources sources = new ConvertSources(paths.subList(0, others.size()), simultaneous, blocks, imputeConditions, sessions);
     ReadingHints hints = ReadingArguments.Hints.of(reading);
     ConvertJob.Request request = new ConvertJob.Request(
         sources, dryRun ? null : paths.getLast(), hints, selection.trials, selection.alignment, selection.window,

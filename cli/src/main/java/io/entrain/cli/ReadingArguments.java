@@ -34,7 +34,9 @@ final class ReadingArguments {
   @Option(names = "--drop-silence", description = "Long silences count as gaps even if they recur or go with a condition.")
   boolean dropSilence;
 
-  @Option(names = "--sampling-rate", paramLabel = "HZ", description = "Spike times are numbers of samples at this rate.")
+  @Option(
+      names = "--sampling-rate", paramLabel = "HZ",
+      description = "Spike times are numbers of samples at this rate. For calcium imaging: the frame rate.")
   @Nullable
   Double samplingRate;
 
@@ -89,6 +91,22 @@ final class ReadingArguments {
       description = "Columns or arrays that together name the unit of a spike, such as tetrode,cluster (default: found in the file).")
   List<String> unitId = List.of();
 
+  @Option(
+      names = "--trial-id",
+      paramLabel = "COLUMNS",
+      hideParamSyntax = true,
+      split = ",",
+      description = "Columns or arrays that together name the trial of a spike, such as block,trial (default: found in the file).")
+  List<String> trialId = List.of();
+
+  @Option(
+      names = "--session-id",
+      paramLabel = "COLUMNS",
+      hideParamSyntax = true,
+      split = ",",
+      description = "Columns that together name a session, such as animal,day; or none (default: session, or found in the data).")
+  List<String> sessionId = List.of();
+
   /** This is a nested class because picocli loads the return types of all methods, and printing the help must not load the jobs. */
   static final class Hints {
     private Hints() {}
@@ -96,7 +114,7 @@ final class ReadingArguments {
     static ReadingHints of(ReadingArguments given) {
       return new ReadingHints(
           given.timeUnit, given.samplingRate, given.bin, given.values, given.meanRate, given.dataset, given.axes, given.firstNumber,
-          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.unitId);
+          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.unitId, given.trialId, given.sessionId);
     }
   }
 }

@@ -62,7 +62,8 @@ class OtherToolsIT {
 
   @ParameterizedTest
   @CsvSource({"session.nwb,''", "counts.nc,''", "columns.xlsx,trials.xlsx", "columns.xlsx,trials.parquet", "session.nwb,timedelta.csv",
-    "session.nwb,durations.parquet", "session.nwb,durations.xlsx"})
+    "session.nwb,durations.parquet", "session.nwb,durations.xlsx", "lists.parquet,trials.xlsx", "rows.csv.gz,trials.xlsx",
+    "second-sheet.xlsx,trials.xlsx"})
   void shouldGiveTheTrueRates(String recording, String trials) throws IOException {
     assertTrueRates(convert(recording, trials));
   }

@@ -154,6 +154,17 @@ public final class AttributeTable implements Condition.Columns {
     return text.isEmpty() ? missing : text;
   }
 
+  /** The cells of a column; empty texts if there is no such column. */
+  public List<String> texts(String column) {
+    String[] cells = cells(column);
+    return cells == null ? Collections.nCopies(rows, "") : List.of(cells);
+  }
+
+  /** For each row, its cells in some columns. */
+  public List<List<String>> keys(List<String> names) {
+    return IntStream.range(0, rows).mapToObj(row -> names.stream().map(column -> textOr(column, row, "")).toList()).toList();
+  }
+
   /** The number in a cell; NaN if it does not contain one. */
   public double number(String column, int row) {
     return Condition.number(text(column, row));

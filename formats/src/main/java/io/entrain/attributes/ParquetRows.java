@@ -5,6 +5,7 @@ import dev.hardwood.metadata.LogicalType;
 import dev.hardwood.reader.ColumnReader;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
+import dev.hardwood.row.PqList;
 import dev.hardwood.schema.ColumnProjection;
 import dev.hardwood.schema.SchemaNode;
 import java.io.IOException;
@@ -13,15 +14,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the columns of a Parquet file that have one value in each row. */
+/** Reads the columns of a Parquet file that have one value in each row. A list of spike times gives a row for each spike. */
 final class ParquetRows implements TypedRows {
   /** The library would tell on standard error which vectors it uses. Loggers keep their level only while something refers to them. */
   private static final Logger LIBRARY_LOG = Logger.getLogger("dev.hardwood");
@@ -34,6 +38,10 @@ final class ParquetRows implements TypedRows {
   private final Map<String, TextColumn> texts = new HashMap<>();
   private final List<SchemaNode.PrimitiveNode> columns;
   private final Map<String, Integer> durations;
+  /** The column with a list of spike times for each unit; there is at most one. */
+  private final List<String> lists;
+  private Object[] values = new Object[0];
+  private Iterator<Object> spikes = Collections.emptyIterator();
   private boolean named;
 
   private ParquetRows(ParquetFileReader parquet) {
@@ -41,11 +49,16 @@ final class ParquetRows implements TypedRows {
     columns = parquet.getFileSchema().getRootNode().children().stream()
         .filter(node -> node instanceof SchemaNode.PrimitiveNode && node.maxRepetitionLevel() == 0)
         .map(SchemaNode.PrimitiveNode.class::cast).toList();
+    boolean ofUnits = columns.stream().anyMatch(column -> column.name().matches("(?i)(unit|cluster|neuron|cell).*|id"));
+    lists = parquet.getFileSchema().getRootNode().children().stream()
+        .filter(node -> ofUnits && node instanceof SchemaNode.GroupNode group && group.isList()).map(SchemaNode::name)
+        .filter(name -> name.matches("(?i)spike.?time.*|spikes|times|timestamps")).limit(1).toList();
     durations = ArrowDurations.decimals(parquet.getFileMetaData().keyValueMetadata());
     List<String> others =
         columns.stream().filter(column -> !(column.logicalType() instanceof LogicalType.StringType)).map(SchemaNode::name).toList();
     // A projection would take a name with a dot for a path.
-    if (others.isEmpty() || columns.stream().map(SchemaNode::name).anyMatch(name -> name.isBlank() || name.contains("."))) {
+    if (others.isEmpty() || !lists.isEmpty()
+        || columns.stream().map(SchemaNode::name).anyMatch(name -> name.isBlank() || name.contains("."))) {
       reader = parquet.rowReader();
       return;
     }
@@ -94,14 +107,25 @@ final class ParquetRows implements TypedRows {
   public @Nullable List<Object> next() {
     if (!named) {
       named = true;
-      return columns.stream().<Object>map(SchemaNode::name).toList();
-    } else if (!reader.hasNext()) {
-      return null;
+      return Stream.<Object>concat(columns.stream().map(SchemaNode::name), lists.stream()).toList();
     }
-    reader.next();
-    Object[] values = new Object[columns.size()];
-    Arrays.setAll(values, i -> value(columns.get(i)));
-    return Arrays.asList(values);
+    while (!spikes.hasNext()) {
+      if (!reader.hasNext()) {
+        return null;
+      }
+      reader.next();
+      values = new Object[columns.size()];
+      Arrays.setAll(values, i -> value(columns.get(i)));
+      if (lists.isEmpty()) {
+        return Arrays.asList(values);
+      } else if (reader.getValue(lists.getFirst()) instanceof PqList list) {
+        spikes = list.values().iterator();
+      }
+    }
+    Object[] row = Arrays.copyOf(values, values.length + 1);
+    Object time = spikes.next();
+    row[values.length] = time instanceof Double ? time : Objects.toString(time, "");
+    return Arrays.asList(row);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.TextFile;
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,11 +22,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /** Tells the formats of tables apart, and opens them. */
 public final class TableFiles {
   private static final int SIGNATURE_BYTES = 8;
   private static final String PARQUET = "PAR1\u0015";
+  private static final String GZIP = "\u001F\u008B";
   private static final String ZIP = "PK\u0003\u0004";
   /** NEST names the file of each thread by a label, the number of the recorder and that of the thread. */
   private static final Pattern PART = Pattern.compile("(.+-\\d+)-\\d+\\.(dat|gdf)");
@@ -36,14 +39,13 @@ public final class TableFiles {
       "FEA1", List.of("a Feather file", "read_feather"),
       "\u00D0\u00CF\u0011\u00E0", List.of("a workbook of Excel 97 to 2003, or an encrypted one", "read_excel"),
       "\u0080\u0004\u0095", List.of("a pickle of Python, which could run code", "read_pickle"),
-      "\u0080\u0005\u0095", List.of("a pickle of Python, which could run code", "read_pickle"),
-      "\u001F\u008B", List.of("compressed with gzip", "read_csv"));
+      "\u0080\u0005\u0095", List.of("a pickle of Python, which could run code", "read_pickle"));
 
   private TableFiles() {}
 
   /** Whether the name of a file is that of a table. */
   public static boolean isTable(Path file) {
-    return file.toString().matches("(?i).*\\.(csv|tsv|txt|dat|gdf|xlsx|xlsm|xls|ods|parquet|pqt|feather)");
+    return file.toString().matches("(?i).*\\.((csv|tsv|txt)(\\.gz)?|dat|gdf|xlsx|xlsm|xls|ods|parquet|pqt|feather)");
   }
 
   /**
@@ -89,7 +91,18 @@ public final class TableFiles {
         throw notRead(file, other.getValue().getFirst(), other.getValue().getLast());
       }
     }
-    return TextFile.open(file, notes);
+    return signature.startsWith(GZIP) ? decompressed(file) : TextFile.open(file, notes);
+  }
+
+  /** Programs that compress tables write UTF-8. Other bytes are an error. */
+  private static BufferedReader decompressed(Path file) throws IOException {
+    InputStream compressed = new BufferedInputStream(Files.newInputStream(file));
+    try {
+      return new BufferedReader(new InputStreamReader(new GZIPInputStream(compressed), StandardCharsets.UTF_8.newDecoder()));
+    } catch (IOException e) {
+      compressed.close();
+      throw e;
+    }
   }
 
   private static String signature(Path file) throws IOException {

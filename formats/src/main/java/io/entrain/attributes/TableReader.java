@@ -125,7 +125,8 @@ public final class TableReader implements AutoCloseable {
     return open(file, "", notes, true, UnaryOperator.identity());
   }
 
-  static TableReader openSheet(Path file, String sheet, Consumer<String> notes) {
+  /** Opens a sheet of a workbook. An empty name stands for the first one, or for the only table of another file. */
+  public static TableReader openSheet(Path file, String sheet, Consumer<String> notes) {
     return open(file, sheet, notes, true, UnaryOperator.identity());
   }
 
@@ -134,8 +135,8 @@ public final class TableReader implements AutoCloseable {
   }
 
   /** Opens a table whose first row may have only numbers. It is the {@link #header} all the same. */
-  public static TableReader openWithAnyHeader(Path file, Consumer<String> notes) {
-    return open(file, "", notes, false, UnaryOperator.identity());
+  public static TableReader openWithAnyHeader(Path file, String sheet, Consumer<String> notes) {
+    return open(file, sheet, notes, false, UnaryOperator.identity());
   }
 
   private static TableReader open(Path file, String sheet, Consumer<String> notes, boolean named, UnaryOperator<TableForm> change) {

@@ -9,10 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Looks for possible mistakes in a recording that programs do not notice, such as overlapping trials. Each check has a name. */
 public final class PlausibilityChecks {
-
   /** Times that differ by less are the same, s. */
   private static final double ROUNDING_S = 1e-6;
 
@@ -37,6 +37,10 @@ public final class PlausibilityChecks {
     if (recording instanceof SpikeRecording spikes) {
       checks.spikes(spikes);
     }
+    List<String> ids = recording.units().texts("id").stream().filter(id -> !id.isEmpty()).toList();
+    checks.add(
+        recording.units().has("session") ? 0 : ids.size() - Set.copyOf(ids).size(), "duplicate-ids",
+        "%d units have the id of an earlier one; they stay separate, but their ids cannot tell them apart");
     checks.trials(recording);
     checks.labels(recording.units());
     checks.labels(recording.trials().table());

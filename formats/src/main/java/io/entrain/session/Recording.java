@@ -15,6 +15,16 @@ public sealed interface Recording permits SpikeRecording, BinnedRecording {
   /** The same activity with other attributes of its units. */
   Recording withUnits(AttributeTable described);
 
+  /** The same activity with other attributes of the same trials. */
+  default Recording withTrialTable(AttributeTable table) {
+    Trials described = trials().withTable(table);
+    return switch (this) {
+      case SpikeRecording own -> new SpikeRecording(units(), described, own.times(), own.offsets(), own.observed());
+      case BinnedRecording own ->
+          new BinnedRecording(units(), described, own.zeroS(), own.segments(), own.binWidthS(), own.bins(), own.counts());
+    };
+  }
+
   /** The activity of some units in some trials. */
   Recording select(int[] chosenUnits, int[] chosenTrials);
 

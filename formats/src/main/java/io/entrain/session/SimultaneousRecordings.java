@@ -3,39 +3,70 @@ package io.entrain.session;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.Vectors;
+import java.nio.Buffer;
+import java.nio.DoubleBuffer;
+import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Joins the units of recordings that were made at the same time and on the same clock, such as those of two probes. */
 public final class SimultaneousRecordings {
-  /** Beginnings of trials that differ by less are the same, s. */
-  private static final double SAME_S = 1e-3;
+  /** Fewer spikes, or bins with spikes, could be equal by chance. */
+  private static final int MIN_SPIKES = 20;
+
+  /** The remedy for sources that were not recorded together. */
+  public static final String NOT_SIMULTANEOUS = "If they are different sessions, leave out --simultaneous, or name all columns that tell "
+      + "them apart in the table of sessions, as in --session-id animal,session. If they are blocks of the same units, give --blocks";
 
   private SimultaneousRecordings() {}
+
+  /** Refuses sources of one session that have the same activity. */
+  public static void requireNoCopy(List<Recording> parts, List<String> names) {
+    Map<Buffer, String> known = new HashMap<>();
+    for (int i = 0; i < parts.size(); i++) {
+      String original = switch (parts.get(i)) {
+        case SpikeRecording own -> own.times().length < MIN_SPIKES ? null : known.put(DoubleBuffer.wrap(own.times()), names.get(i));
+        case BinnedRecording own -> IntStream.range(0, own.counts().length).filter(at -> own.counts()[at] > 0).limit(MIN_SPIKES)
+            .count() < MIN_SPIKES ? null : known.put(FloatBuffer.wrap(own.counts()), names.get(i));
+      };
+      if (original != null) {
+        throw new ConfigException("%s is a copy of %s: it has the same activity; leave one of them out".formatted(names.get(i), original));
+      }
+    }
+  }
 
   /**
    * Joins recordings. Those that have trials must have the same ones.
    *
    * @param names a name of each, for messages
+   * @param compared the columns of the trials that must agree
    * @throws ConfigException if they cannot have been made together
    */
-  public static Recording join(List<Recording> parts, List<String> names) {
+  public static Recording join(List<Recording> parts, List<String> names, Predicate<String> compared) {
     int leading = IntStream.range(0, parts.size()).boxed()
         .max(Comparator.comparingInt((Integer i) -> parts.get(i).trials().count()).thenComparingDouble(i -> firstTrialS(parts.get(i))))
         .orElseThrow();
     Recording reference = parts.get(leading);
     for (int i = 0; i < parts.size(); i++) {
-      Optional<String> difference = difference(reference, parts.get(i));
+      Trials own = parts.get(i).trials();
+      Trials known = reference.trials();
+      Optional<String> difference = difference(reference, parts.get(i)).or(
+          () -> TrialAgreement.difference(known, own, compared).map(text -> text + ". If one of them is right, name it with --trials"));
       if (difference.isPresent()) {
-        throw new ConfigException("%s and %s cannot be one session: %s".formatted(names.get(leading), names.get(i), difference.get()));
+        throw new ConfigException(
+            "%s and %s cannot be one session: %s. %s".formatted(names.get(leading), names.get(i), difference.get(), NOT_SIMULTANEOUS));
       }
+      reference = TrialAgreement.withColumns(reference, own, _ -> own.secondsPerUnit() == known.secondsPerUnit());
     }
     AttributeTable units = AttributeTable.concatenate(parts.stream().map(Recording::units).toList());
     return reference instanceof BinnedRecording binned
@@ -49,23 +80,30 @@ public final class SimultaneousRecordings {
     return trials.count() == 0 || !trials.table().has(Trials.STOP) ? 0 : trials.event(Trials.STOP)[0] - trials.event(Trials.START)[0];
   }
 
-  private static Optional<String> difference(Recording one, Recording other) {
+  /** Says why two recordings cannot be simultaneous. An imaging session may end before all planes have their last frame. */
+  static Optional<String> difference(Recording one, Recording other) {
     if (one.getClass() != other.getClass() || one.hasOneClock() != other.hasOneClock()) {
       return Optional.of("both must have spike times or both bins, and both for the whole session or both by trial");
     } else if (one instanceof BinnedRecording a && other instanceof BinnedRecording b
-        && (a.bins() != b.bins() || a.binWidthS() != b.binWidthS() || !Arrays.equals(a.segments().startS(), b.segments().startS()))) {
+        && (Math.abs(a.bins() - b.bins()) > (a.hasOneClock() ? 1 : 0) || a.binWidthS() != b.binWidthS()
+            || !Arrays.equals(a.segments().startS(), b.segments().startS()))) {
       return Optional.of("their bins differ");
+    } else if (other instanceof SpikeRecording spikes && !spikes.hasOneClock()
+        && !spikes.isListedByTrial()) {
+      return Optional.of("one of them consists of blocks with their own clocks");
     } else if (other.trials().count() > 0 && other.trials().count() != one.trials().count()) {
       return Optional.of("they have " + one.trials().count() + " and " + other.trials().count() + " trials");
     }
     double[] starts = one.trials().event(Trials.START);
     double[] others = other.trials().event(Trials.START);
-    return IntStream.range(0, one.hasOneClock() ? others.length : 0).filter(trial -> Math.abs(starts[trial] - others[trial]) > SAME_S)
+    return IntStream.range(0, one.hasOneClock() ? others.length : 0)
+        .filter(trial -> Math.abs(starts[trial] - others[trial]) > TrialAgreement.SAME_S)
         .mapToObj(trial -> "trial " + (trial + 1) + " begins at " + starts[trial] + " s and at " + others[trial] + " s").findFirst();
   }
 
   private static BinnedRecording binned(BinnedRecording like, AttributeTable units, List<BinnedRecording> parts) {
-    int rows = like.zeroS().length * like.bins();
+    int bins = parts.stream().mapToInt(BinnedRecording::bins).min().orElseThrow();
+    int rows = like.zeroS().length * bins;
     float[] counts = new float[Math.multiplyExact(rows, units.rows())];
     int first = 0;
     for (BinnedRecording part : parts) {
@@ -75,7 +113,7 @@ public final class SimultaneousRecordings {
       }
       first += own;
     }
-    return new BinnedRecording(units, like.trials(), like.zeroS(), like.segments(), like.binWidthS(), like.bins(), counts);
+    return new BinnedRecording(units, like.trials(), like.zeroS(), like.segments(), like.binWidthS(), bins, counts);
   }
 
   private static SpikeRecording spikes(Trials trials, AttributeTable units, List<SpikeRecording> parts) {

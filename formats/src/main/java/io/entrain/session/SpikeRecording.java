@@ -81,6 +81,11 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
     return trials.clockS().length == 0;
   }
 
+  /** Whether each trial has its own clock, as opposed to the session or each of its blocks. */
+  boolean isListedByTrial() {
+    return !hasOneClock() && !observed.isAlways() && observed.bounds()[0].length >= 2 * trials.count();
+  }
+
   public int spikes(int unit) {
     return offsets[unit + 1] - offsets[unit];
   }

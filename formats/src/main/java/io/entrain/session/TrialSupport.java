@@ -31,7 +31,7 @@ public final class TrialSupport {
     double[] stops = spikes.trials().event(Trials.STOP);
     DoubleSummaryStatistics lengths = IntStream.range(0, starts.length).mapToDouble(i -> stops[i] - starts[i]).summaryStatistics();
     // Spikes that are listed by trial get trials that end with the last spike of all, unless the file says otherwise.
-    if (!(lengths.getMin() > 0) || !spikes.hasOneClock() && lengths.getMax() - lengths.getMin() < SAME_LENGTH_S) {
+    if (!(lengths.getMin() > 0) || spikes.isListedByTrial() && lengths.getMax() - lengths.getMin() < SAME_LENGTH_S) {
       return Optional.empty();
     }
     double[][] trials = IntStream.range(0, starts.length).mapToObj(i -> new double[] {starts[i], stops[i]}).toArray(double[][]::new);

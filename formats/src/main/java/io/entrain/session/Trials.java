@@ -98,9 +98,18 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     return new Trials(AttributeTable.ofRows(0));
   }
 
-  Trials select(int[] rows) {
+  public Trials select(int[] rows) {
     double[] clocks = clockS.length == 0 ? clockS : Arrays.stream(rows).mapToDouble(row -> clockS[row]).toArray();
     return new Trials(table.select(rows), secondsPerUnit, clocks);
+  }
+
+  /** The same trials with other columns. */
+  public Trials withTable(AttributeTable other) {
+    return new Trials(other, secondsPerUnit, clockS);
+  }
+
+  double clockS(int trial) {
+    return clockS.length == 0 ? 0 : clockS[trial];
   }
 
   public int count() {
@@ -127,7 +136,7 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     double[] times = new double[count()];
     Arrays.setAll(
         times, trial -> table.has(column)
-            ? table.number(column, trial) * unit + (clockS.length == 0 ? 0 : clockS[trial])
+            ? table.number(column, trial) * unit + clockS(trial)
             : Double.NaN);
     return times;
   }
@@ -181,12 +190,13 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
     double[] starts = event(START);
     double[] times = event(column);
     double[] sums = new double[times.length];
-    Arrays.setAll(sums, trial -> times[trial] + starts[trial]);
-    if (clockS.length > 0 || column.equals(START) || !(inTrials(sums) >= MOST && inTrials(times) < 1 - MOST + 1.0 / Math.max(1, count()))) {
+    Arrays.setAll(sums, trial -> times[trial] + starts[trial] - clockS(trial));
+    if (column.equals(START) || !(inTrials(sums) >= MOST && inTrials(times) < 1 - MOST + 1.0 / Math.max(1, count()))) {
       return Optional.empty();
     }
     double unit = unit(column);
-    AttributeTable moved = table.with(column, Arrays.stream(sums).map(time -> rounded(time / unit)).toArray());
+    AttributeTable moved =
+        table.with(column, IntStream.range(0, count()).mapToDouble(i -> rounded((sums[i] - clockS(i)) / unit)).toArray());
     return Optional.of(new Trials(moved, secondsPerUnit, clockS));
   }
 
@@ -206,7 +216,7 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
    * @param parts number of trials with activity
    * @throws ConfigException if there are not as many trials
    */
-  Trials describing(int parts) {
+  public Trials describing(int parts) {
     if (count() != parts) {
       throw new ConfigException("there are " + parts + " trials with activity, but attributes of " + count());
     }

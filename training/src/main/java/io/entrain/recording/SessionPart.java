@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.expression.Condition;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.ConvertedRecording.Session;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -28,6 +30,8 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
   /** The column of neurons and trials with the name of their session. */
   public static final String COLUMN = "session";
 
+  /** The column that keeps the values of the user's column of sessions if these do not name the sessions. */
+  public static final String REPLACED_COLUMN = "recorded_session";
   /** The field of the provenance with the names of the sessions, and the group of the file with their activity. */
   public static final String SESSIONS = "sessions";
 
@@ -136,5 +140,18 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
         all[row * columns + neurons[i]] = own[row * neurons.length + i];
       }
     }
+  }
+
+  /** Adds the column of sessions to a table. Their names are the values of some columns, with hyphens between them. */
+  public static AttributeTable withSessions(AttributeTable table, List<String> columns) {
+    String[] names = table.keys(columns).stream()
+        .map(key -> key.stream().map(Condition::withoutZeroFraction).collect(Collectors.joining("-"))).toArray(String[]::new);
+    return (table.has(COLUMN) && !columns.equals(List.of(COLUMN)) ? withoutSessions(table) : table).with(COLUMN, names);
+  }
+
+  /** Renames the column of sessions, which the table must have. */
+  public static AttributeTable withoutSessions(AttributeTable table) {
+    String written = table.columns().stream().filter(COLUMN::equalsIgnoreCase).findFirst().orElseThrow();
+    return table.with(REPLACED_COLUMN, table.texts(COLUMN).toArray(String[]::new)).without(written);
   }
 }

@@ -46,7 +46,8 @@ public final class TrialEvents {
   /** An event counts if it lies in the window in at least this share of the trials. */
   private static final double LEAST_SHARE = 0.8;
 
-  private static final Set<String> NO_EVENTS = Set.of(ConvertedRecording.TASK, "fold", "trial", "id", STOP, SessionPart.COLUMN);
+  private static final Set<String> NO_EVENTS =
+      Set.of(ConvertedRecording.TASK, "fold", "trial", "id", STOP, SessionPart.COLUMN, TIME_UNIT, SessionPart.REPLACED_COLUMN);
 
   private static final Pattern UNIT = Pattern.compile("(?i)_+(m?s|m?secs?|(milli)?seconds?)_*$");
 
@@ -72,7 +73,7 @@ public final class TrialEvents {
     }
   }
 
-  private final double secondsPerUnit;
+  private final double[] secondsPerUnit;
   private final SmoothingKernel smoothing;
   private final Optional<Set<String>> chosen;
   private final Set<String> conditions;
@@ -85,11 +86,17 @@ public final class TrialEvents {
     task = session.trials().has(ConvertedRecording.TASK) ? session.trials().numbers(ConvertedRecording.TASK) : new double[0];
     JsonFields settings = JsonFields.parse(file, session.provenance()).object("settings");
     alignment = session.trials().has(settings.text(ALIGNMENT)) ? settings.text(ALIGNMENT) : START;
-    secondsPerUnit = settings.has(TIME_UNIT) ? settings.real(TIME_UNIT) : 1;
+    secondsPerUnit = secondsPerUnit(session.trials(), settings);
     smoothing = settings.has(SMOOTHING) ? SmoothingKernel.parse(settings.text(SMOOTHING)) : SmoothingKernel.NONE;
     chosen = settings.has(CHOSEN) ? Optional.of(Set.of(settings.text(CHOSEN).split("\n"))) : Optional.empty();
     conditions = settings.has(CONDITIONS) ? Set.of(settings.text(CONDITIONS).split(",")) : Set.of();
     folds = settings.node().path("folds").asText();
+  }
+
+  /** The unit of the times of each trial, s. If pooled sessions differ in it, the trials have a column with the name of the setting. */
+  public static double[] secondsPerUnit(AttributeTable trials, JsonFields settings) {
+    double common = settings.has(TIME_UNIT) ? settings.real(TIME_UNIT) : 1;
+    return trials.has(TIME_UNIT) ? trials.numbers(TIME_UNIT) : IntStream.range(0, trials.rows()).mapToDouble(_ -> common).toArray();
   }
 
   /**
@@ -197,7 +204,7 @@ public final class TrialEvents {
             own -> 1000 * Quantiles
                 .of(
                     IntStream.range(0, task.length).filter(trial -> task[trial] == own)
-                        .mapToDouble(trial -> secondsPerUnit * (stops[trial] - zero[trial]) - session.timing().startS()).toArray())
+                        .mapToDouble(trial -> secondsPerUnit[trial] * (stops[trial] - zero[trial]) - session.timing().startS()).toArray())
                 .median())
         .toArray();
   }
@@ -215,7 +222,7 @@ public final class TrialEvents {
   private double[] timesS(String column) {
     double[] times = session.trials().numbers(column);
     double[] zero = session.trials().numbers(alignment);
-    Arrays.setAll(times, trial -> secondsPerUnit * (times[trial] - zero[trial]) - session.timing().startS());
+    Arrays.setAll(times, trial -> secondsPerUnit[trial] * (times[trial] - zero[trial]) - session.timing().startS());
     return times;
   }
 

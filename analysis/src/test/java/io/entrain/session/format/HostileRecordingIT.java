@@ -56,7 +56,7 @@ class HostileRecordingIT {
   private static final ReadingOptions OPTIONS =
       new ReadingOptions(
           Optional.empty(), 1, Optional.of(0.05), Optional.empty(), Optional.of(2.0),
-          Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.empty(), List.of());
+          Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.empty(), Identifiers.NONE);
 
   @TempDir
   private Path temporary;

@@ -121,8 +121,8 @@ record KnownRates(long[][] samples, int[][] gaps) {
   static ReadingOptions options(double secondsPerUnit, double trialUnitS, double offsetS) {
     return new ReadingOptions(
         Optional.empty(), secondsPerUnit, Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty(), new TrialOptions(Optional.empty(), Optional.of(trialUnitS), offsetS, List.of()),
-        Optional.empty(), List.of());
+        Optional.empty(), Optional.empty(), new TrialOptions(Optional.empty(), Optional.of(trialUnitS), offsetS, Optional.empty()),
+        Optional.empty(), Identifiers.NONE);
   }
 
   static double[] ratesHz(Conversion conversion) {

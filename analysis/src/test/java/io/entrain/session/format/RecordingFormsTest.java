@@ -279,7 +279,7 @@ class RecordingFormsTest {
     ReadingOptions options =
         new ReadingOptions(
             Optional.empty(), 1, Optional.of(0.1), Optional.empty(), Optional.of(2.0),
-            Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.empty(), List.of());
+            Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.empty(), Identifiers.NONE);
     BinnedRecording recording = (BinnedRecording) read(source, options);
     double[] counts = new double[10];
     recording.count(0, 0, 0, 0.1, counts);

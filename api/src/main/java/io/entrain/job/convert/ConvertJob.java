@@ -9,7 +9,6 @@ import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.conversion.SessionPool;
-import io.entrain.conversion.SessionSource;
 import io.entrain.conversion.StimulatedTrials;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.SpillFile;
@@ -19,10 +18,7 @@ import io.entrain.job.Warning;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.SmoothingKernel.Shape;
 import io.entrain.provenance.Release;
-import io.entrain.session.format.ReadingOptions;
 import io.entrain.session.format.RecordingFormat;
-import io.entrain.session.format.SessionFiles;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -96,13 +92,17 @@ public final class ConvertJob {
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
         request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence(),
         request.reading().dropSilence());
-    List<SessionSource> sessions = request.sources().sessions(request.trials(), request.target());
+    StudyReader study = new StudyReader(request, settings);
+    study.notes().forEach(note -> reporter.warn(warning(note)));
+    List<SessionSource> sessions = study.sessions();
     if (sessions.size() > 1) {
       List<SessionPool.Input> inputs =
-          sessions.stream().map(session -> new SessionPool.Input(session.name(), () -> read(request, session, (_, _, _) -> {}))).toList();
-      return pool(request, new SessionFiles(sessions.getFirst().sources()).name(), inputs, settings, reporter);
+          sessions.stream().map(session -> new SessionPool.Input(session.name(), () -> study.read(session, ProgressListener.NONE)))
+              .toList();
+      Path first = sessions.getFirst().files().getFirst().path();
+      return pool(request, RecordingFormat.of(first).nameOf(first), inputs, settings, reporter);
     }
-    RecordingSource recording = read(request, sessions.getFirst(), reporter);
+    RecordingSource recording = study.read(sessions.getFirst(), reporter);
     return recording.hasSessions()
         ? pool(request, recording.format(), List.of(new SessionPool.Input("", () -> recording)), settings, reporter)
         : write(request, recording.format(), recording.convert(Release.signature(), settings, reporter), recording.notes(), reporter);
@@ -112,7 +112,8 @@ public final class ConvertJob {
       Request request, String format, List<SessionPool.Input> inputs, ConversionSettings settings, Reporter reporter) {
     Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
     try (SpillFile spill = new SpillFile(beside)) {
-      return write(request, format, new SessionPool(Release.signature(), settings, spill, reporter).convert(inputs), List.of(), reporter);
+      SessionPool pool = new SessionPool(Release.signature(), settings, request.sources().imputeConditions(), spill, reporter);
+      return write(request, format, pool.convert(inputs), List.of(), reporter);
     }
   }
 
@@ -133,18 +134,6 @@ public final class ConvertJob {
   /** A note on a recording as a warning. */
   static Warning warning(String note) {
     return new Warning(note.startsWith(Readings.IN_DOUBT) ? Warning.Kind.AMBIGUOUS_RECORDING : Warning.Kind.RECORDING, note);
-  }
-
-  private static RecordingSource read(Request request, SessionSource session, ProgressListener progress) {
-    String trials = Objects.requireNonNullElse(session.trials(), "");
-    int colon = new File(trials).exists() ? -1 : trials.lastIndexOf(":/");
-    boolean namesTable = colon > 1; // not that of C:/data
-    Optional<Path> file = Optional.of(namesTable ? trials.substring(0, colon) : trials).filter(name -> !name.isEmpty()).map(Path::of);
-    ReadingHints hints = request.reading();
-    ReadingOptions options = hints.resolve(namesTable ? Optional.of(trials.substring(colon + 1)) : Optional.empty());
-    Path first = session.sources().getFirst().path();
-    RecordingFormat format = request.sources().isSingle() ? RecordingFormat.of(first) : new SessionFiles(session.sources());
-    return RecordingSource.read(format, first, file, options, hints.givesUnit(), progress);
   }
 
   private static Window window(String text) {

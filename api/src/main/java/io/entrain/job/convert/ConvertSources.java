@@ -1,14 +1,16 @@
 package io.entrain.job.convert;
 
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.SessionSource;
 import io.entrain.files.DataFileException;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.session.format.RecordingFormat;
-import io.entrain.session.format.SessionFiles;
+import io.entrain.session.format.SourceFile;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +19,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param paths files or folders, each of which is a session; none if a table lists them
  * @param simultaneous whether all of them are one session instead, on one clock
+ * @param blocks whether the sources of a session are consecutive blocks of the same units
+ * @param imputeConditions whether sessions are accepted that have no condition in common
  * @param table lists the sources of the sessions; null: there is none
  */
-public record ConvertSources(List<Path> paths, boolean simultaneous, @Nullable Path table) {
+public record ConvertSources(List<Path> paths, boolean simultaneous, boolean blocks, boolean imputeConditions, @Nullable Path table) {
   public ConvertSources {
     paths = List.copyOf(paths);
     if (paths.isEmpty() == (table == null)) {
       throw new ConfigException("give either the recordings or a table of them with `sessions`, and then the file to write");
+    } else if (simultaneous && blocks) {
+      throw new ConfigException("`simultaneous`, `blocks`: only one of them can be given");
+    } else if (blocks && paths.size() == 1) {
+      throw new ConfigException("`blocks`: needs several sources; for the blocks in one table, name only the unit with `unit_id`");
     } else if (simultaneous && table != null) {
       throw new ConfigException("`simultaneous`: cannot be combined with `sessions`; in that table, give such sources the same session");
     }
@@ -34,35 +42,28 @@ public record ConvertSources(List<Path> paths, boolean simultaneous, @Nullable P
     return paths.size() == 1;
   }
 
-  /**
-   * Finds the sessions, and checks their sources before anything is read.
-   *
-   * @param trials the file with trials that the user has given; null: none
-   * @param target the file to write; null: none
-   */
-  List<SessionSource> sessions(@Nullable String trials, @Nullable Path target) {
-    if (paths.size() > 1 && !simultaneous && trials != null) {
-      throw new ConfigException(
-          "`trials` " + trials + ": is one table for " + paths.size() + " sources. If they were recorded together, say so with "
-              + "`simultaneous`. If they are separate sessions, list them with their trials in a table for `sessions`");
-    }
-    List<SessionSource> sessions = table != null
-        ? SessionSource.read(table, trials)
-        : isSingle() || simultaneous ? List.of(SessionSource.simultaneous(paths, trials)) : SessionSource.separate(paths);
-    Set<Path> known = new HashSet<>();
-    sessions.stream().flatMap(session -> session.sources().stream()).map(SessionFiles.Source::path).forEach(path -> {
+  /** The sessions of the paths. */
+  List<SessionSource> sessions() {
+    List<SessionSource.Part> parts = paths.stream().map(SessionSource.Part::of).toList();
+    return isSingle() || simultaneous || blocks ? List.of(new SessionSource("", parts)) : SessionSource.separate(parts);
+  }
+
+  /** Checks all sources before anything is read. {@code target}: the file to write; null: none. */
+  void check(List<SourceFile> files, @Nullable Path target) {
+    Map<Path, Set<Optional<String>>> datasets = new HashMap<>();
+    files.forEach(file -> {
+      Path path = file.path();
       RecordingFormat _ = RecordingFormat.of(path);
-      if (!known.add(path.toAbsolutePath().normalize())) {
+      if (!datasets.computeIfAbsent(path.toAbsolutePath().normalize(), _ -> new HashSet<>()).add(file.values().dataset())) {
         throw new ConfigException(path + ": is given twice; each source must have other units or other trials");
       } else if (!isSingle() && ConvertedRecording.session(path).isPresent()) {
         throw new ConfigException(path + ": is converted already; give the recordings themselves");
       }
     });
-    if (target != null && (known.contains(target.toAbsolutePath().normalize()) || mayBeRecording(target))) {
+    if (target != null && (datasets.containsKey(target.toAbsolutePath().normalize()) || mayBeRecording(target))) {
       throw new ConfigException(
           target + ": may be a recording, and is not replaced. The last argument must be the file to write, such as study.h5");
     }
-    return sessions;
   }
 
   /** An empty file is none, because a script may have reserved its name. Nor is a damaged one with the usual name of a result. */

@@ -84,7 +84,7 @@ public final class InspectJob {
     if (datasets.isPresent()) {
       return new EntrainFile(datasets.get(), ConvertedRecording.session(path));
     }
-    ReadingOptions options = hints.resolve(Optional.empty());
+    ReadingOptions options = hints.resolve();
     Consumer<String> note = text -> reporter.warn(ConvertJob.warning(text));
     try {
       RecordingSource source = RecordingSource.inspect(path, options, hints.givesUnit(), reporter);

@@ -1,15 +1,22 @@
 package io.entrain.job.convert;
 
 import io.entrain.config.ConfigException;
+import io.entrain.config.expression.Condition;
+import io.entrain.files.SafeText;
 import io.entrain.session.Spelling;
+import io.entrain.session.Trials;
+import io.entrain.session.format.Identifiers;
 import io.entrain.session.format.ReadingOptions;
 import io.entrain.session.format.ReadingOptions.Values;
+import io.entrain.session.format.SourceOption;
 import io.entrain.session.format.TrialOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepSilence whether long silences count as real, not as time in which units were not observed
  * @param dropSilence whether they count as such time even if they could be real
  * @param unitId the columns that together name the unit of a spike; empty: found in the files
+ * @param trialId the same for its trial
+ * @param sessionId the same for its session; {@code none}: a source has only one
  */
 public record ReadingHints(
     @Nullable String timeUnit,
@@ -43,16 +52,49 @@ public record ReadingHints(
     @Nullable Double clockOffset,
     boolean keepSilence,
     boolean dropSilence,
-    List<String> unitId) {
+    List<String> unitId,
+    List<String> trialId,
+    List<String> sessionId) {
   private static final Pattern SAMPLING_RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(k?)Hz");
+
+  /** Reads the options of a source in a table of sessions. */
+  static ReadingHints parse(Map<SourceOption, String> cells) {
+    Double first = number(cells, SourceOption.FIRST_NUMBER);
+    return new ReadingHints(
+        cells.get(SourceOption.TIME_UNIT), number(cells, SourceOption.SAMPLING_RATE), seconds(cells, SourceOption.SOURCE_BIN),
+        cells.get(SourceOption.VALUES), number(cells, SourceOption.MEAN_RATE), cells.get(SourceOption.DATASET),
+        cells.get(SourceOption.AXES),
+        first == null ? null : first.intValue(), cells.get(SourceOption.EVENT_TIME_UNIT), seconds(cells, SourceOption.CLOCK_OFFSET), false,
+        false, columns(cells, SourceOption.UNIT_ID), columns(cells, SourceOption.TRIAL_ID), List.of());
+  }
+
+  private static @Nullable Double number(Map<SourceOption, String> cells, SourceOption option) {
+    String text = cells.get(option);
+    if (text == null) {
+      return null;
+    }
+    double number = Condition.number(text.replaceFirst(" ?kHz$", "e3").replaceFirst(" ?Hz$", ""));
+    if (Double.isNaN(number)) {
+      throw new ConfigException(option.column() + ": " + SafeText.quoted(text) + " must be a number");
+    }
+    return number;
+  }
+
+  private static @Nullable Double seconds(Map<SourceOption, String> cells, SourceOption option) {
+    String text = cells.get(option);
+    return text == null ? null : ConvertJob.seconds(option.column() + ": ", text);
+  }
+
+  private static List<String> columns(Map<SourceOption, String> cells, SourceOption option) {
+    return Stream.of(cells.getOrDefault(option, "").split(",")).map(String::strip).filter(name -> !name.isEmpty()).toList();
+  }
 
   /**
    * The options of the readers.
    *
-   * @param trialTable table with the trials in their file; empty: found by its name
    * @throws ConfigException if a value is invalid
    */
-  ReadingOptions resolve(Optional<String> trialTable) {
+  ReadingOptions resolve() {
     double unit = switch (timeUnit) {
       case null -> 1;
       case "s" -> 1;
@@ -72,9 +114,9 @@ public record ReadingHints(
         Optional.ofNullable(samplingRate), unit, Optional.ofNullable(sourceBin), Optional.ofNullable(values).map(ReadingHints::parseValues),
         Optional.ofNullable(meanRate), Optional.ofNullable(dataset), Optional.ofNullable(axes),
         new TrialOptions(
-            trialTable, Optional.ofNullable(eventTimeUnit).map(ReadingHints::parseEventUnit), Objects.requireNonNullElse(clockOffset, 0.0),
-            List.of()),
-        Optional.ofNullable(firstNumber), unitId);
+            Optional.empty(), Optional.ofNullable(eventTimeUnit).map(ReadingHints::parseEventUnit),
+            Objects.requireNonNullElse(clockOffset, 0.0), Optional.empty()),
+        Optional.ofNullable(firstNumber), new Identifiers(unitId, trialId, sessionId, List.of(), Trials.START));
   }
 
   /** Whether the unit of the spike times is given, so that it is not questioned. */

@@ -14,7 +14,9 @@ import io.entrain.job.SyntheticSessions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -185,5 +187,47 @@ class AmbiguousRecordingsTest {
   void shouldNotTakeTheResolutionOfSpikeTimesForSilence() {
     List<String> centred = IntStream.range(0, 2 * 1000 * TRIALS).mapToObj(i -> i % 51 + "," + (Math.floorDiv(i, 2) + 0.5) / 1000).toList();
     assertThat(convert(data.table("spikes", "unit,time", centred)).warnings()).noneMatch(each -> each.message().contains("no unit fires"));
+  }
+
+  /** No number occurs on most channels, and those of a number are neighbours. Only the violated refractory periods tell. */
+  @Test
+  void shouldNotTakeTheChannelsOfFewKeptClustersForPeakChannels() {
+    Path file = spikes("ch,unit,time", spike -> unit(spike) + "," + unit(spike) / 2 + "," + Math.floor(1000 * time(spike)) * 0.00101);
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining(" ch,unit gives 6 units");
+  }
+
+  @Test
+  void shouldAskAboutAnyArrayThatDividesTheUnits() {
+    Path file = folder.resolve("spikes.h5");
+    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", SPIKES.stream().mapToDouble(AmbiguousRecordingsTest::time).toArray())
+        .ints("spike_clusters", SPIKES.stream().mapToInt(spike -> unit(spike) % 3).toArray())
+        .texts("region", SPIKES.stream().map(spike -> unit(spike) < 3 ? "V1" : "V2").toList()).write(file);
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining(" region,spike_clusters gives 6 units");
+    options.unitId("region", "spike_clusters");
+    assertThat(assertSixUnits(file).text("area", 5)).isEqualTo("V2");
+  }
+
+  @Test
+  void shouldOfferAColumnWithAnUnknownNameAsTheTrial() {
+    Path file = spikes("sweep,unit,time", spike -> (int) time(spike) + "," + unit(spike) + "," + time(spike) % 1);
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining(" sweep gives 6 units, 60 trials");
+    options.trialId("sweep");
+    assertSixUnits(file);
+  }
+
+  @Test
+  void shouldAskWhetherUnitsAreTheSameOnAnotherDay() {
+    Path file = spikes("date,unit,time", spike -> unit(spike) / 3 + "," + unit(spike) % 3 + "," + (time(spike) + unit(spike) / 3 * 86_400));
+    assertThatThrownBy(() -> convert(file)).hasMessageContainingAll(" date,unit gives 6 units", " unit gives 3 units");
+  }
+
+  @Test
+  void shouldNotTakeATypingErrorForAnotherTrial() throws IOException {
+    ConvertOptions bySide = ConvertOptions.defaults().by("side");
+    for (Map.Entry<String, String> error : Map.of("3,Left", "differs between spikes with the same trial", "n/a,left", "'n/a'").entrySet()) {
+      Path file = spikes("trial,side,unit,time", spike -> (int) time(spike) + ",left," + unit(spike) + "," + time(spike) % 1);
+      Files.writeString(file, error.getKey() + ",1,0.1\n", StandardOpenOption.APPEND);
+      assertThatThrownBy(() -> Entrain.convert(file, folder.resolve("converted.h5"), bySide)).hasMessageContaining(error.getValue());
+    }
   }
 }

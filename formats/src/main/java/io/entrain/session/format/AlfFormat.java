@@ -77,7 +77,8 @@ final class AlfFormat implements RecordingFormat {
     }
     spikes.use(timesName, Role.SPIKE_TIMES, log);
     spikes.use(clusters, Role.SPIKE_UNITS, log);
-    options.toSeconds(times);
+    options.expectSeconds(log);
+    options.toSeconds(times, log);
     Trials trials = Trials.of(trials(folder, log), options.trialUnit());
     Recording recording = SpikesOfUnits.group(times, labels.unitOfSpike(), units(folder, labels.units(), log), trials, log);
     log.ignore(SessionFolder.fileNames(folder), "it is no attribute of clusters, channels or trials");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +48,8 @@ final class ArrayLayout {
   }
 
   static Recording read(ArrayFile file, ReadingOptions options, ReadingLog log) throws IOException {
-    Recording recording = new ArrayLayout(file, options, log).read();
+    Optional<Recording> imaged = Suite2pFormat.readMatlab(file, options, log);
+    Recording recording = imaged.isPresent() ? imaged.get() : new ArrayLayout(file, options, log).read();
     file.notes().forEach(log::note);
     return recording;
   }
@@ -94,6 +96,8 @@ final class ArrayLayout {
         log.ignore(List.of(array.name()), "it belongs to another recording; choose it with --dataset");
       } else if (used.containsKey(array.identity())) {
         log.ignore(List.of(array.name()), "is another name of " + used.get(array.identity()));
+      } else if (array.name().equals(home + "rois")) {
+        log.ignore(List.of(array.name()), "imaged cells are numbered in the order of their traces");
       } else if (array.refusal().isPresent()) {
         log.ignore(List.of(array.name()), array.refusal().get().rule());
       } else if (matters && !array.is(Form.LIST)) {
@@ -117,8 +121,12 @@ final class ArrayLayout {
   }
 
   private Descriptions descriptions(String home) {
+    return descriptions(home, log);
+  }
+
+  private Descriptions descriptions(String home, ReadingLog target) {
     List<NamedArray> near = arrays.stream().filter(array -> !belongsToOther(array, home) && !IntervalArrays.isOne(array)).toList();
-    return new Descriptions(near, options.trialUnit(), log);
+    return new Descriptions(near, options.trialUnit(), target);
   }
 
   /** Whether an array is in a group with the spikes of another session than that in the group {@code home}. */
@@ -152,26 +160,38 @@ final class ArrayLayout {
 
   private Recording labelled(SpikeArrays spikes) throws IOException {
     double[] timesS = seconds(spikes.times(), spikes.times().numbers());
-    UnitLabels labels = spikes.labels(timesS, arrays, options, log);
-    return labelled(spikes.times(), timesS, labels, spikes.units().orElseThrow().name(), spikes.trials());
+    LabelledSpikes labelled = spikes.labelled(timesS, arrays);
+    NamedArray unitArray = spikes.units().orElseThrow();
+    ReadingLog preview = new ReadingLog();
+    preview.addAll(log);
+    Trials listed = options.trials().separate().isPresent()
+        ? options.trials().separate().get()
+        : Trials.of(descriptions(spikes.times().group(), preview).trials(), options.trialUnit());
+    SpikeIds ids = new SpikeIds(labelled, listed, options.ids());
+    ids.unitParts().forEach(part -> log.use(unitArray.group() + part.name(), Role.SPIKE_UNITS));
+    UnitLabels named = described(spikes.times(), labelled.units(ids, options.ids(), log), unitArray.name());
+    UnitLabels labels = new UnitLabels(named.unitOfSpike(), AreaColumn.added(labelled.describe(named, ids, log)));
+    Trials trials = trials(descriptions(spikes.times().group()), labels.units().rows());
+    Optional<Recording> composite = labelled.withCompositeIds(ids, labels, listed, options, log);
+    if (composite.isPresent()) {
+      return composite.get();
+    }
+    return spikes.trials().isPresent()
+        ? ofTrials(timesS, labels.unitOfSpike(), spikes.trials().get(), labels.units(), trials, names -> labelled.describe(names, log))
+        : SpikesOfUnits.group(timesS, labels.unitOfSpike(), labels.units(), trials, log);
   }
 
   /** Converts the times of an array in place, and returns them. */
   private double[] seconds(NamedArray source, double[] times) throws IOException {
-    TimeScale.of(source, times, arrays, options, log).toSeconds(times);
+    TimeScale.of(source, times, arrays, options, log).toSeconds(times, log);
     return times;
   }
 
-  private Recording labelled(NamedArray source, double[] times, UnitLabels labels, String labelsName, Optional<NamedArray> numbers)
-      throws IOException {
+  /** Returns the units with what other arrays say of them. */
+  private UnitLabels described(NamedArray source, UnitLabels labels, String labelsName) throws IOException {
     Descriptions descriptions = descriptions(source.group());
-    AttributeTable described = descriptions.units(labels.units().rows(), true);
-    UnitLabels all = labels.described(described, labelsName, numbering());
-    AttributeTable units = AreaColumn.added(withOthers(descriptions, source, all.units()));
-    Trials trials = trials(descriptions, units.rows());
-    return numbers.isPresent()
-        ? ofTrials(times, all.unitOfSpike(), numbers.get(), units, trials)
-        : SpikesOfUnits.group(times, all.unitOfSpike(), units, trials, log);
+    UnitLabels all = labels.described(descriptions.units(labels.units().rows(), true), labelsName, numbering());
+    return new UnitLabels(all.unitOfSpike(), AreaColumn.added(withOthers(descriptions, source, all.units())));
   }
 
   private Numbering numbering() {
@@ -216,7 +236,7 @@ final class ArrayLayout {
     int[] trialOfSpike =
         IntStream.range(0, tables.size()).flatMap(trial -> IntStream.generate(() -> trial).limit(tables.get(trial).times().length))
             .toArray();
-    TimeScale.of(array, times, arrays, options, log).toSeconds(times);
+    TimeScale.of(array, times, arrays, options, log).toSeconds(times, log);
     Descriptions descriptions = descriptions(array.group());
     AttributeTable trials = descriptions.trials();
     AttributeTable others = descriptions.unnamed(array.group(), tables.size(), Role.TRIAL_COLUMN);
@@ -240,9 +260,9 @@ final class ArrayLayout {
     AttributeTable units = AreaColumn.added(identified(withOthers(descriptions, array, described)));
     Trials trials = Trials.of(named.rows() > 0 ? named : descriptions.unnamedTrials(units.rows()), options.trialUnit());
     double[] times = byUnit.times();
-    TimeScale.of(array, times, arrays, options, log).toSeconds(times);
+    TimeScale.of(array, times, arrays, options, log).toSeconds(times, log);
     if (numbered) {
-      return ofTrials(times, byUnit.unitOfSpike(), numbers.get(), units, trials);
+      return ofTrials(times, byUnit.unitOfSpike(), numbers.get(), units, trials, TrialNames::table);
     } else if (byUnit.trials() == 1) {
       return SpikesOfUnits.sorted(times, byUnit.offsets(), units, trials, log);
     }
@@ -273,15 +293,17 @@ final class ArrayLayout {
     }
     String[] ids = vectors.stream().map(NumberedArrays::id).toArray(String[]::new);
     double[] times = trains.stream().flatMapToDouble(Arrays::stream).toArray();
-    TimeScale.of(vectors.getFirst(), times, arrays, options, log).toSeconds(times);
+    TimeScale.of(vectors.getFirst(), times, arrays, options, log).toSeconds(times, log);
     Descriptions descriptions = descriptions(vectors.getFirst().group());
     AttributeTable units = AttributeTable.ofRows(ids.length).with("id", ids).with(descriptions.units(ids.length, false).without("id"));
     SpikeLists lists = new SpikeLists(ids.length, 1, trains);
     return SpikesOfUnits.sorted(times, lists.offsets(), AreaColumn.added(units), trials(descriptions, ids.length), log);
   }
 
-  /** Spikes whose trials are listed in another array. */
-  private Recording ofTrials(double[] times, int[] unitOfSpike, NamedArray array, AttributeTable units, Trials trials) throws IOException {
+  /** Spikes whose trials are listed in another array. {@code describe}: gives the trials if the file has no table of them. */
+  private Recording ofTrials(
+      double[] times, int[] unitOfSpike, NamedArray array, AttributeTable units, Trials trials,
+      Function<TrialNames, AttributeTable> describe) throws IOException {
     double[] numbers = array.is(Form.LIST)
         ? SpikeLists.of(array.shape(), file.list(array.name()).stream().map(NumberGrid::values).toList()).times()
         : array.numbers();
@@ -292,7 +314,7 @@ final class ArrayLayout {
     Optional<AttributeTable> own = FieldTripTrials.read(file, array.group(), log);
     AttributeTable known = own.orElse(trials.table());
     TrialNames names = TrialNames.of(array.name(), numbers, known, numbering(), options.trials().numbers());
-    Trials each = own.isPresent() || known.rows() > 0 ? new Trials(known, options.trialUnit()) : new Trials(names.table());
+    Trials each = own.isPresent() || known.rows() > 0 ? new Trials(known, options.trialUnit()) : new Trials(describe.apply(names));
     return new SpikesOfTrials(times, unitOfSpike, names.trialOfSpike()).recording(units, each, own.isPresent(), log);
   }
 
@@ -321,7 +343,10 @@ final class ArrayLayout {
       log.use(array.name(), Role.SPIKE_TIMES);
       log.note(
           array.name() + " has a row for each spike: the column that ascends to the end is taken as its time, the other one as its unit");
-      return labelled(array, seconds(array, spikes.get().times()), UnitLabels.of(spikes.get().units()), array.name(), Optional.empty());
+      double[] timesS = seconds(array, spikes.get().times());
+      UnitLabels labels = described(array, UnitLabels.of(spikes.get().units()), array.name());
+      Trials trials = trials(descriptions(array.group()), labels.units().rows());
+      return SpikesOfUnits.group(timesS, labels.unitOfSpike(), labels.units(), trials, log);
     }
     boolean calledTimes = array.rank(Meaning.SPIKE_TIME) >= 0 && array.rank(Meaning.COUNTS) < 0;
     if (calledTimes || array.rank(Meaning.SPIKE_TIME) >= 0 && options.binWidthS().isEmpty()) {

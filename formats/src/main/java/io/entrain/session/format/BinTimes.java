@@ -92,18 +92,37 @@ record BinTimes(double binWidthS, Segments segments) {
    * @param what the array or column with the times; for messages
    * @throws ConfigException if the times say otherwise
    */
-  BinTimes withWidth(double givenS, String what) {
+  BinTimes withWidth(double givenS, int bins, String what, ReadingLog log) {
     double ratio = givenS / binWidthS;
     if (areIndices()) {
       return new BinTimes(givenS, Segments.from(0));
     } else if (Math.abs(ratio - 1) < 2 * TOLERANCE) {
+      compareWidths(givenS, binWidthS, bins, log);
       return new BinTimes(givenS, segments);
     } else if (binWidthS == 1 || Math.abs(1000 * ratio - 1) < 2 * TOLERANCE) {
       return new BinTimes(givenS, mapped(time -> time * (binWidthS == 1 ? givenS : 1e-3)));
     }
+    log.contradict(SourceOption.SOURCE_BIN, "bins of " + shown(binWidthS) + " s");
     throw new ConfigException(
         "--source-bin %sms: %s has steps of %s s; leave the option out"
             .formatted(AttributeTable.cell(1000 * givenS), what, shown(binWidthS)));
+  }
+
+  /**
+   * Logs a contradiction if the given length would move the last of some bins.
+   *
+   * @throws ConfigException if it is the stated length, rounded to milliseconds
+   */
+  static void compareWidths(double givenS, double statedS, long bins, ReadingLog log) {
+    double driftS = Math.abs(givenS - statedS) * bins;
+    if (driftS > statedS / 2) {
+      log.contradict(SourceOption.SOURCE_BIN, "bins of " + shown(statedS) + " s");
+      if (Math.rint(1000 * statedS) / 1000 == givenS) {
+        throw new ConfigException(
+            "--source-bin %sms: the file has bins of %s s, and the rounded length would move the last one by %s s; leave the option out"
+                .formatted(AttributeTable.cell(1000 * givenS), shown(statedS), shown(driftS)));
+      }
+    }
   }
 
   /** The same bins if the times were those of their centres. */

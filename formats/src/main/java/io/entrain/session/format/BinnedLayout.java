@@ -5,6 +5,7 @@ import io.entrain.session.Meaning;
 import io.entrain.session.Misreading.Assumed;
 import io.entrain.session.Recording;
 import io.entrain.session.Segments;
+import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
 import io.entrain.session.format.ReadingOptions.Values;
 import java.io.IOException;
@@ -30,12 +31,16 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
 
   /** Reads an array with two or three axes. {@code arrays}: all of the file. */
   Recording ofTable(double[] values, List<NamedArray> arrays) throws IOException {
+    if (options.values().isEmpty() && ImagingTraces.isFluorescence(array)
+        && array.file().unit(array.name()).filter(unit -> HERTZ.contains(unit.toLowerCase(Locale.ROOT))).isEmpty()) {
+      throw ImagingTraces.refusal(array.name());
+    }
     if (array.shape().length == 2 && options.axes().filter(RASTER_AXES::contains).isPresent()) {
       BinnedTable raster = new BinnedTable(array.name(), new long[] {array.shape()[0], array.shape()[1], 1}, values);
       return recording(raster, descriptions.trials(), Segments.from(0), options.withAxes(options.axes().get() + ",unit"));
     }
     BinnedTable table = new BinnedTable(array.name(), array.shape(), values);
-    ReadingOptions named = TimeAxis.named(array.file().dimensions(array.name()), options);
+    ReadingOptions named = TimeAxis.named(array.file().dimensions(array.name()), options, log);
     int trials = descriptions.rows(Descriptions.TRIAL);
     Optional<StoredTimeAxis> stored = StoredTimeAxis.find(array, TimeAxis.positions(table, named)[1], arrays)
         .filter(time -> array.shape().length == 2 || time.axis() != 0 || time.array().length() != trials);
@@ -73,10 +78,16 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
   }
 
   /** The options with what the unit or the name of the array says of its values. */
-  private ReadingOptions withValues(ReadingOptions known) {
+  private ReadingOptions withValues(ReadingOptions known) throws IOException {
     Optional<String> unit = array.file().unit(array.name()).map(text -> text.toLowerCase(Locale.ROOT));
-    if (known.values().isPresent() || unit.filter(SPIKES::contains).isPresent()) {
-      return known.withValues(Values.COUNTS);
+    if (unit.filter(SPIKES::contains).isPresent()) {
+      return known.withStatedValues(Values.COUNTS, log);
+    } else if (unit.filter(HERTZ::contains).isEmpty() && ImagingTraces.isDeconvolved(array.name(), array.file().names())) {
+      return known.withStatedValues(Values.DECONVOLVED, log);
+    } else if (known.values().isPresent()) {
+      boolean rates = unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0);
+      boolean counts = Spelling.of(array.last()).words().contains("count");
+      return rates || counts ? known.withStatedValues(rates ? Values.RATES : Values.COUNTS, log) : known;
     } else if (!unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0)) {
       return known;
     }

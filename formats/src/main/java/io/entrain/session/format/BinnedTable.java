@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.CalciumImaging;
 import io.entrain.config.ConfigException;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Misreading.Assumed;
@@ -10,6 +11,8 @@ import io.entrain.session.Trials;
 import io.entrain.session.format.ReadingOptions.Values;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,16 +55,25 @@ record BinnedTable(String name, long[] shape, double[] values) {
     int columns = size(axes[2]);
     String what = name + " (" + (parts > 1 ? parts + " trials, " : "") + bins + " bins, " + columns + " units)";
     double binWidthS = options.binWidthS().or(() -> options.samplingHz().map(hz -> 1 / hz)).orElseThrow(
-        () -> MissingOption.refusal("--source-bin", "10ms", what + " does not say how long its bins are"));
+        () -> options.values().equals(Optional.of(Values.DECONVOLVED))
+            ? MissingOption.refusal("--sampling-rate", "30", what + " does not say how many frames were taken in a second")
+            : MissingOption.refusal("--source-bin", "10ms", what + " does not say how long its bins are"));
+    if (options.values().isEmpty() && options.meanHz().isPresent() && Arrays.stream(values).anyMatch(value -> value % 1 > 0)) {
+      throw MissingOption.refusal("--values", "deconvolved or rates", "--mean-rate scales " + what + " only if it has deconvolved traces");
+    }
     Values kind = options.values().orElseGet(() -> guess(binWidthS, log));
     float[] counts = counts(axes, parts, bins, columns, kind == Values.RATES ? binWidthS : 1);
     if (kind == Values.DECONVOLVED) {
+      ImagingTraces.requireNoBaseline(name, counts, columns);
       double meanHz = options.meanHz().orElseThrow(
           () -> MissingOption.refusal(
               "--mean-rate", "1.5", what
                   + " has deconvolved traces, which do not say how often a cell fires"));
       scale(counts, columns, meanHz * binWidthS);
-      log.note("deconvolved traces are no rates: those of each cell are scaled to a mean of " + AttributeTable.cell(meanHz) + " Hz");
+      log.note(
+          "deconvolved traces are no rates: calcium imaging has no unit, so those of each cell are scaled to a mean of "
+              + AttributeTable.cell(meanHz) + " Hz");
+      noteRoundedFrames(binWidthS, bins, log);
     }
     AttributeTable known = units.rows() == 0 ? AttributeTable.ofRows(columns) : units;
     if (known.rows() != columns) {
@@ -70,8 +82,23 @@ record BinnedTable(String name, long[] shape, double[] values) {
     AttributeTable named = known.has("id")
         ? known
         : AttributeTable.ofRows(columns).with("id", IntStream.range(0, columns).asDoubleStream().toArray()).with(known);
+    if (kind == Values.DECONVOLVED) {
+      named = named.withConstant(CalciumImaging.ASSUMED_RATE, AttributeTable.cell(options.meanHz().orElseThrow()));
+    }
     BinnedRecording recording = BinnedRecording.ofTrials(named, parts, segments, binWidthS, bins, counts);
     return trials.count() == 0 ? recording : recording.with(trials);
+  }
+
+  /** Frames of 33 ms are probably those of 30 Hz, and the difference adds up. */
+  private static void noteRoundedFrames(double frameS, int frames, ReadingLog log) {
+    double hz = Math.rint(1 / frameS);
+    double driftS = Math.abs(frameS - 1 / hz) * frames;
+    if (Math.rint(1000 / hz) / 1000 == frameS && driftS > frameS) {
+      log.note(
+          ReadingLog.IN_DOUBT + String.format(
+              Locale.ROOT, "if frames of %.0f ms stand for %.0f Hz, the last one is misplaced by %.2f s; --sampling-rate %2$.0f is exact",
+              1000 * frameS, hz, driftS));
+    }
   }
 
   int units(ReadingOptions options) {
@@ -136,7 +163,9 @@ record BinnedTable(String name, long[] shape, double[] values) {
         for (int unit = 0; unit < columns; unit++) {
           double value = values[(int) (first + unit * strides[axes[2]])];
           if (value < least) {
-            throw new ConfigException(name + " contains " + value + ": numbers of spikes and rates must not be negative");
+            throw new ConfigException(
+                name + " contains " + value + ": numbers of spikes and rates must not be negative. If this is fluorescence, "
+                    + ImagingTraces.DECONVOLVE);
           }
           counts[at++] = (float) (value < 0 ? 0 : value * factor);
         }

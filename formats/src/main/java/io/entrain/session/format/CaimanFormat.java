@@ -47,7 +47,8 @@ final class CaimanFormat implements RecordingFormat {
       log.ignore(file.datasets(), "activity is read from " + TRACES);
       NumericDataset traces = file.dataset(TRACES);
       BinnedTable table = new BinnedTable(TRACES, traces.shape(), traces.doubles());
-      ReadingOptions known = options.forTraces(numbers(file, FRAME_RATE).map(rate -> rate[0]));
+      ReadingOptions known =
+          options.forTraces(numbers(file, FRAME_RATE).map(rate -> rate[0]), traces.shape()[traces.shape().length - 1], log);
       double[] numbers = new double[table.units(known)];
       Arrays.setAll(numbers, cell -> cell);
       AttributeTable units = AttributeTable.ofRows(numbers.length).with("id", numbers);

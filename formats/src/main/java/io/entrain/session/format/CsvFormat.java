@@ -53,22 +53,56 @@ final class CsvFormat implements RecordingFormat {
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     (Files.isDirectory(source) ? TableFiles.partsIn(source) : List.of(source)).forEach(log::read);
-    Optional<Recording> columns = SpikeColumns.read(source, options, log);
+    String sheet = sheet(source, options, log);
+    Optional<Recording> columns = SpikeColumns.read(source, sheet, options, log);
     if (columns.isPresent()) {
       return columns.get();
-    } else if (SpikeLines.areIn(source)) {
+    } else if (sheet.isEmpty() && SpikeLines.areIn(source)) {
       return SpikeLines.read(source, log).recording(options, log);
     }
-    try (TableReader lines = TableReader.open(source, log::note)) {
+    try (TableReader lines = TableReader.openSheet(source, sheet, log::note)) {
       CsvRows table = CsvRows.of(lines);
       Optional<Row> status = status(table);
       int time = status.isPresent() ? 0 : time(source, table);
-      ReadingOptions known = options.inUnitOf(status.map(row -> "time (s)").orElse(table.header().get(time)));
+      ReadingOptions known = options.inUnitOf(status.map(row -> "time (s)").orElse(table.header().get(time)), log);
       Optional<Integer> unit = status.isPresent() ? Optional.empty() : unit(source, table, time, options);
       log.use(table.header().get(time), unit.isPresent() ? Role.SPIKE_TIMES : Role.SETTING);
       return unit.isPresent()
           ? new SpikeRows(source, table, time, unit.get(), known).read(log)
           : binned(source, status.isPresent() ? table.withoutFirst() : table, time, status, known, log);
+    }
+  }
+
+  /** The sheet that the user names, or else the first one with a row for each spike. An empty text stands for the first sheet. */
+  private static String sheet(Path source, ReadingOptions options, ReadingLog log) {
+    List<String> names = TableFiles.sheets(source);
+    if (options.dataset().isPresent() && names.size() < 2 && !names.contains(options.dataset().get())) {
+      log.note("--dataset has no effect: the file has only one table");
+    }
+    if (names.size() < 2) {
+      return "";
+    } else if (options.dataset().isPresent()) {
+      return options.dataset().filter(names::contains).orElseThrow(
+          () -> new DataFileException(
+              source, "has no sheet " + SafeText.quoted(options.dataset().get()),
+              "it has " + SafeText.list(names, names.size(), SafeText::quoted)));
+    }
+    List<String> withSpikes = names.stream().filter(name -> hasSpikeRows(source, name)).toList();
+    withSpikes.stream().skip(1).forEach(
+        name -> log.leaveOut("sheet " + SafeText.quoted(name), "it has spikes, too; --dataset " + SafeText.shellWord(name) + " reads it"));
+    if (withSpikes.isEmpty() || withSpikes.getFirst().equals(names.getFirst())) {
+      return "";
+    }
+    log.note(source + " has " + names.size() + " sheets; the spikes are read from " + SafeText.quoted(withSpikes.getFirst()));
+    return withSpikes.getFirst();
+  }
+
+  private static boolean hasSpikeRows(Path source, String sheet) {
+    try (TableReader reader = TableReader.openSheet(source, sheet, _ -> {})) {
+      return Meaning.SPIKE_TIME.in(reader.header()).isPresent()
+          && Meaning.SPIKE_UNIT.all(reader.header()).stream().anyMatch(CsvFormat::isOfUnits);
+    } catch (DataFileException _) {
+      return false; // a sheet may have remarks, or nothing
     }
   }
 
@@ -97,8 +131,8 @@ final class CsvFormat implements RecordingFormat {
    */
   private static Optional<Integer> unit(Path source, CsvRows table, int time, ReadingOptions options) {
     List<String> header = table.header();
-    if (!options.unitId().isEmpty()) {
-      return Optional.of(header.indexOf(UnitIds.given(header, options).getLast()));
+    if (!options.ids().unit().isEmpty()) {
+      return Optional.of(Identifiers.indexOf("--unit-id", options.ids().unit().getLast(), header));
     }
     List<Integer> columns = Meaning.SPIKE_UNIT.all(header).stream().map(header::indexOf).filter(column -> column != time).toList();
     List<Integer> certain = columns.stream().filter(column -> isOfUnits(header.get(column))).toList();
@@ -156,7 +190,7 @@ final class CsvFormat implements RecordingFormat {
     double unit = options.secondsPerUnit();
     double[] times = Arrays.stream(lines.values(List.of(time), "must be a number")).map(value -> value * unit).toArray();
     BinTimes stored = BinTimes.of(source, times, row -> "line " + lines.line(row), StrictMath.pow(10, -lines.decimals()) * unit, log);
-    BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, header.get(time))).orElse(stored);
+    BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, times.length, header.get(time), log)).orElse(stored);
     columns.forEach(column -> log.use(header.get(column), Role.ACTIVITY));
     log.ignore(header, "it counts the lines");
     String[] ids = columns.stream().map(header::get).toArray(String[]::new);

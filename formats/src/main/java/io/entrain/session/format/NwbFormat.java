@@ -9,6 +9,7 @@ import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,15 +45,16 @@ final class NwbFormat implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     try (Hdf5File file = Hdf5File.open(log.read(source))) {
       Hdf5Arrays arrays = Hdf5Arrays.of(file, log);
-      if (options.dataset().isPresent() && arrays.has("/" + options.dataset().get().replaceFirst("^/", ""))
-          && !options.dataset().get().endsWith(TIMES)) {
-        return NwbObservation.withoutInvalidTimes(ArrayLayout.read(arrays, options, log), arrays, options, log);
+      Optional<String> series = series(arrays, options, log);
+      if (series.isPresent()) {
+        return NwbObservation.withoutInvalidTimes(ArrayLayout.read(arrays, options.withDataset(series.get()), log), arrays, options, log);
       }
+      options.expectSeconds(log);
       NwbTable table = new NwbTable(arrays, group(arrays, options, log));
       double[] times = arrays.numbers(table.group() + TIMES);
       log.use(table.group() + TIMES, Role.SPIKE_TIMES);
       log.use(table.group() + TIMES + INDEX, Role.SPIKE_UNITS);
-      options.toSeconds(times);
+      options.toSeconds(times, log);
       int[] offsets = table.offsets(TIMES, times.length);
       AttributeTable units = NwbAreas.added(table, table.columns(offsets.length - 1, Role.UNIT_COLUMN, log), log);
       Optional<Trials> trials = NwbIntervals.find(arrays, options, log);
@@ -73,6 +75,28 @@ final class NwbFormat implements RecordingFormat {
       arrays.notes().forEach(log::note);
       return observed;
     }
+  }
+
+  /** The array that the user names; or, if the file has no spike times, the deconvolved traces of calcium imaging. */
+  private static Optional<String> series(Hdf5Arrays arrays, ReadingOptions options, ReadingLog log) {
+    Set<String> names = new LinkedHashSet<>(arrays.names());
+    List<String> imaged = names.stream().filter(name -> ImagingTraces.isSeries(name, names)).toList();
+    if (options.dataset().isPresent()) {
+      String wanted = "/" + options.dataset().get().replaceFirst("^/", "");
+      if (arrays.has(wanted) && !wanted.endsWith(TIMES)) {
+        return options.dataset();
+      }
+      imaged = imaged.stream().filter(name -> name.endsWith(wanted + "/data")).toList();
+    } else if (names.stream().anyMatch(name -> name.endsWith("/" + TIMES))) {
+      return Optional.empty();
+    }
+    List<String> deconvolved = imaged.stream().filter(name -> ImagingTraces.isDeconvolved(name, names)).toList();
+    List<String> candidates = deconvolved.isEmpty() ? imaged : deconvolved;
+    if (candidates.size() > 1 && (!deconvolved.isEmpty() || options.values().isPresent())) {
+      throw new DataFileException(arrays.path(), "has several series of calcium imaging", "choose one with --dataset: " + candidates);
+    }
+    candidates.stream().limit(1).forEach(name -> log.note("the activity is that of calcium imaging in " + name));
+    return candidates.stream().findFirst();
   }
 
   /** The table of units, with a slash at its end. */

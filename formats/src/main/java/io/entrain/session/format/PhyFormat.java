@@ -49,7 +49,7 @@ final class PhyFormat implements RecordingFormat {
 
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
-    ReadingOptions known = options.samplingHz().isPresent() ? options : options.withSamplingRate(samplingHz(source, log));
+    ReadingOptions known = withSamplingRate(source, options, log);
     UnitLabels clusters = UnitLabels.of(clusters(source, log));
     String name = options.dataset().isPresent() ? options.dataset().get() : timesFile(source, log);
     double[] times = NumpyArray.read(log.read(source.resolve(name))).numbers();
@@ -63,7 +63,7 @@ final class PhyFormat implements RecordingFormat {
       log.note(name + " has fractions, so its times are taken as seconds, not as numbers of samples");
     } else {
       undoOverflow(times, name, log);
-      known.toSeconds(times);
+      known.toSeconds(times, log);
     }
     log.use(name, Role.SPIKE_TIMES);
     Recording recording =
@@ -109,6 +109,14 @@ final class PhyFormat implements RecordingFormat {
     Path chosen = Files.exists(edited) ? edited : templates;
     log.use(chosen.getFileName().toString(), Role.SPIKE_UNITS);
     return NumpyArray.read(log.read(chosen)).numbers();
+  }
+
+  private static ReadingOptions withSamplingRate(Path source, ReadingOptions options, ReadingLog log) throws IOException {
+    try {
+      return options.withStatedRate(samplingHz(source, options.samplingHz().isEmpty() ? log : new ReadingLog()), log);
+    } catch (DataFileException e) {
+      return options.withSamplingRate(options.samplingHz().orElseThrow(() -> e));
+    }
   }
 
   private static double samplingHz(Path source, ReadingLog log) throws IOException {

@@ -3,6 +3,8 @@ package io.entrain.session.format;
 import io.entrain.session.Misreading.Assumed;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,11 +14,17 @@ import java.util.Set;
 
 /** Which files were read, what each part of them was read as, and what the user should know. */
 public final class ReadingLog {
+  /** The beginning of a note which says that the data stay as they are, although they could be read in another way. */
+  public static final String IN_DOUBT = "in-doubt: ";
+
   private static final String NOT_USED = " is not used: ";
 
   private final Set<Path> files = new LinkedHashSet<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, Part> parts = new LinkedHashMap<>();
+  private final Map<SourceOption, String> contradictions = new EnumMap<>(SourceOption.class);
+  private boolean labelledSpikes;
+  private boolean trialsJoined;
   private Assumed assumed = Assumed.NOTHING;
   private Optional<Doubt> doubt = Optional.empty();
 
@@ -62,6 +70,44 @@ public final class ReadingLog {
   /** Says that the files can be read in other ways, too. Only the first doubt counts. */
   void doubt(Doubt found) {
     doubt = doubt.or(() -> Optional.of(found));
+  }
+
+  /** Says that an option overrides what a file has, such as {@code 30000 Hz}. */
+  void contradict(SourceOption option, String stated) {
+    if (contradictions.putIfAbsent(option, stated) == null) {
+      note(option.flag() + " overrides the file, which has " + stated);
+    }
+  }
+
+  Map<SourceOption, String> contradictions() {
+    return Collections.unmodifiableMap(contradictions);
+  }
+
+  /** Says that the {@link Identifiers} were applied to columns with a value for each spike. */
+  void markLabelledSpikes() {
+    labelledSpikes = true;
+  }
+
+  public boolean hasLabelledSpikes() {
+    return labelledSpikes;
+  }
+
+  /** Says that the recording already has the trials of the separate table. */
+  void markTrialsJoined() {
+    trialsJoined = true;
+  }
+
+  boolean areTrialsJoined() {
+    return trialsJoined;
+  }
+
+  /** Adds all that was found in one of the sources of a session. */
+  void addSource(ReadingLog source) {
+    addAll(source);
+    assumed = source.assumed;
+    labelledSpikes |= source.labelledSpikes;
+    trialsJoined |= source.trialsJoined;
+    source.doubt.ifPresent(this::doubt);
   }
 
   public Optional<Doubt> doubt() {

@@ -1,10 +1,10 @@
 package io.entrain.session.format;
 
-import io.entrain.session.Meaning;
+import io.entrain.attributes.AttributeTable;
 import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param axes order of the axes of binned activity, as letters; empty: trials, time, units
  * @param trials what is known of the trials
  * @param firstNumber whether numbers of units and trials count from 0 or from 1; empty: found by their values
- * @param unitId the columns that together name the unit of a spike; empty: found by their names and values
+ * @param ids the columns that name units, trials and sessions
  */
 public record ReadingOptions(
     Optional<Double> samplingHz,
@@ -31,16 +31,21 @@ public record ReadingOptions(
     Optional<String> axes,
     TrialOptions trials,
     Optional<Integer> firstNumber,
-    List<String> unitId) {
+    Identifiers ids) {
   /** For files that say everything, with times in seconds. */
   public static final ReadingOptions DEFAULT =
       new ReadingOptions(Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** What a file has if a sampling rate does not apply to it. */
+  static final String NO_SAMPLES = "times that are not numbers of samples";
 
   /** Options without a mean rate. */
   public ReadingOptions(
       Optional<Double> samplingHz, double secondsPerUnit, Optional<Double> binWidthS, Optional<Values> values, Optional<String> dataset,
       Optional<String> axes) {
-    this(samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, TrialOptions.NONE, Optional.empty(), List.of());
+    this(
+        samplingHz, secondsPerUnit, binWidthS, values, Optional.empty(), dataset, axes, TrialOptions.NONE, Optional.empty(),
+        Identifiers.NONE);
   }
 
   /** The unit of the times of trials, s. */
@@ -49,65 +54,104 @@ public record ReadingOptions(
   }
 
   /** These options for spikes whose trials are in a separate table. */
-  public ReadingOptions withNumbersOf(Trials separate) {
-    List<Double> numbers = Meaning.TRIAL.in(separate.table().columns())
-        .map(column -> Arrays.stream(separate.table().numbers(column)).boxed().toList()).orElse(List.of());
-    TrialOptions numbered = new TrialOptions(trials.table(), trials.secondsPerUnit(), trials.clockOffsetS(), numbers);
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, numbered, firstNumber, unitId);
+  public ReadingOptions withTrials(Trials separate) {
+    TrialOptions listed = new TrialOptions(trials.table(), trials.secondsPerUnit(), trials.clockOffsetS(), Optional.of(separate));
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, listed, firstNumber, ids);
+  }
+
+  /** These options for one of several tables of trials in a file. */
+  public ReadingOptions withTrialTable(Optional<String> name) {
+    TrialOptions named = new TrialOptions(name, trials.secondsPerUnit(), trials.clockOffsetS(), trials.separate());
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, named, firstNumber, ids);
   }
 
   ReadingOptions withBin(double lengthS) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trials, firstNumber, unitId);
+        samplingHz, secondsPerUnit, Optional.of(lengthS), values, meanHz, dataset, axes, trials, firstNumber, ids);
   }
 
   /** These options with a sampling rate, Hz. */
   ReadingOptions withSamplingRate(double hz) {
-    return new ReadingOptions(Optional.of(hz), secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, unitId);
+    return new ReadingOptions(Optional.of(hz), secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, ids);
+  }
+
+  /** These options with the sampling rate that a file states, unless the user gives another one. */
+  ReadingOptions withStatedRate(double hz, ReadingLog log) {
+    if (samplingHz.filter(given -> given != hz).isPresent()) {
+      log.contradict(SourceOption.SAMPLING_RATE, AttributeTable.cell(hz) + " Hz");
+    }
+    return withSamplingRate(samplingHz.orElse(hz));
+  }
+
+  /** Logs the options that contradict a format whose times are in seconds. */
+  void expectSeconds(ReadingLog log) {
+    samplingHz.ifPresent(_ -> log.contradict(SourceOption.SAMPLING_RATE, NO_SAMPLES));
+    if (secondsPerUnit != 1) {
+      log.contradict(SourceOption.TIME_UNIT, "times in seconds");
+    }
   }
 
   /** These options with a unit of times, s. */
   ReadingOptions withUnit(double seconds) {
-    return new ReadingOptions(samplingHz, seconds, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, unitId);
+    return new ReadingOptions(samplingHz, seconds, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, ids);
   }
 
   /** These options with the unit of times that the name of a column says, such as {@code spike_time_ms}. */
-  ReadingOptions inUnitOf(String column) {
+  ReadingOptions inUnitOf(String column, ReadingLog log) {
+    if (samplingHz.isPresent() && Spelling.of(column).unit().isPresent()) {
+      log.contradict(SourceOption.SAMPLING_RATE, NO_SAMPLES);
+    }
     return withUnit(Spelling.secondsPerUnit(column, secondsPerUnit));
   }
 
   ReadingOptions withTrialUnit(double seconds) {
-    TrialOptions other = new TrialOptions(trials.table(), Optional.of(seconds), trials.clockOffsetS(), trials.numbers());
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber, unitId);
+    TrialOptions other = new TrialOptions(trials.table(), Optional.of(seconds), trials.clockOffsetS(), trials.separate());
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber, ids);
   }
 
   ReadingOptions withDataset(String name) {
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, Optional.of(name), axes, trials, firstNumber, unitId);
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, Optional.of(name), axes, trials, firstNumber, ids);
   }
 
-  ReadingOptions withUnitId(List<String> columns) {
+  public ReadingOptions withIds(Identifiers columns) {
     return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, trials, firstNumber, columns);
   }
 
   ReadingOptions withAxes(String order) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trials, firstNumber, unitId);
+        samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, Optional.of(order), trials, firstNumber, ids);
   }
 
   /** These options for other values, if the user does not say what they are. */
   ReadingOptions withValues(Values others) {
     return new ReadingOptions(
-        samplingHz, secondsPerUnit, binWidthS, values.or(() -> Optional.of(others)), meanHz, dataset, axes, trials, firstNumber, unitId);
+        samplingHz, secondsPerUnit, binWidthS, values.or(() -> Optional.of(others)), meanHz, dataset, axes, trials, firstNumber, ids);
+  }
+
+  /** These options with the kind of values that a file states, unless the user gives another one. */
+  ReadingOptions withStatedValues(Values stated, ReadingLog log) {
+    if (values.filter(given -> given != stated).isPresent()) {
+      log.contradict(SourceOption.VALUES, "values that are " + stated.name().toLowerCase(Locale.ROOT));
+    }
+    return withValues(stated);
   }
 
   /** These options for traces of calcium imaging, whose rows are cells. What the user gives has priority. */
-  ReadingOptions forTraces(Optional<Double> framesPerSecond) {
-    ReadingOptions traces = withValues(Values.DECONVOLVED).withAxes(axes.orElse("unit,time"));
-    return samplingHz.isPresent() || framesPerSecond.isEmpty() ? traces : traces.withSamplingRate(framesPerSecond.get());
+  ReadingOptions forTraces(Optional<Double> framesPerSecond, long frames, ReadingLog log) {
+    if (axes.filter(given -> !given.startsWith("unit")).isPresent()) {
+      log.contradict(SourceOption.AXES, "a row for each cell");
+    }
+    ReadingOptions traces = withStatedValues(Values.DECONVOLVED, log).withAxes(axes.orElse("unit,time"));
+    framesPerSecond.ifPresent(hz -> binWidthS.ifPresent(givenS -> BinTimes.compareWidths(givenS, 1 / hz, frames, log)));
+    return framesPerSecond.map(hz -> traces.withStatedRate(hz, log)).orElse(traces);
   }
 
   /** Converts spike times to seconds: from samples if there is a sampling rate, otherwise from the given unit. Modifies the array. */
-  void toSeconds(double[] times) {
+  void toSeconds(double[] times, ReadingLog log) {
+    if (samplingHz.isPresent() && Arrays.stream(times).noneMatch(time -> time > samplingHz.get())
+        && Arrays.stream(times).anyMatch(time -> time % 1 > 0)) {
+      log.contradict(SourceOption.SAMPLING_RATE, NO_SAMPLES);
+    }
     double samplesPerSecond = samplingHz.orElse(1.0);
     double factor = samplingHz.isPresent() ? 1 : secondsPerUnit;
     for (int spike = 0; spike < times.length; spike++) {

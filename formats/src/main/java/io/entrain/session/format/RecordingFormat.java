@@ -123,7 +123,11 @@ public interface RecordingFormat {
   /** Reads a file or folder. Every failure that its content causes is a {@link DataFileException}. */
   default Recording open(Path source, ReadingOptions options, ReadingLog log) {
     try {
-      return read(source, options, log);
+      Recording recording = read(source, options, log);
+      if (!(this instanceof SessionReader)) {
+        SourceOption.noteUnused(recording, options, log);
+      }
+      return recording;
     } catch (DataFileException | ConfigException e) {
       throw e;
     } catch (IOException e) {

@@ -24,7 +24,7 @@ final class SingleUnitFile {
   static Optional<Recording> read(Path file, ReadingOptions options, ReadingLog log) throws IOException {
     Optional<double[]> timesS = Optional.empty();
     if (RecordingFormat.isTable(file)) {
-      timesS = column(file, options);
+      timesS = column(file, options, log);
     } else if (file.toString().matches("(?i).*\\.npy")) {
       timesS = vector(new NumpyFile(file, NumpyArray.read(file), "spike_times"), options, log);
     } else if (Files.isRegularFile(file) && !new NwbFormat().recognises(file) && ArrayFiles.recognises(file)) {
@@ -37,7 +37,7 @@ final class SingleUnitFile {
     });
   }
 
-  private static Optional<double[]> column(Path file, ReadingOptions options) throws IOException {
+  private static Optional<double[]> column(Path file, ReadingOptions options, ReadingLog log) throws IOException {
     DoubleStream.Builder column = DoubleStream.builder();
     ReadingOptions known = options;
     boolean first = true;
@@ -49,7 +49,7 @@ final class SingleUnitFile {
         } else if (!Double.isNaN(Condition.number(cell))) {
           column.add(Condition.number(cell));
         } else if (first && !cell.matches(".*[,;\\t].*|[-+.\\d].*|.*\\s[-+.\\d].*")) {
-          known = options.inUnitOf(cell);
+          known = options.inUnitOf(cell, log);
         } else {
           return Optional.empty();
         }
@@ -57,7 +57,7 @@ final class SingleUnitFile {
       }
     }
     double[] times = column.build().toArray();
-    known.toSeconds(times);
+    known.toSeconds(times, log);
     return Optional.of(times);
   }
 
@@ -78,7 +78,7 @@ final class SingleUnitFile {
     if (2 * Arrays.stream(times).distinct().count() < times.length) {
       return Optional.empty(); // these are counts in bins
     }
-    TimeScale.of(found.getFirst(), times, all, options, log).toSeconds(times);
+    TimeScale.of(found.getFirst(), times, all, options, log).toSeconds(times, log);
     return Optional.of(times);
   }
 }

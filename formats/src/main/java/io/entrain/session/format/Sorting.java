@@ -15,9 +15,9 @@ import io.entrain.session.Trials;
 record Sorting(double samplingHz, String[] ids, double[] samples, int[] unitOfSpike, int[] segmentOfSpike, int segments) {
   /** Creates the recording. {@code properties}: what is known of the units; without rows if nothing is. */
   Recording recording(AttributeTable properties, ReadingOptions options, ReadingLog log) {
-    ReadingOptions known = options.samplingHz().isPresent() || !(samplingHz > 0) ? options : options.withSamplingRate(samplingHz);
+    ReadingOptions known = samplingHz > 0 ? options.withStatedRate(samplingHz, log) : options;
     double[] times = samples.clone();
-    known.toSeconds(times);
+    known.toSeconds(times, log);
     AttributeTable units = AttributeTable.ofRows(ids.length).with("id", ids);
     units = AreaColumn.added(properties.rows() == 0 ? units : units.with(properties.without("id")));
     if (segments <= 1) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The arrays with the spikes of one session. They are in one group, or their names say in the same way which session it is.
@@ -25,9 +26,6 @@ import java.util.stream.Collectors;
 record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedArray> trials) {
   /** Largest group in which all arrays are read to find the numbers of spikes. */
   private static final int MAX_GROUP = 100;
-
-  /** The names under which the systems of Blackrock and Tucker-Davis count the units of each electrode. */
-  private static final Set<List<String>> SORT_CODES = Set.of(List.of("unit"), List.of("sort", "code"), List.of("sortcode"));
 
   /** Words of groups with a list of units. */
   private static final Set<String> UNITS = Set.of("unit", "neuron", "cell", "cluster", "spike", "spiketrain");
@@ -127,25 +125,32 @@ record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedA
     return SpikeRanges.of(array.numbers(), spikes, Spelling.of(array.last()).words().contains("index"));
   }
 
-  /** The unit of each spike, if an array names them. Other arrays beside it may have further parts of their ids. */
-  UnitLabels labels(double[] timesS, List<NamedArray> arrays, ReadingOptions options, ReadingLog log) throws IOException {
+  /** The spikes with all arrays beside them that have a value for each, if an array names their units. */
+  LabelledSpikes labelled(double[] timesS, List<NamedArray> arrays) throws IOException {
     NamedArray own = units.orElseThrow();
-    List<NamedArray> beside =
-        arrays.stream().filter(array -> array.isVector() && array.group().equals(own.group()) && array.length() == own.length()).toList();
-    List<String> names = beside.stream().map(NamedArray::last).toList();
-    UnitIds ids = new UnitIds(names, own.last(), options);
-    if (ids.columns().equals(List.of(own.last()))) {
-      return UnitLabels.of(own);
+    UnitLabels labels = UnitLabels.of(own);
+    SpikeLabels unit = new SpikeLabels(own.last(), timesS.length, spike -> labels.unitOfSpike()[spike], labels.units().texts("id"));
+    List<SpikeLabels> columns = new ArrayList<>(List.of(unit));
+    Optional<SpikeLabels> trial = Optional.empty();
+    for (NamedArray array : arrays) {
+      boolean isTrial = trials.equals(Optional.of(array));
+      boolean beside = array.isVector() && array.group().equals(own.group()) && array.length() == own.length() && array != own
+          && array != times && array.rank(Meaning.SPIKE_TIME) < 0 && labels.units().rows() < timesS.length;
+      if (isTrial || beside) {
+        Optional<SpikeLabels> column = column(array, isTrial, unit);
+        column.ifPresent(columns::add);
+        trial = isTrial ? column : trial;
+      }
     }
-    List<UnitLabels> parts = new ArrayList<>();
-    for (String column : ids.columns()) {
-      parts.add(UnitLabels.of(beside.get(names.indexOf(column))));
-    }
-    int[] combinations = new int[timesS.length];
-    Arrays.setAll(combinations, spike -> ids.combination(i -> parts.get(i).units().text("id", parts.get(i).unitOfSpike()[spike])));
-    UnitLabels labels = ids.units(combinations, timesS, SORT_CODES.contains(Spelling.of(own.last()).words()), log);
-    ids.chosen().forEach(column -> log.use(own.group() + column, Role.SPIKE_UNITS));
-    return labels;
+    return new LabelledSpikes(timesS, columns, unit, trial, own.group(), true);
+  }
+
+  /** Reads an array; empty unless it is categorical. */
+  private static Optional<SpikeLabels> column(NamedArray array, boolean required, SpikeLabels unit) throws IOException {
+    SpikeLabels.Builder builder = new SpikeLabels.Builder(array.last(), required, unit.codes());
+    Stream<?> values = array.is(Form.TEXTS) ? Stream.of(array.texts()) : Arrays.stream(array.numbers()).boxed();
+    values.takeWhile(_ -> builder.isCategorical()).forEach(builder::add);
+    return builder.isCategorical() ? Optional.of(builder.build()) : Optional.empty();
   }
 
   /** As {@link SpikeRanges#of}, if the units are given in this way; otherwise empty. */

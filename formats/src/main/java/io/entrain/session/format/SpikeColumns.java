@@ -35,9 +35,9 @@ final class SpikeColumns {
   }
 
   /** Reads such a table; empty if the file has another form, which as a rule shows within a few rows. */
-  static Optional<Recording> read(Path file, ReadingOptions options, ReadingLog log) {
+  static Optional<Recording> read(Path file, String sheet, ReadingOptions options, ReadingLog log) {
     SpikeColumns table;
-    try (TableReader reader = TableReader.openWithAnyHeader(file, _ -> {})) {
+    try (TableReader reader = TableReader.openWithAnyHeader(file, sheet, _ -> {})) {
       if (reader.header().size() < 2 || Meaning.SPIKE_TIME.in(reader.header()).isPresent()) {
         return Optional.empty();
       }
@@ -100,7 +100,7 @@ final class SpikeColumns {
     log.note("each column is taken as the spike times of a unit");
     SpikeLists lists = new SpikeLists(trains.size(), 1, trains);
     double[] times = lists.times();
-    options.inUnitOf(header.getLast()).toSeconds(times);
+    options.inUnitOf(header.getLast(), log).toSeconds(times, log);
     AttributeTable units = AttributeTable.ofRows(ids.size()).with("id", ids.toArray(String[]::new));
     return Optional.of(SpikesOfUnits.sorted(times, lists.offsets(), units, Trials.none(), log));
   }

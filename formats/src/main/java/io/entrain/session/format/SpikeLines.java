@@ -86,7 +86,7 @@ record SpikeLines(Path file, List<List<String>> lines) {
     requireSpikes(times, offsets);
     log.use(named ? "first value of each line" : "lines", named ? Role.SPIKE_UNITS : Role.SPIKE_TIMES);
     log.use(named ? "other values" : "lines", Role.SPIKE_TIMES);
-    options.toSeconds(times);
+    options.toSeconds(times, log);
     return SpikesOfUnits.sorted(times, offsets, units(named), Trials.none(), log);
   }
 

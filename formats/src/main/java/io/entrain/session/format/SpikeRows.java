@@ -3,20 +3,18 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableLimits;
 import io.entrain.attributes.TableReader.Row;
+import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Meaning;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A table with a row for each spike. Columns that have the same value for all spikes of a unit are its attributes. */
+/** Reads a table with a row for each spike. */
 final class SpikeRows {
   private static final int MIN_CAPACITY = 1 << 12;
 
@@ -24,32 +22,33 @@ final class SpikeRows {
   private final CsvRows table;
   private final List<String> header;
   private final int time;
+  private final int unit;
   private final Optional<Integer> trial;
   private final ReadingOptions options;
-  /** The columns that may be parts of the id of a unit. The last one is that of the unit. */
-  private final int[] parts;
-  private final UnitIds ids;
-  /** The first row of each combination of these parts, and the columns that vary within any combination. */
-  private final List<Row> firstRows = new ArrayList<>();
-  private final boolean[] varies;
-
+  private final List<SpikeLabels.Builder> builders;
   private double[] times = new double[0];
-  private double[] trials = new double[0];
-  private int[] combinations = new int[0];
   private int count;
+  private boolean numberedTrials;
+  private Optional<Row> firstNamedTrial = Optional.empty();
 
   /** {@code time}, {@code unit}: the columns with the time and the unit of each spike. */
   SpikeRows(Path file, CsvRows table, int time, int unit, ReadingOptions options) {
     this.file = file;
     this.table = table;
     this.time = time;
+    this.unit = unit;
     this.options = options;
     header = table.header();
-    trial = Meaning.SPIKE_TRIAL.in(header).map(header::indexOf).filter(column -> column != time && column != unit);
-    ids = new UnitIds(header, header.get(unit), options);
-    parts = ids.columns().stream().mapToInt(header::indexOf).toArray();
-    varies = new boolean[header.size()];
-    IntStream.of(time, unit, trial.orElse(time)).forEach(column -> varies[column] = true);
+    List<String> given = options.ids().trial();
+    trial = given.isEmpty()
+        ? Meaning.SPIKE_TRIAL.in(header).map(header::indexOf).filter(column -> column != time && column != unit)
+        : Optional.of(Identifiers.indexOf("--trial-id", given.getLast(), header));
+    if (unit == time || trial.equals(Optional.of(time))) {
+      throw new ConfigException("--unit-id, --trial-id: " + header.get(time) + " has the times of the spikes; name another column");
+    }
+    SpikeLabels.Builder units = new SpikeLabels.Builder(header.get(unit), true, _ -> 0);
+    builders = IntStream.range(0, header.size())
+        .mapToObj(i -> i == unit ? units : new SpikeLabels.Builder(header.get(i), trial.equals(Optional.of(i)), units::code)).toList();
   }
 
   Recording read(ReadingLog log) {
@@ -57,74 +56,77 @@ final class SpikeRows {
     if (count == 0) {
       throw new DataFileException(file, "has no spikes", "must have a line for each");
     }
-    resize(count);
-    options.toSeconds(times);
-    UnitLabels labels = ids.units(combinations, times, false, log);
-    ids.chosen().forEach(column -> log.use(column, Role.SPIKE_UNITS));
-    trial.ifPresent(column -> log.use(header.get(column), Role.SPIKE_TRIALS));
-    AttributeTable units = attributes(labels.units(), log);
-    if (trial.isPresent()) {
-      TrialNames names = TrialNames.of(
-          header.get(trial.get()), trials, AttributeTable.ofRows(0), new Numbering(Optional.empty(), false), options.trials().numbers());
-      SpikesOfTrials spikes = new SpikesOfTrials(times, labels.unitOfSpike(), names.trialOfSpike());
-      if (!spikes.followEachOther()) {
-        return spikes.recording(units, new Trials(names.table()), false, log);
-      }
+    times = count == times.length ? times : Arrays.copyOf(times, count);
+    options.toSeconds(times, log);
+    List<SpikeLabels> all = builders.stream().map(SpikeLabels.Builder::build).toList();
+    List<SpikeLabels> columns = IntStream.range(0, all.size())
+        .filter(i -> i != time && builders.get(i).isCategorical() && !(header.get(i).equals(CsvRows.UNNAMED) && isIndex(all.get(i))))
+        .mapToObj(all::get).toList();
+    Recording recording = recording(new LabelledSpikes(times, columns, all.get(unit), trial.map(all::get), "", false), log);
+    log.ignore(header.stream().filter(CsvRows.UNNAMED::equals).toList(), "it has no name");
+    header.stream().filter(name -> !log.knows(name)).forEach(name -> log.leaveOut(name, "it differs between the spikes of a unit"));
+    return recording;
+  }
+
+  /** The index of pandas begins anew in each table that was concatenated. */
+  private static boolean isIndex(SpikeLabels column) {
+    return 2 * IntStream.range(1, column.spikes()).filter(row -> column.code(row) == column.code(row - 1) + 1).count() > column.spikes();
+  }
+
+  private Recording recording(LabelledSpikes spikes, ReadingLog log) {
+    Trials separate = options.trials().separate().orElseGet(Trials::none);
+    SpikeIds ids = new SpikeIds(spikes, separate, options.ids());
+    UnitLabels named = spikes.units(ids, options.ids(), log);
+    UnitLabels labels = new UnitLabels(named.unitOfSpike(), AreaColumn.added(spikes.describe(named, ids, log)));
+    Optional<Recording> composite = spikes.withCompositeIds(ids, labels, separate, options, log);
+    if (composite.isPresent()) {
+      return composite.get();
     }
-    return SpikesOfUnits.group(times, labels.unitOfSpike(), units, Trials.none(), log);
+    Trials trials = Trials.none();
+    if (spikes.trial().isPresent() && (ids.clockParts().isEmpty() || !spikes.isOnClockOf(separate))) {
+      SpikeLabels numbers = spikes.trial().get();
+      TrialNames names = TrialNames.of(
+          numbers.name(), numbers.numbers(), AttributeTable.ofRows(0), new Numbering(options.firstNumber(), false),
+          options.trials().numbers());
+      Trials described = Trials.of(spikes.describe(names, log), options.trialUnit());
+      SpikesOfTrials byTrial = new SpikesOfTrials(times, labels.unitOfSpike(), names.trialOfSpike());
+      if (!byTrial.followEachOther()) {
+        return byTrial.recording(labels.units(), separate.count() > 0 ? withoutTimes(described) : described, false, log);
+      }
+      trials = described.table().has(options.ids().alignment()) ? described : trials;
+    }
+    return SpikesOfUnits.group(times, labels.unitOfSpike(), labels.units(), trials, log);
+  }
+
+  /** The times of a separate table of trials have priority. */
+  private static Trials withoutTimes(Trials trials) {
+    return trials.withTable(trials.table().without(Trials.START).without(Trials.STOP));
   }
 
   private void add(Row row) {
     if (count == times.length) {
       long known = Math.max(count, table.reader().minRows());
       TableLimits.requireValues(file, known, "spikes");
-      resize(Math.clamp(Math.max(known, count + count / 4L), MIN_CAPACITY, Integer.MAX_VALUE - MIN_CAPACITY));
+      times = Arrays.copyOf(times, Math.clamp(Math.max(known, count + count / 4L), MIN_CAPACITY, Integer.MAX_VALUE - MIN_CAPACITY));
     }
-    times[count] = CsvFormat.number(file, row, time);
-    if (trial.isPresent()) {
-      trials[count] = CsvFormat.number(file, row, trial.get());
-    }
-    int combination = ids.combination(part -> row.values().get(parts[part]));
-    if (combination == firstRows.size()) {
-      firstRows.add(row);
-    }
-    noteDifferences(row, firstRows.get(combination));
-    combinations[count++] = combination;
-  }
-
-  private void resize(int capacity) {
-    if (capacity != times.length) {
-      times = Arrays.copyOf(times, capacity);
-      trials = Arrays.copyOf(trials, trial.isPresent() ? capacity : 0);
-      combinations = Arrays.copyOf(combinations, capacity);
-    }
-  }
-
-  private void noteDifferences(Row row, Row other) {
-    for (int column = 0; column < varies.length; column++) {
-      if (!varies[column] && !row.values().get(column).equals(other.values().get(column))) {
-        varies[column] = !row.text(column).equals(other.text(column));
+    times[count++] = CsvFormat.number(file, row, time);
+    trial.ifPresent(column -> checkTrial(row, column));
+    builders.get(unit).add(row.values().get(unit));
+    for (int column = 0; column < builders.size(); column++) {
+      if (column != time && column != unit) {
+        builders.get(column).add(row.values().get(column));
       }
     }
   }
 
-  private AttributeTable attributes(AttributeTable named, ReadingLog log) {
-    Map<Integer, Row> ofUnits = new TreeMap<>();
-    for (int combination = 0; combination < firstRows.size(); combination++) {
-      Row row = firstRows.get(combination);
-      noteDifferences(row, ofUnits.computeIfAbsent(ids.unitOf(combination), _ -> row));
+  /** Trials can have names, but a text among numbers is a mistake. */
+  private void checkTrial(Row row, int column) {
+    if (!Double.isNaN(row.number(column))) {
+      numberedTrials = true;
+    } else if (firstNamedTrial.isEmpty() || row.text(column).isEmpty()) {
+      firstNamedTrial = Optional.of(row);
     }
-    AttributeTable units = named;
-    for (int column : IntStream.range(0, varies.length).filter(i -> !ids.chosen().contains(header.get(i))).toArray()) {
-      if (!varies[column]) {
-        log.use(header.get(column), Role.UNIT_COLUMN);
-        units = units.with(header.get(column), ofUnits.values().stream().map(row -> row.text(column)).toArray(String[]::new));
-      } else if (header.get(column).equals(CsvRows.UNNAMED)) {
-        log.ignore(List.of(header.get(column)), "it has no name");
-      } else if (!log.knows(header.get(column))) {
-        log.leaveOut(header.get(column), "it differs between the spikes of a unit");
-      }
-    }
-    return AreaColumn.added(units);
+    firstNamedTrial.filter(named -> numberedTrials || named.text(column).isEmpty())
+        .ifPresent(named -> CsvFormat.number(file, named, column, "must be the number of a trial"));
   }
 }

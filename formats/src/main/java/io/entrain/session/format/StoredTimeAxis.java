@@ -61,7 +61,8 @@ record StoredTimeAxis(NamedArray array, int axis) {
     if (stored.areIndices() && Double.isNaN(stated)) {
       return Optional.empty();
     }
-    BinTimes found = options.binWidthS().map(given -> stored.withWidth(given, array.name())).orElse(stored);
+    options.samplingHz().ifPresent(_ -> log.note("--sampling-rate has no effect: the times of the bins are those of " + array.name()));
+    BinTimes found = options.binWidthS().map(given -> stored.withWidth(given, bins, array.name(), log)).orElse(stored);
     double phase = (found.segments().startS()[0] - originS) / found.binWidthS();
     boolean named = Spelling.of(array.last()).words().stream().anyMatch(word -> word.startsWith("cent"));
     boolean centres = array.length() == bins && (named || Math.abs(phase - Math.floor(phase) - 0.5) < 1e-3);

@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 
 /**
  * A folder of suite2p with the results of one plane: {@code spks.npy}, deconvolved traces (cells, frames), and {@code iscell.npy}. The
- * frame rate is in {@code ops.npy}, a file of Python objects, which is not read.
+ * frame rate is in {@code ops.npy}. The file {@code Fall.mat} has the same for MATLAB.
  */
 final class Suite2pFormat implements RecordingFormat {
   private static final String TRACES = "spks.npy";
   private static final String CELLS = "iscell.npy";
+  private static final String SETTINGS = "ops.npy";
   private static final int MAX_DEPTH = 3;
 
   @Override
@@ -41,7 +42,7 @@ final class Suite2pFormat implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     List<Path> planes = planes(source);
     if (planes.size() > 1) {
-      throw new DataFileException(source, "contains several planes", "give the folder of one: " + planes);
+      throw new DataFileException(source, "contains several planes", "give the folder of one, or several with --simultaneous: " + planes);
     }
     Path folder = planes.getFirst();
     log.ignore(
@@ -51,30 +52,62 @@ final class Suite2pFormat implements RecordingFormat {
     if (traces.shape().length != 2) {
       throw new DataFileException(folder.resolve(TRACES), "has " + traces.shape().length + " dimensions", "must have 2: cells and frames");
     }
+    Path cells = folder.resolve(CELLS);
+    Optional<double[]> decisions = Files.exists(cells) ? Optional.of(NumpyArray.read(log.read(cells)).numbers()) : Optional.empty();
+    Optional<Double> hz = PickledNumber.find(folder.resolve(SETTINGS), "fs");
     log.use(TRACES, Role.ACTIVITY);
-    return new BinnedTable(TRACES, traces.shape(), traces.numbers())
-        .recording(cells(folder, (int) traces.shape()[0], log), Trials.none(), options.forTraces(Optional.empty()), log);
+    decisions.ifPresent(_ -> log.use(CELLS, Role.UNIT_COLUMN));
+    hz.ifPresent(_ -> log.use(SETTINGS, Role.SETTING));
+    AttributeTable units = cells(cells, decisions, (int) traces.shape()[0], log);
+    return recording(new BinnedTable(TRACES, traces.shape(), traces.numbers()), units, hz, options, log);
   }
 
-  private static AttributeTable cells(Path folder, int count, ReadingLog log) {
+  /** Reads {@code Fall.mat}; empty if the file is another one, or if the user names another array. */
+  static Optional<Recording> readMatlab(ArrayFile file, ReadingOptions options, ReadingLog log) throws IOException {
+    String root = file.names().contains("/spks") ? "/" : "";
+    String traces = root + "spks";
+    String rate = root + "ops/fs";
+    String cells = root + "iscell";
+    if (!file.names().containsAll(List.of(traces, rate)) || !options.dataset().orElse(traces).matches("/?spks")
+        || file.shape(traces).length != 2 || file.names().stream().anyMatch(name -> name.matches("(?i)/?trial.*"))) {
+      return Optional.empty();
+    }
+    Optional<double[]> decisions = file.names().contains(cells) ? Optional.of(file.numbers(cells)) : Optional.empty();
+    log.use(traces, Role.ACTIVITY);
+    log.use(rate, Role.SETTING);
+    decisions.ifPresent(_ -> log.use(cells, Role.UNIT_COLUMN));
+    log.ignore(file.names(), "activity is read from " + traces);
+    BinnedTable table = new BinnedTable(traces, file.shape(traces), file.numbers(traces));
+    AttributeTable units = cells(file.path(), decisions, (int) table.shape()[0], log);
+    return Optional.of(recording(table, units, Arrays.stream(file.numbers(rate)).boxed().findFirst(), options, log));
+  }
+
+  private static Recording recording(
+      BinnedTable traces, AttributeTable cells, Optional<Double> fs, ReadingOptions options, ReadingLog log) {
+    Optional<Double> hz = fs.filter(rate -> rate > 0 && Double.isFinite(rate));
+    if (hz.isPresent() && options.samplingHz().isEmpty() && options.binWidthS().isEmpty()) {
+      log.note(
+          "the frame rate is the " + AttributeTable.cell(hz.get()) + " Hz that suite2p was told; --sampling-rate gives a measured one");
+    }
+    return traces.recording(cells, Trials.none(), options.forTraces(hz, traces.shape()[1], log), log);
+  }
+
+  private static AttributeTable cells(Path file, Optional<double[]> decisions, int count, ReadingLog log) {
     double[] numbers = new double[count];
     Arrays.setAll(numbers, cell -> cell);
     AttributeTable units = AttributeTable.ofRows(count).with("id", numbers);
-    Path file = folder.resolve(CELLS);
-    if (!Files.exists(file)) {
+    if (decisions.isEmpty()) {
       return units;
     }
-    NumpyArray decisions = NumpyArray.read(log.read(file));
-    if (decisions.length() != 2 * count) {
-      throw new DataFileException(file, "has " + decisions.length() + " values", "must have 2 for each of " + count + " cells");
+    double[] values = decisions.get();
+    if (values.length != 2 * count) {
+      throw new DataFileException(file, "has " + values.length + " values", "must have 2 for each of " + count + " cells");
     }
-    double[] values = decisions.numbers();
     double[] cell = new double[count];
     double[] probability = new double[count];
     Arrays.setAll(cell, unit -> values[2 * unit]);
     Arrays.setAll(probability, unit -> values[2 * unit + 1]);
     log.note("some regions may be no cells; --keep-units \"iscell == 1\" leaves those out that suite2p rejected");
-    log.use(CELLS, Role.UNIT_COLUMN);
     return units.with("iscell", cell).with("cell_probability", probability);
   }
 }

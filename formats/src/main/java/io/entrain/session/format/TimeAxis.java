@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Finds the order of the axes of binned activity, if the user does not give it: from what is known of units and trials, and the values. */
 final class TimeAxis {
@@ -31,13 +32,16 @@ final class TimeAxis {
   }
 
   /** The options with the order of the axes that a file names, unless the user gives one. One of the names may be unknown. */
-  static ReadingOptions named(List<String> dimensions, ReadingOptions options) {
+  static ReadingOptions named(List<String> dimensions, ReadingOptions options, ReadingLog log) {
     List<String> order = new ArrayList<>(dimensions.stream().map(TimeAxis::kind).toList());
     List<String> missing = AXES.subList(order.size() == 3 ? 0 : 1, 3).stream().filter(axis -> !order.contains(axis)).toList();
     if (missing.size() == 1 && order.contains("")) {
       order.set(order.indexOf(""), missing.getFirst());
     } else if (!missing.isEmpty()) {
       return options;
+    }
+    if (options.axes().filter(given -> !Stream.of(given.split(",")).map(TimeAxis::kind).toList().equals(order)).isPresent()) {
+      log.contradict(SourceOption.AXES, "the axes " + String.join(",", order));
     }
     return options.axes().isPresent() ? options : options.withAxes(String.join(",", order));
   }

@@ -28,18 +28,19 @@ final class TimeScale {
    */
   static ReadingOptions of(NamedArray array, double[] times, List<NamedArray> arrays, ReadingOptions options, ReadingLog log)
       throws IOException {
-    if (options.samplingHz().isPresent()) {
-      return options;
-    }
     double unit = unit(array);
     Optional<NamedArray> rate = arrays.stream()
         .filter(other -> other.is(Form.NUMBERS) && other.length() == 1 && other.rank(Meaning.SAMPLING_RATE) >= 0).findFirst();
     if (!Double.isNaN(unit)) {
+      options.samplingHz().ifPresent(_ -> log.contradict(SourceOption.SAMPLING_RATE, ReadingOptions.NO_SAMPLES));
       return options.withUnit(unit);
     } else if (rate.isPresent() && Spelling.of(array.last()).unit().isEmpty()) {
       double hz = rate.get().numbers()[0];
       if (hz > LEAST_SAMPLING_HZ && Arrays.stream(times).allMatch(time -> time == Math.rint(time))
           && Arrays.stream(times).max().orElse(0) > hz) {
+        if (options.samplingHz().isPresent()) {
+          return options.withStatedRate(hz, log);
+        }
         log.use(rate.get().name(), Role.SETTING);
         log.note(
             array.name() + " has whole numbers, which are taken as samples at " + AttributeTable.cell(hz) + " Hz, the "
@@ -47,6 +48,6 @@ final class TimeScale {
         return options.withSamplingRate(hz);
       }
     }
-    return options.withUnit(Meaning.SPIKE_TIME.secondsPerUnit(array.last(), options.secondsPerUnit()));
+    return options.inUnitOf(array.last(), log).withUnit(Meaning.SPIKE_TIME.secondsPerUnit(array.last(), options.secondsPerUnit()));
   }
 }

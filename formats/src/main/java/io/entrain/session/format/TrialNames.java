@@ -1,12 +1,14 @@
 package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
 import io.entrain.session.Meaning;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -36,6 +38,12 @@ record TrialNames(int[] trialOfSpike, AttributeTable table) {
     }
     if (trials.rows() > 0) {
       return new TrialNames(numbering.rows(what, "trials", numbers, trials.rows()), trials);
+    }
+    if (listed.stream().filter(Double::isFinite).distinct().count() < listed.stream().filter(Double::isFinite).count()
+        && Arrays.stream(numbers).distinct().allMatch(listed::contains) && 2 * Set.copyOf(listed).size() <= listed.size()) {
+      throw new ConfigException(
+          "the numbers in the table of trials repeat, so " + what + " alone does not name a trial; both tables need the column in which "
+              + "the numbers begin anew, such as session");
     }
     if (!listed.isEmpty() && Arrays.stream(numbers).distinct().allMatch(listed::contains)) {
       double[] sorted = listed.stream().mapToDouble(Double::doubleValue).sorted().toArray();

@@ -1,5 +1,8 @@
 package io.entrain.session.format;
 
+import io.entrain.session.Meaning;
+import io.entrain.session.Trials;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,8 +12,14 @@ import java.util.Optional;
  * @param table table of an NWB file with the trials, such as {@code /intervals/epochs}; empty: its trials, or its only table
  * @param secondsPerUnit unit of their times, s; empty: that of the spikes
  * @param clockOffsetS what their clock shows when that of the spikes shows 0, s
- * @param numbers the numbers of the trials in a separate table, of which some may have no spikes; none if they are not known
+ * @param separate the trials of a separate table, of which some may have no spikes
  */
-public record TrialOptions(Optional<String> table, Optional<Double> secondsPerUnit, double clockOffsetS, List<Double> numbers) {
-  static final TrialOptions NONE = new TrialOptions(Optional.empty(), Optional.empty(), 0, List.of());
+public record TrialOptions(Optional<String> table, Optional<Double> secondsPerUnit, double clockOffsetS, Optional<Trials> separate) {
+  static final TrialOptions NONE = new TrialOptions(Optional.empty(), Optional.empty(), 0, Optional.empty());
+
+  /** The numbers of the trials in the separate table; none if they are not known. */
+  List<Double> numbers() {
+    return separate.map(Trials::table).flatMap(rows -> Meaning.TRIAL.in(rows.columns()).map(rows::numbers)).stream()
+        .flatMapToDouble(Arrays::stream).boxed().toList();
+  }
 }

@@ -185,7 +185,7 @@ class ArrayLayoutTest {
     assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("--first-number 0");
     options = new ReadingOptions(
         Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.of(0), List.of());
+        Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.of(0), Identifiers.NONE);
     assertThat(spikes()).startsWith("0; 1 0.5 1.5 7.5");
   }
 

@@ -1,0 +1,136 @@
+package io.entrain.conversion;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.expression.Condition;
+import io.entrain.files.Json;
+import io.entrain.files.SafeText;
+import io.entrain.files.Sha256;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.SessionPart;
+import io.entrain.recording.TrialEvents;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether two converted files are the same recording. Each has a checksum of its activity, conditions and folds, and one of its
+ * tables. Neither depends on the smoothing, or on how the sources were saved. The Python client follows the same rules.
+ */
+public final class RecordingIdentity {
+  private static final String CONTENT = "content_checksum";
+  private static final String TABLES = "tables_checksum";
+  /** The checksum of the mean rates, under the name of their smoothing. Fits of release 0.6.0 know their recording by it. */
+  private static final String RATES = "rates_sha256";
+
+  private RecordingIdentity() {}
+
+  /** Returns a conversion with a provenance to which its checksums are added. */
+  static Conversion addTo(Conversion conversion, ObjectNode provenance, ConversionSettings settings) {
+    ConvertedRecording result = conversion.result();
+    AttributeTable used = result.trials().select(conversion.trialChoice().kept());
+    List<String> groups = result.folds().isEmpty() ? List.of(ConvertedRecording.TASK) : List.of(ConvertedRecording.TASK, "fold");
+    Timing timing = result.timing();
+    Stream<String> stimulations = result.stimulations().stream()
+        .map(each -> each.name() + each.neurons() + Math.round(1e3 * each.fromMs()) + " " + Math.round(1e3 * each.toMs()));
+    List<Object> content = List.of(
+        conversion.activityChecksum(), Math.round(1e6 * timing.startS()), Math.round(1e6 * timing.binWidthS()), timing.rows(),
+        used.keys(groups), stimulations.toList());
+    List<Object> tables = List.of(cells(result.neurons()), cells(used), settings.alignment(), settings.conditions());
+    provenance.putObject(RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
+    provenance.put(CONTENT, Sha256.fingerprint(content.toString())).put(TABLES, Sha256.fingerprint(tables.toString()));
+    return conversion.withProvenance(Json.pretty(provenance));
+  }
+
+  /** The cells by column, without differences in how numbers are written, and without the unnamed index that pandas saves. */
+  private static Map<String, List<String>> cells(AttributeTable table) {
+    Map<String, List<String>> cells = new TreeMap<>();
+    for (String column : table.without("_").columns()) {
+      cells.put(column, table.texts(column).stream().map(text -> column.equals(SessionPart.COLUMN) ? text : canonical(text)).toList());
+    }
+    return cells;
+  }
+
+  private static String canonical(String cell) {
+    double number = Condition.numberOrTruth(cell);
+    return Math.abs(number) < 1e12 ? AttributeTable.cell(Math.floor(1e6 * number + ActivityChecksum.OFFSET_US) / 1e6) : cell;
+  }
+
+  /** Whether both are known to have the same activity, conditions and folds. Their tables may differ. */
+  public static boolean haveSameContent(Session one, Session other) {
+    JsonNode content = parse(one.provenance()).path(CONTENT);
+    return content.isTextual() && content.equals(parse(other.provenance()).path(CONTENT));
+  }
+
+  /** Files of earlier releases lack the checksums, and are compared by their origin. */
+  public static boolean areSame(Session one, Session other) {
+    JsonNode first = parse(one.provenance());
+    JsonNode second = parse(other.provenance());
+    if (first.has(CONTENT) && second.has(CONTENT)) {
+      return Stream.of(CONTENT, TABLES).allMatch(name -> first.path(name).equals(second.path(name)));
+    }
+    // The units have their unsmoothed mean rates, and the attributes from a table of sessions.
+    return haveSameOrigin(one.provenance(), other.provenance())
+        && !(first.has(RATES) && second.has(RATES) && differentCell("neuron", one.neurons(), other.neurons()).isPresent());
+  }
+
+  /** Says how the tables of a recording differ from the learned ones, if its activity or its sources are the same. */
+  public static Optional<String> differenceOfTables(Session learned, Session other) {
+    if (!haveSameContent(learned, other) && !haveSameOrigin(learned.provenance(), other.provenance())) {
+      return Optional.empty();
+    }
+    return differentCell("neuron", learned.neurons(), other.neurons()).or(() -> differentCell("trial", learned.trials(), other.trials()))
+        .or(() -> differentColumn("neurons", learned.neurons(), other.neurons()))
+        .or(() -> differentColumn("trials", learned.trials(), other.trials()));
+  }
+
+  private static Optional<String> differentCell(String kind, AttributeTable learned, AttributeTable other) {
+    return learned.columns().stream().filter(other::has).flatMap(
+        column -> IntStream.range(0, Math.min(learned.rows(), other.rows()))
+            .filter(row -> !canonical(learned.text(column, row)).equals(canonical(other.text(column, row)))).mapToObj(
+                row -> "the %s of %s %d is %s, and was %s"
+                    .formatted(
+                        column, kind, row + 1, SafeText.quoted(other.text(column, row)), SafeText.quoted(learned.text(column, row)))))
+        .findFirst();
+  }
+
+  private static Optional<String> differentColumn(String kind, AttributeTable learned, AttributeTable other) {
+    return Stream.concat(learned.columns().stream(), other.columns().stream()).filter(column -> learned.has(column) != other.has(column))
+        .findFirst().map(column -> "the column %s of its %s is %s".formatted(column, kind, other.has(column) ? "new" : "missing"));
+  }
+
+  /**
+   * Compares contents of files and settings, but not names of files. Smoothing concerns figures only, and settings that one of them lacks
+   * are from another release. The checksum of the rates shows whether the same files were read in another way.
+   */
+  public static boolean haveSameOrigin(String learned, String provenance) {
+    JsonNode first = parse(learned);
+    JsonNode second = parse(provenance);
+    return first.isMissingNode() || second.isMissingNode()
+        ? learned.equals(provenance)
+        : first.at("/files").findValuesAsText("sha256").equals(second.at("/files").findValuesAsText("sha256"))
+            && agree(first.path("settings"), second.path("settings")) && agree(first.path(RATES), second.path(RATES));
+  }
+
+  private static boolean agree(JsonNode first, JsonNode second) {
+    return first.propertyStream().filter(field -> !field.getKey().equals(TrialEvents.SMOOTHING) && second.has(field.getKey()))
+        .allMatch(field -> second.get(field.getKey()).equals(field.getValue()));
+  }
+
+  private static JsonNode parse(String provenance) {
+    try {
+      return new ObjectMapper().readTree(provenance);
+    } catch (JsonProcessingException _) {
+      return JsonNodeFactory.instance.missingNode(); // written by another program
+    }
+  }
+}
