@@ -6,6 +6,7 @@ import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.HiddenNeurons;
+import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.FitDesign;
@@ -65,6 +66,7 @@ final class FitMethods {
     boolean coupled = stored.keepsCouplings();
     boolean calibrated = stored.design().pilot().correction() == FitDesign.Correction.ITERATED;
     boolean pulses = EventPulses.areInputsOf(config);
+    Optional<String> imaging = NeuronAttributes.imaging(directory);
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
@@ -72,6 +74,7 @@ final class FitMethods {
             "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
+        imaging.orElse(""),
         inputs(),
         when(
             HiddenNeurons.count(config) > 0,
@@ -102,15 +105,15 @@ final class FitMethods {
             stored.design().start().regression(),
             "the regression gives most of such a fit, which predicts mean responses about as well as the PSTH that it learns, not better"),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
-        TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse())).orElse(""));
+        TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
   }
 
-  private static String variability(TimeCourse course) {
+  private static String variability(TimeCourse course, boolean imaged) {
     String kind = course.isConstant()
         ? "were constant within a trial"
         : "were the sum of a constant and an Ornstein-Uhlenbeck process with a time constant of " + ValueText.plain(course.tauMs()) + " ms";
     return "trial-to-trial variability was modelled by shared and private currents that " + kind
-        + ", and estimated from the spike counts of the training trials";
+        + ", and estimated from the " + (imaged ? "summed activity" : "spike counts") + " of the training trials";
   }
 
   /** The result of the connectivity check. */

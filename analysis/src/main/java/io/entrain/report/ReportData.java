@@ -18,6 +18,7 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.HiddenNeurons;
+import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
@@ -112,6 +113,7 @@ public final class ReportData {
   public ObjectNode study(Path directory, List<String> fits, List<FoldScore> scores) {
     ObjectNode json = withoutNetwork(directory);
     new StudySection(directory, scores).addTo(json, fits);
+    scores.stream().findFirst().flatMap(score -> NeuronAttributes.imaging(score.directory())).ifPresent(text -> json.put("imaging", text));
     Ablation.mean(scores.stream().map(score -> score.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList())
         .ifPresent(mean -> json.set("ablation", Json.of(mean)));
     addStimulationScores(json, scores.stream().map(FoldScore::directory).toList());
@@ -133,6 +135,7 @@ public final class ReportData {
     json.put("neurons", population.neurons());
     json.put("hidden", HiddenNeurons.count(loaded.experiment()));
     json.put("in_study", Files.exists(directory.toAbsolutePath().normalize().resolveSibling(FoldTables.SCORES)));
+    NeuronAttributes.imaging(directory).ifPresent(clause -> json.put("imaging", clause));
     json.put("feed_forward", population.feedForward());
     json.put("digest", loaded.experiment().digest());
     json.set("parameters", parameters(loaded.parameters()));
@@ -172,14 +175,14 @@ public final class ReportData {
     });
     Optional<StoredResult> fit = results.fit();
     fit.filter(result -> admit(result, json)).ifPresent(_ -> json.set("fit", VerdictsSection.fit(directory)));
-    if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
-      MethodsParagraph.of(List.of(network), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
-    }
     Supplier<UnitNames> units = new Lazy<>(() -> UnitNames.in(directory));
     results.verdicts().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
         .forEach(
             result -> json.withArrayProperty("perturbations")
                 .add(VerdictsSection.perturbation(directory.resolve(result.file()), units.get())));
+    if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
+      MethodsParagraph.of(List.of(network), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
+    }
   }
 
   private static void addStimulationScores(ObjectNode json, List<Path> fits) {

@@ -51,6 +51,6 @@ const Page = () => {
     <nav aria-label="Sections">${sections.map(([id, title]) => html`<a href=${"#" + id} onClick=${event => go(event, id)}>${title}</a>`)}</nav>
     ${data.in_study && html`<p class="problem">This is one fit of a cross-validation, and the others may disagree.
       The report of the directory above shows all of them.</p>`}
-    <${NotCurrent} />${!comparison && html`<${Conclusion} />`}
+    <${NotCurrent} /><${Imaging} />${!comparison && html`<${Conclusion} />`}
     <${comparison ? Score : TrainingScore} />${sections.map(([, , section]) => section)}`;
 };

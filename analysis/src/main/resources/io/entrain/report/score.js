@@ -17,6 +17,9 @@ const withFlags = text => text.replace(/`(\w+)`/g, (_, name) => "--" + name.repl
 const NotCurrent = () => data.not_current && html`<section id="not-current">
   ${data.not_current.map(result => html`<p class="problem">${result.message}</p>`)}</section>`;
 
+/** Says that the rates on the page are assumed ones. */
+const Imaging = () => data.imaging && html`<p id="imaging"><strong>Calcium imaging:</strong> ${data.imaging}.</p>`;
+
 /** What `fit` has concluded, unless the results are those of another checkpoint. */
 const currentFit = () => data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
 
@@ -98,7 +101,8 @@ const Variability = () => {
   const cell = (column, row, factor, decimals) => table[column][row] === "" ? "–" : fixed(factor * Number(table[column][row]), decimals);
   const measures = ["Fano factor", "noise correlations: r with held-out trials", "shared variance (%)"];
   return html`<section id="variability"><h2>Variability of single trials</h2>
-    <p class="soft">Spike counts of the ${table.neurons[0]} neurons above 1 Hz, in windows of up to 400 ms. The noise correlations of the
+    <p class="soft">${data.imaging ? "Summed activity" : "Spike counts"} of the ${table.neurons[0]} neurons above 1 Hz,
+      in windows of up to 400 ms. The noise correlations of the
       training trials show what can be reached. A network can have the right mean responses and still miss these measures.</p>
     <${Table} columns=${[{ name: "trials", wide: true }, ...numberColumns(...measures)]}
       rows=${table.trials.map((name, row) =>

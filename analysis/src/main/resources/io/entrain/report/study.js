@@ -63,7 +63,7 @@ const Study = () => {
     ${data.fits.length ? html`<p class=${complete.length < data.fits.length ? "problem" : "soft"}>
       Cross-validation, reported by ${data.program}. ${complete.length} of ${counted(data.fits.length, "fit")} are complete and current.</p>`
     : html`<p>This directory has no network yet.</p>`}
-    <${NotCurrent} />
+    <${NotCurrent} /><${Imaging} />
     ${data.release_warning && html`<p class="problem caption" id="releases">${data.release_warning}</p>`}
     ${complete.length > 0 && html`<${StudyScore} complete=${complete} /><${Ablation} scores=${data.ablation} /><${StimulationScores} />
       <${FitOverview}>

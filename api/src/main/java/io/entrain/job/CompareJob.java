@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.CalciumImaging;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.Baseline;
 import io.entrain.comparison.Baselines;
@@ -326,6 +327,7 @@ public final class CompareJob {
     ComparedResponses responses = compared.join(ofSessions);
     variability(responses.comparison()).ifPresent(reporter::warn);
     AttributeTable neurons = NeuronAttributes.ofRecorded(directory, compared.networkNeurons());
+    CalciumImaging.describe(neurons).ifPresent(clause -> reporter.warn(Warning.Kind.RECORDING, clause));
     wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation() == null).ifPresent(reporter::warn);
     Runaways.warning(compared.map((part, model, recorded) -> Runaways.of(part.neurons(), model, recorded)), new UnitNames(neurons)::neuron)
         .ifPresent(message -> reporter.warn(Warning.Kind.WRONG_RATES, message));

@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.attributes.CalciumImaging;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.MeanRateScore;
@@ -145,7 +146,7 @@ final class CompareOutput {
     InputBalance balance = results.balance();
     List<VarianceShare> shares = results.shares();
     TextTable table = new TextTable("MEDIAN", "NETWORK", "RECORDING", "KS STATISTIC");
-    add(table, "firing rate (Hz)", comparison, SpikeStatistics::ratesHz);
+    add(table, CalciumImaging.rateLabel(results.neurons()), comparison, SpikeStatistics::ratesHz);
     add(table, "CV of intervals", comparison, SpikeStatistics::intervalCv);
     add(table, "Fano factor", comparison, SpikeStatistics::fano);
     add(table, "correlation of counts", comparison, SpikeStatistics::countCorrelations);

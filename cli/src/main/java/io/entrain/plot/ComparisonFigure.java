@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import io.entrain.attributes.CalciumImaging;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.SpikeStatistics;
@@ -78,7 +79,7 @@ public final class ComparisonFigure {
     String scored = " (" + results.scoredTrials() + ")";
     List<PanelGrid.Panel> panels =
         List.of(
-            new PanelGrid.Panel("firing rate (Hz)", null, both(comparison, SpikeStatistics::ratesHz)),
+            new PanelGrid.Panel(CalciumImaging.rateLabel(results.neurons()), null, both(comparison, SpikeStatistics::ratesHz)),
             new PanelGrid.Panel(
                 title("CV of intervals", comparison.recorded().intervalCv()), null, both(comparison, SpikeStatistics::intervalCv)),
             new PanelGrid.Panel(title("Fano factor", comparison.recorded().fano()), null, both(comparison, SpikeStatistics::fano)),

@@ -190,7 +190,13 @@ class FitCommandIT {
   @Test
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
-        .contains("held out (4)", "The network explains", "the denoised baseline explains").doesNotContain("NaN");
+        .contains("held out (4)", "The network explains", "the denoised baseline explains").doesNotContain("NaN")
+        .contains("calcium imaging", "assumed firing rate");
+    Path network = temporary.resolve("network");
+    CommandRun.succeed("perturb", network, "--silence=1", "-n", 2, "--no-plot");
+    CommandRun.succeed("report", network);
+    assertThat(Files.readString(network.resolve("report.html")).split("\"methods\":\"")[1].split("\"")[0])
+        .contains("calcium imaging", "assumed mean rate of 5 Hz", "Effects of perturbations").doesNotContain("spike counts");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.entrain.experiment;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.CalciumImaging;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
@@ -192,6 +193,11 @@ public final class NeuronAttributes {
   public static AttributeTable ofRecorded(Path directory, int neurons) {
     return embedded(directory).map(chosen -> ordered(AttributeCsv.read(directory.resolve(FILE), _ -> {})).select(chosen))
         .orElseGet(() -> read(directory, neurons));
+  }
+
+  /** Says how the activity of the neurons was obtained if they were imaged, as a clause. */
+  public static Optional<String> imaging(Path directory) {
+    return Optional.of(directory.resolve(FILE)).filter(Files::exists).map(AttributeCsv::read).flatMap(CalciumImaging::describe);
   }
 
   /** Whether each neuron is trained, held out or untrained; empty if all are trained. */
