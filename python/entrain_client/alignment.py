@@ -5,7 +5,7 @@ import hashlib
 import json
 import re
 from pathlib import Path
-from typing import Any, List, NamedTuple, Optional
+from typing import Any, Dict, List, NamedTuple, Optional
 
 import h5py
 import numpy as np
@@ -13,7 +13,7 @@ import numpy as np
 from . import command, units
 from .identifiers import by_id
 from .record import Record
-from .tables import read_table
+from .tables import read_cells, read_table
 
 _MAX_LISTED_IDS = 8
 
@@ -22,6 +22,7 @@ class Alignment(NamedTuple):
     """``start_s``: where the targets begin, after the ``event``. ``tasks``: the names of the conditions. ``ids``: those of the units.
 
     ``names``: the keys of the units, if these were no numbers. ``hidden``: the number of hidden neurons, which follow the units.
+    ``sessions``: the session of each unit, if they are named.
     """
 
     start_s: float = 0.0
@@ -30,6 +31,7 @@ class Alignment(NamedTuple):
     ids: Optional[np.ndarray] = None
     names: Optional[np.ndarray] = None
     hidden: int = 0
+    sessions: Optional[np.ndarray] = None
 
     def seconds(self, times_ms: np.ndarray) -> np.ndarray:
         """Converts ms after the end of the stimulus to seconds after the event."""
@@ -54,6 +56,14 @@ class Alignment(NamedTuple):
         hidden = np.char.add("hidden ", numbers.astype(str)) if self.ids.dtype.kind == "U" else min(0, self.ids.min()) - numbers
         return by_id(np.concatenate([self.ids, hidden]) if len(numbers) else self.ids)
 
+    def session_column(self, neurons: np.ndarray) -> Dict[str, np.ndarray]:
+        """The column ``session`` for a table of these neurons, if sessions are named. It is empty or NaN for hidden neurons."""
+        if self.sessions is None:
+            return {}
+        recorded = neurons < len(self.sessions)
+        names = self.sessions[np.where(recorded, neurons, 0)]
+        return {"session": names if recorded.all() else np.where(recorded, names, "" if names.dtype.kind == "U" else np.nan)}
+
     def indices(self, name: str, given: Any, neurons: int) -> np.ndarray:
         """The indices of the neurons that the argument ``name`` selects. A Boolean mask may leave out the hidden neurons."""
         if self.hidden and np.shape(given) == (neurons - self.hidden,) and np.asarray(given).dtype == bool:
@@ -71,12 +81,12 @@ class Alignment(NamedTuple):
         return perturbation.replace(found[1], f"{'unit' if len(ids) == 1 else 'units'} {listed}", 1)
 
     def labelled(self, table: Record) -> Record:
-        """A table of the command, whose neurons and tasks count from 1, with the columns ``unit_id`` and ``condition``."""
+        """A table of the command, whose neurons and tasks count from 1, with the columns ``unit_id``, ``session`` and ``condition``."""
         result = Record(table)
         if "neuron" in table:
             rows = table.neuron.astype(int) - 1
             ids = by_id(rows) if self.ids is None else self.unit_ids(len(self.ids) + self.hidden)[rows]
-            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=ids)
+            result.update(neuron=table.neuron.view(units.CountedFromOne), unit_id=ids, **self.session_column(rows))
             if "id" in table:
                 result["id"] = by_id(table.id)
         if "task" in table and self.tasks is not None and table.task.dtype.kind in "iuf":
@@ -102,7 +112,7 @@ def recording_files(directory: Path) -> List[Path]:
     recording = _locate(directory, provenance.recording.file)
     files = [recording, *(_locate(directory, name) for name in (provenance.get("sources") or {}).get("rates", []))]
     changed = recording.is_file() and fingerprint(recording) != provenance.recording.sha256
-    if changed and not _have_same_origin(directory / "estimated-rates.h5", recording):
+    if changed and not _are_same(directory / "estimated-rates.h5", recording):
         command.warn(f"{recording}: has changed since the network in {directory} learned it, so it is not used")
         files = [file for file in files if file != recording]
     return [file for file in files if file.is_file()]
@@ -127,17 +137,29 @@ def event_of(source: h5py.File) -> str:
     return "start of trial" if column == "start_time" else column
 
 
-def _have_same_origin(learned: Path, recording: Path) -> bool:
-    """Whether a recording was only converted again. The rule is that of the engine: names of files and the smoothing do not count."""
+def _are_same(learned: Path, recording: Path) -> bool:
+    """Whether a recording was only converted again. The rules are those of the engine."""
     try:
         with h5py.File(learned, "r") as one, h5py.File(recording, "r") as other:
             first, second = origin(one), origin(other)
+            if "content_checksum" in first and "content_checksum" in second:
+                return all(first[name] == second[name] for name in ("content_checksum", "tables_checksum"))
+            if "rates_sha256" in first and "rates_sha256" in second and not _agree(one["neurons"], other["neurons"]):
+                return False
     except OSError:
         return False
     sources = [[file.get("sha256") for file in each.get("files", [])] for each in (first, second)]
     return bool(sources[0]) and sources[0] == sources[1] and all(
         name == "smooth" or second.get(part, {}).get(name, value) == value
         for part in ("settings", "rates_sha256") for name, value in first.get(part, {}).items())
+
+
+def _agree(one: h5py.Group, other: h5py.Group) -> bool:
+    """Whether two tables have the same cells in the columns that both have."""
+    def cells(column: h5py.Dataset) -> np.ndarray:
+        return read_cells(column.asstr()[:]).astype(str)
+
+    return all(np.array_equal(cells(one[name]), cells(other[name])) for name in one if name in other)
 
 
 def fingerprint(file: Path) -> str:
@@ -169,14 +191,14 @@ def of(directory: Path) -> Alignment:
         neurons = read_table(table, whole_numbers=True, skip_rows=hidden)
         neurons.setdefault("id", neurons.neuron - 1)
     rows = np.argsort(neurons.neuron) if "neuron" in neurons else slice(None)
-    ids, names = (neurons[column][rows] if column in neurons else None for column in ("id", "name"))
+    ids, names, sessions = (neurons[column][rows] if column in neurons else None for column in ("id", "name", "session"))
     files = recording_files(directory)
     if not files:
-        return _without_recording(directory, ids)._replace(names=names, hidden=len(hidden))
+        return _without_recording(directory, ids)._replace(names=names, hidden=len(hidden), sessions=sessions)
     first_row = int((read_json(directory / "provenance.json").get("sources") or {}).get("rows", "0:").split(":")[0])
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
-        return Alignment(start_s, event_of(source), [str(task) for task in source["tasks"].asstr()[:]], ids, names, len(hidden))
+        return Alignment(start_s, event_of(source), [str(task) for task in source["tasks"].asstr()[:]], ids, names, len(hidden), sessions)
 
 
 def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:

@@ -11,8 +11,8 @@ _SAVED = re.compile(re.escape(tempfile.gettempdir()) + r"\S*?" + _FOLDER + r"\w+
 _COMMAND = r"entrain [a-z].*?(?=[;\n]|[.,] |$)"
 _FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =])('[^']*'|"[^"]*"|\S*[^\s.,;:)]))?""")
 _NUMBERED = re.compile(r"\((silence|drive) (\d+(?:[,:]\d+)*)(?=\)|: )")
-_SWITCH = re.compile(r"no-.*|(keep|drop)-silence|contiguous|save-best|dry-run|replace")
-_WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore")
+_SWITCH = re.compile(r"no-.*|(keep|drop)-silence|contiguous|blocks|simultaneous|impute-conditions|save-best|dry-run|replace")
+_WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore", "session-id")
 _WORDS = ("tiled", "pulses", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
 _RENAMED = {
     "submit": {"as": "send_as", "init": "init_tasks"},

@@ -4,30 +4,56 @@ import os
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Sequence
 
+import numpy as np
+
+from . import arguments, command
 from .command import EntrainError
 from .sessions import Session, session_file, trials_file
+
+_TIMES = ("clock_offset", "source_bin")
+_LISTS_OF_NAMES = ("unit_id", "trial_id", "axes")
 
 
 def is_path(value: object) -> bool:
     return isinstance(value, (str, os.PathLike))
 
 
-def is_list_of_sources(session: Session) -> bool:
-    """Whether it lists recordings, and not the spike times of units."""
-    return isinstance(session, (list, tuple)) and len(session) > 0 and all(
-        is_path(each) or isinstance(each, Mapping) or hasattr(each, "session_start_time") for each in session)
+def _is_list(value: object) -> bool:
+    return isinstance(value, (list, tuple))
 
 
-def table_of(sources: Sequence[Session], trials: Any, simultaneous: bool) -> Dict[str, List[Any]]:
-    """The table of some sources. ``trials``: None, a list with the trials of each, or those that simultaneous sources share."""
+def is_list_of_sources(session: Any, trials: object, units: object) -> bool:
+    """Whether it lists recordings, and not the spike times of units or the matrices of trials."""
+    return _is_list(session) and len(session) > 0 and (_is_list(trials) or _is_list(units) or all(map(_is_source, session)))
+
+
+def _is_source(each: Any) -> bool:
+    is_table = any("time" in str(name).lower() for name in getattr(each, "columns", ()))
+    return is_path(each) or isinstance(each, Mapping) or hasattr(each, "session_start_time") or getattr(each, "ndim", 0) == 3 or is_table
+
+
+def table_of(sources: Sequence[Session], trials: Any, units: Any, one_session: bool) -> Dict[str, List[Any]]:
+    """The table of some sources. It has no column ``trials`` if they share one table of trials."""
     table = {"source": list(sources)}
-    if simultaneous or len(sources) == 1 and not isinstance(trials, (list, tuple)):
-        table.update(session=["1"] * len(sources), trials=[trials] + [None] * (len(sources) - 1))
-    elif isinstance(trials, (list, tuple)):
+    shares_trials = trials is not None and not _is_list(trials)
+    if one_session or len(sources) == 1 and not _is_list(trials):
+        table["session"] = ["1"] * len(sources)
+    elif shares_trials and not _names_sessions(trials):
+        raise EntrainError(
+            "trials: must be a list with the trials of each session, or have a column session; if the sources share one clock, give "
+            "simultaneous=True")
+    if _is_list(trials):
         table["trials"] = list(trials)
-    elif trials is not None:
-        raise EntrainError("trials: must be a list with the trials of each session; if the sources share one clock, give simultaneous=True")
+    if units is not None and not _is_list(units):
+        raise EntrainError("units: must be a list with a table, or None, for each source")
+    if units is not None:
+        table["units"] = list(units)
     return table
+
+
+def _names_sessions(trials: Any) -> bool:
+    columns = command.run("inspect", trials)[0].get("columns", ()) if is_path(trials) else getattr(trials, "columns", trials)
+    return any(str(name).lower().startswith("session") for name in columns)
 
 
 def table_file(table: Any, folder: Path, binned: bool) -> str:
@@ -42,12 +68,30 @@ def table_file(table: Any, folder: Path, binned: bool) -> str:
     if not all(is_path(source) for source in columns["source"]):
         columns.setdefault("session", [row + 1 for row in rows])
     for row in rows:
-        source = session_file(columns["source"][row], folder, binned)
+        units = _take_units(columns, row)
+        for name in columns.keys() & _TIMES:
+            columns[name][row] = arguments.time(columns[name][row])
+        source = session_file(columns["source"][row], folder, binned or bool("source_bin" in columns and columns["source_bin"][row]), units)
         columns["source"][row] = _kept(source, folder, f"source{row + 1}")
         trials = trials_file(columns["trials"][row], folder) if "trials" in columns else ""
         if trials:
             columns["trials"][row] = _kept(Path(trials), folder, f"trials{row + 1}")
+    if not any(columns.get("units", ())):
+        columns.pop("units", None)
     return _kept(Path(trials_file(columns, folder)), folder, "sessions")
+
+
+def _take_units(columns: Dict[str, List[Any]], row: int) -> Any:
+    """Removes the cells of a row that have a value for each unit, and returns them as a table; None if there are none."""
+    units: Dict[str, Any] = {}
+    for name, cells in columns.items():
+        cell = cells[row]
+        if name in ("source", "trials") or np.isscalar(cell) or not hasattr(cell, "__len__"):
+            continue
+        cells[row] = ",".join(cell) if name in _LISTS_OF_NAMES and all(isinstance(each, str) for each in cell) else ""
+        if not cells[row]:
+            units.update(cell.items() if name == "units" and hasattr(cell, "keys") else {name: cell})
+    return units or None
 
 
 def _cell(value: Any) -> Any:

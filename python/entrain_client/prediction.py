@@ -27,7 +27,7 @@ class Prediction:
             self.held_out = bool(source.attrs["held_out_fold"] > 0)
         tasks, bins, neurons = self.model_hz.shape
         self.times_s: np.ndarray = alignment.seconds(bin_ms * np.arange(bins))
-        self._event = alignment.event
+        self._alignment = alignment
         self.task_names: List[str] = alignment.task_names(tasks)
         self.unit_ids: np.ndarray = alignment.unit_ids(neurons)
 
@@ -37,7 +37,8 @@ class Prediction:
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and neuron: ``model_hz`` and ``recorded_hz``. Needs pandas."""
         neurons = np.arange(len(self.unit_ids))
-        return long_table(self.task_names, self.times_s, neurons, self.unit_ids, model_hz=self.model_hz, recorded_hz=self.recorded_hz)
+        return long_table(
+            self.task_names, self.times_s, neurons, self.unit_ids, self._alignment, model_hz=self.model_hz, recorded_hz=self.recorded_hz)
 
     def trajectories(self, components: int = 3) -> Record:
         """Projects both PSTHs onto the first principal components of the recorded ones, over all conditions.
@@ -60,7 +61,7 @@ class Prediction:
         from . import figures
 
         label = "held-out trials" if self.held_out else "recorded"
-        return figures.trajectories(self.times_s, *self._projections(2), self.task_names, label, ax, self._event)
+        return figures.trajectories(self.times_s, *self._projections(2), self.task_names, label, ax, self._alignment.event)
 
     def _projections(self, components: int) -> Tuple[np.ndarray, np.ndarray, np.ndarray]:
         tasks, bins, neurons = self.recorded_hz.shape

@@ -15,9 +15,10 @@ from .identifiers import by_id
 from .messages import folder_for_arguments
 from .prediction import Prediction
 from .record import Record
+from .recorded_counts import read_counts
 from .results import long_table
 from .sessions import Session, Trials, session_file, trials_file
-from .tables import Tables, read_ids, read_table
+from .tables import Tables, read_column, read_table
 
 _COMPARED_RATES = "comparison-rates.h5"
 _COMPARISON = "comparison-variance.csv"
@@ -49,6 +50,7 @@ class Recording:
             self.unit_ids: np.ndarray = self.neurons.unit_id
             self.trials = alignment.Alignment(tasks=self.tasks).labelled(_columns(source, "trial_attributes"))
             self._event = alignment.event_of(source)
+            self._sessions: List[str] = alignment.origin(source).get("sessions", [])
             self.times_s: np.ndarray = source.attrs["start_s"] + source.attrs["bin_s"] * np.arange(self.rates_hz.shape[1])
 
     def __fspath__(self) -> str:
@@ -60,7 +62,46 @@ class Recording:
 
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and neuron: ``rate_hz``. Needs pandas."""
-        return long_table(self.tasks, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, rate_hz=self.rates_hz)
+        aligned = alignment.Alignment(sessions=self.neurons.get("session"))
+        return long_table(self.tasks, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, aligned, rate_hz=self.rates_hz)
+
+    def counts(self, bin_s: Optional[float] = None, session: Union[str, float, None] = None) -> np.ndarray:
+        """The number of spikes in each bin, (trials, time, neurons), as :meth:`Spikes.counts` gives those of a network.
+
+        It is NaN where a neuron was not observed, as in the trials of other sessions. Deconvolved traces give their scaled sums.
+        ``bin_s``: the width of the bins; by default, that of the rates. ``session``: the name of a pooled session, for only its trials
+        and neurons. :meth:`used_trials` describes the trials.
+        """
+        with h5py.File(self.file, "r") as source:
+            stored_s = float(source.attrs["bin_s"])
+            groups = [source[f"sessions/{self._sessions.index(name) + 1}"] for name in self._chosen(session)] or [source]
+            parts = [read_counts(group, stored_s * len(self.times_s), stored_s if bin_s is None else bin_s) for group in groups]
+            if len(parts) == 1:
+                return parts[0]
+            counts = np.full((sum(map(len, parts)), parts[0].shape[1], len(self.unit_ids)), np.nan)
+            for group, part, end in zip(groups, parts, np.cumsum([len(part) for part in parts])):
+                counts[end - len(part):end, :, group["neuron_index"][:]] = part
+        return counts
+
+    def used_trials(self, session: Union[str, float, None] = None) -> Record:
+        """The rows of ``trials`` in the order of :meth:`counts`, which is by session and condition. ``session``: as there."""
+        tasks = np.nan_to_num(self.trials.task)
+        rows = np.argsort(tasks, kind="stable")[np.count_nonzero(tasks == 0):]
+        if names := self._chosen(session):
+            of_rows = self.trials.session[rows]
+            rows = np.concatenate([rows[of_rows == of_rows.dtype.type(name)] for name in names])
+        return Record((name, column[rows]) for name, column in self.trials.items())
+
+    @property
+    def conditions(self) -> List[str]:
+        """The condition of each trial in :meth:`counts`."""
+        return [self.tasks[int(task) - 1] for task in self.used_trials().task]
+
+    def _chosen(self, session: Union[str, float, None]) -> List[str]:
+        name = str(int(session) if isinstance(session, float) and session.is_integer() else session)
+        if session is not None and name not in self._sessions:
+            raise EntrainError(f"session = {session!r}: must be one of the pooled sessions {self._sessions}")
+        return self._sessions if session is None else [name]
 
     def plot(self, ax: Any = None) -> Any:
         """Draws the rates of all neurons, sorted by the time of their peak, on an axes for each task. Needs Matplotlib."""
@@ -260,7 +301,7 @@ def convert(
     target: Union[str, "os.PathLike[str]"],
     trials: Optional[Trials] = None,
     *,
-    units: Optional[Mapping[str, Any]] = None,
+    units: Union[Mapping[str, Any], Sequence[Any], None] = None,
     align: Optional[str] = None,
     window: Union[str, Sequence[Time], None] = None,
     by: Union[str, Sequence[str], None] = None,
@@ -277,6 +318,7 @@ def convert(
     dataset: Optional[str] = None,
     clock_offset: Optional[Time] = None,
     simultaneous: bool = False,
+    blocks: bool = False,
     sessions: Any = None,
     **options: object,
 ) -> Recording:
@@ -284,13 +326,15 @@ def convert(
 
     ``session``, ``source_bin``, ``time_unit`` and ``dataset``: as for :func:`inspect`. ``trials``, for recordings without them: a file, a
     DataFrame, a mapping of columns or an IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. ``units``, for
-    spike times or arrays in memory: a DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names
+    sessions in memory: a DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names
     its units, the rows are joined to them by a column ``id`` or ``unit_id``, or else by the index; a table with neither is taken in its
     order.
 
-    A list of files, NWBFiles, TsGroups or mappings pools several sessions; ``trials`` is then a list, too. ``simultaneous``: says that they
-    are the parts of one session instead, such as probes, with one table of trials. ``sessions``, with None as the session: a file, a
-    DataFrame or a mapping with the column ``source``, and perhaps ``trials``, ``session`` and attributes such as ``animal``.
+    A list of any of these pools several sessions; ``trials`` and ``units`` are then lists, too, or one table of trials has a column
+    ``session``, from 1 for sessions in memory. ``simultaneous``: says that they are the parts of one session instead, such as probes.
+    ``blocks``: says that they are consecutive blocks of the same units. ``sessions``, with None as the session: a file, a DataFrame or a
+    mapping with the column ``source``, and perhaps ``trials``, ``units``, ``session``, reading options such as ``clock_offset``, and
+    attributes such as ``animal``. An attribute can be a list with a value for each unit.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
     condition. ``folds``: number of interleaved folds for cross-validation. ``contiguous``: makes each fold a block of consecutive trials.
@@ -302,12 +346,13 @@ def convert(
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
     """
-    if sessions is None and pooling.is_list_of_sources(session):
-        session, sessions, trials = None, pooling.table_of(cast(Sequence[Session], session), trials, simultaneous), None
-    elif sessions is not None:
-        options["simultaneous"] = simultaneous
+    if sessions is None and pooling.is_list_of_sources(session, trials, units):
+        sessions = pooling.table_of(cast(Sequence[Session], session), trials, units, simultaneous or blocks)
+        session, units, trials = None, None, None if "trials" in sessions else trials
+        simultaneous = simultaneous and blocks
     if sessions is not None and (session is not None or units is not None):
-        raise EntrainError("session, units: must be None with several sessions; other columns of the table of sessions describe the units")
+        raise EntrainError("session, units: must be None with a table of sessions; its columns source and units take their place")
+    options.update(simultaneous=simultaneous, blocks=blocks)
     with folder_for_arguments() as folder:
         given: Dict[str, object] = {
             "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), binned=source_bin is not None),
@@ -317,7 +362,7 @@ def convert(
             "clock_offset": arguments.time(clock_offset), "keep_units": keep_units, "keep_trials": keep_trials,
             "stimulations": stimulations, "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
         }  # fmt: skip
-        files = [session_file(session, Path(folder), binned=source_bin is not None, units=units)] if sessions is None else []
+        files = [session_file(session, Path(folder), binned=source_bin is not None, units=cast(Any, units))] if sessions is None else []
         (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
     return Recording(target, result.warnings)
 
@@ -408,4 +453,4 @@ def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Compar
 
 def _columns(source: h5py.File, group: str) -> Record:
     names = source[group] if group in source else ()
-    return Record((name, read_ids(source[f"{group}/{name}"].asstr()[:])) for name in names)
+    return Record((name, read_column(name, source[f"{group}/{name}"].asstr()[:])) for name in names)

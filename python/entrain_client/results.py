@@ -91,7 +91,8 @@ class TestResults:
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each task, time and tested neuron: the PSTH ``model_hz`` and ``target_hz``. Needs pandas."""
         model_hz = np.stack([self.psths(task) for task in range(self.tasks)])
-        return long_table(self.task_names, self.times_s, self.neurons, self.unit_ids, model_hz=model_hz, target_hz=self.rates_hz)
+        return long_table(
+            self.task_names, self.times_s, self.neurons, self.unit_ids, self._alignment, model_hz=model_hz, target_hz=self.rates_hz)
 
     def plot(self, neurons: Neurons = None, task: int = 0, ax: Any = None) -> "Figure":
         """Draws currents and firing rates of some neurons beside their targets. Needs Matplotlib; returns its figure.
@@ -214,7 +215,8 @@ class PerturbationResults:
         """
         units = np.arange(len(self.unit_ids) - self._alignment.hidden)
         columns = {"rate_hz": self.rates_hz, "change_hz": self.change_hz, "change_error_hz": self.change_error_hz}
-        return long_table(self.task_names, self.times_s, units, self.unit_ids, **{name: hz[..., units] for name, hz in columns.items()})
+        return long_table(
+            self.task_names, self.times_s, units, self.unit_ids, self._alignment, **{name: hz[..., units] for name, hz in columns.items()})
 
     def plot(self, ax: Any = None, *, neurons: Neurons = None) -> "Figure":
         """Draws a mean rate with and without the perturbation, its period, and the verdicts. Needs Matplotlib; returns its figure.
@@ -245,8 +247,11 @@ def _verdict_line(effect: Record) -> str:
     return f"{effect.group}: {effect.change_hz:+.2f} Hz, {effect.get('verdict_text', effect.verdict)} ({effect.explanation})"
 
 
-def long_table(tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, **columns: np.ndarray) -> Any:
+def long_table(
+    tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, alignment: Alignment, **columns: np.ndarray
+) -> Any:
     """A DataFrame of arrays with the axes (tasks, time, neurons)."""
     task, time, neuron = np.indices((len(tasks), len(times_s), len(neurons))).reshape(3, -1)
     labels = Record(task=np.array(tasks)[task], time_s=times_s[time], neuron=neurons[neuron], unit_id=ids[neuron])
-    return Record(labels, **{name: values.ravel() for name, values in columns.items()}, condition=labels.task).to_pandas()
+    labels.update({name: values.ravel() for name, values in columns.items()}, condition=labels.task)
+    return Record(labels, **alignment.session_column(labels.neuron)).to_pandas()

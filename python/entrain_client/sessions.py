@@ -2,6 +2,7 @@
 
 import csv
 import os
+import re
 from pathlib import Path
 from typing import Any, Iterable, Mapping, Optional, Sequence, Union
 
@@ -36,7 +37,9 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
     elif hasattr(session, "session_start_time"):
         file = _nwb_file(session, folder / "session.nwb")
     elif hasattr(session, "to_csv") and getattr(session, "ndim", 0) == 2:
-        file = _save_table(session, folder / "session.csv")
+        return _save_table(session, _for_each_spike(session, units), folder / "session.csv")
+    elif isinstance(session, Mapping) and _unit_column(session) and any("time" in str(name).lower() for name in session):
+        return _save_columns({**session, **_for_each_spike(session, units)}, folder / "session.csv")
     elif hasattr(session, "time_support") and hasattr(session, "d"):
         _save_frame(session, file)
         keys = list(getattr(session, "columns", ())) or None
@@ -51,11 +54,29 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
                 target["obs_intervals"] = np.column_stack([session.time_support.start, session.time_support.end])
     if file != folder / "session.h5":
         if units is not None:
-            raise EntrainError("units: applies to spike times and arrays in memory; files and DataFrames describe their units themselves")
+            raise EntrainError("units: applies to spike times and arrays in memory; files describe their units themselves")
         return file
     given = {} if units is None else dict(units.items()) if keys is None else joined(units, keys)
     _describe_units({**_metadata(session), **given}, file)
     return file
+
+
+def _unit_column(table: Any) -> Optional[str]:
+    return next((name for name in table.keys() if re.fullmatch(r"(?i)(spike.?)?(unit|cluster|neuron|cell)s?.?(id)?", str(name))), None)
+
+
+def _for_each_spike(table: Any, units: Optional[Mapping[str, Any]]) -> Mapping[str, Any]:
+    """The attributes of units, as columns for a table with a row for each spike."""
+    if units is None:
+        return {}
+    column = _unit_column(table)
+    if column is None:
+        raise EntrainError("units: can only be joined to a table with a row for each spike and a column unit")
+    ids, rows = np.unique(np.asarray(table[column]), return_inverse=True)
+    described = joined({"id" if name == column else name: values for name, values in units.items()}, ids.tolist())
+    if any(len(values) != len(ids) for values in described.values()):
+        raise EntrainError(f"units: must have a column id, or a row for each of the {len(ids)} units in the order of their ids")
+    return {name: _column(values)[rows] for name, values in described.items() if name not in ("id", "unit_id")}
 
 
 def _is_binned(session: Any) -> bool:
@@ -78,12 +99,20 @@ def trials_file(trials: Trials, folder: Path) -> str:
     if isinstance(trials, (str, os.PathLike)):
         return os.fspath(trials)
     table = trials.as_dataframe() if hasattr(trials, "as_dataframe") else trials
-    file = folder / "trials.csv"
+    renamed = {name: other for name, other in _PYNAPPLE_NAMES.items() if other not in table.keys()}
+    return str(_save_columns({renamed.get(name, name): table[name] for name in table.keys()}, folder / "trials.csv"))
+
+
+def _save_columns(table: Mapping[str, Any], file: Path) -> Path:
+    columns = {name: list(cells) for name, cells in table.items()}
+    if len({len(cells) for cells in columns.values()}) > 1:
+        lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())
+        raise EntrainError(f"{file.stem}: all columns must be equally long; they are {lengths}")
     with file.open("w", encoding="utf-8", newline="") as target:
         rows = csv.writer(target)
-        rows.writerow([_PYNAPPLE_NAMES.get(name, name) for name in table.keys()])
-        rows.writerows(zip(*(table[name] for name in table.keys())))
-    return str(file)
+        rows.writerow(columns)
+        rows.writerows(zip(*columns.values()))
+    return file
 
 
 def _nwb_file(nwb: Any, file: Path) -> Path:
@@ -113,8 +142,9 @@ def _save_units(units: Mapping[Any, Any], file: Path) -> Path:
     return file
 
 
-def _save_table(table: Any, file: Path) -> Path:
-    """Saves a DataFrame. Its index is a column if it has a name, or if it has times."""
+def _save_table(table: Any, added: Mapping[str, Any], file: Path) -> Path:
+    """Saves a DataFrame with further columns. Its index is a column if it has a name, or if it has times."""
+    table = table.assign(**added) if added else table
     named = any(name is not None for name in table.index.names)
     table.to_csv(file, index=named or table.index.dtype.kind == "f", index_label=None if named else "time")
     return file

@@ -1,7 +1,7 @@
 """The simulated spikes of all neurons."""
 
 from pathlib import Path
-from typing import Any, List, Optional
+from typing import Any, List, Optional, Tuple
 
 import h5py
 import numpy as np
@@ -11,7 +11,22 @@ from .command import EntrainError
 from .record import Record
 
 # Far less than a time step, and more than the rounding error of a spike time.
-_TOLERANCE_S = 1e-7
+TOLERANCE_S = 1e-7
+
+
+def whole_bins(duration_s: float, width_s: float) -> int:
+    """The number of complete bins in a trial."""
+    if not 0 < width_s <= duration_s + TOLERANCE_S:
+        raise EntrainError(f"bin_s = {width_s}: must be positive, and at most the {duration_s:g} s of a trial")
+    return int((duration_s + TOLERANCE_S) / width_s)
+
+
+def histogram(trial: np.ndarray, times_s: np.ndarray, neuron: np.ndarray, shape: Tuple[int, int, int], width_s: float) -> np.ndarray:
+    """Counts spikes, whose times count from the beginning of the window, in an array (trials, time, neurons)."""
+    bins = ((times_s + TOLERANCE_S) / width_s).astype(int)
+    whole = bins < shape[1]
+    cells = np.ravel_multi_index((trial[whole], bins[whole], neuron[whole]), shape)
+    return np.bincount(cells, minlength=int(np.prod(shape))).reshape(shape)
 
 
 class Spikes:
@@ -27,7 +42,7 @@ class Spikes:
             tasks = source["trials/task"][:]
             trial = np.repeat(np.arange(len(tasks)), np.diff(source["trials/offsets"][:]))
             times_ms = source["spikes/network/timestamps"][:] - source["trials/start"][:][trial] - source.attrs["stim_off_ms"]
-            inside = (times_ms > -1000 * _TOLERANCE_S) & (times_ms < duration_ms - 1000 * _TOLERANCE_S)
+            inside = (times_ms > -1000 * TOLERANCE_S) & (times_ms < duration_ms - 1000 * TOLERANCE_S)
             neurons = int(source.attrs["neurons"]) - (0 if hidden else alignment.hidden)
             neuron = source["spikes/network/node_ids"][:].astype(int)
             inside &= neuron < neurons
@@ -39,6 +54,7 @@ class Spikes:
         self.conditions: List[str] = [names[task] for task in tasks]
         self.window_s = (alignment.start_s, round(alignment.start_s + duration_ms / 1000, 9))
         self._bin_s = bin_ms / 1000
+        self._alignment = alignment
 
     def __repr__(self) -> str:
         return f"{len(self.times_s)} spikes of {len(self.unit_ids)} neurons in {len(self.conditions)} trials"
@@ -46,7 +62,8 @@ class Spikes:
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each spike: ``trial``, ``condition``, ``unit_id`` and ``time_s``. Needs pandas."""
         conditions = np.array(self.conditions, dtype=object)[self.trial]
-        return Record(trial=self.trial, condition=conditions, unit_id=self.unit_ids[self.neuron], time_s=self.times_s).to_pandas()
+        table = Record(trial=self.trial, condition=conditions, unit_id=self.unit_ids[self.neuron], time_s=self.times_s)
+        return Record(table, **self._alignment.session_column(self.neuron)).to_pandas()
 
     def counts(self, bin_s: Optional[float] = None) -> np.ndarray:
         """The number of spikes in each bin, (trials, time, neurons). An incomplete last bin is left out.
@@ -54,14 +71,8 @@ class Spikes:
         ``bin_s``: the width of the bins; by default, that of the targets.
         """
         width_s = self._bin_s if bin_s is None else bin_s
-        duration_s = self.window_s[1] - self.window_s[0]
-        if not 0 < width_s <= duration_s + _TOLERANCE_S:
-            raise EntrainError(f"bin_s = {bin_s}: must be positive, and at most the {duration_s:g} s of a trial")
-        shape = (len(self.conditions), int((duration_s + _TOLERANCE_S) / width_s), len(self.unit_ids))
-        bins = ((self.times_s - self.window_s[0] + _TOLERANCE_S) / width_s).astype(int)
-        whole = bins < shape[1]
-        cells = np.ravel_multi_index((self.trial[whole], bins[whole], self.neuron[whole]), shape)
-        return np.bincount(cells, minlength=int(np.prod(shape))).reshape(shape)
+        shape = (len(self.conditions), whole_bins(self.window_s[1] - self.window_s[0], width_s), len(self.unit_ids))
+        return histogram(self.trial, self.times_s - self.window_s[0], self.neuron, shape, width_s)
 
     def to_pynapple(self, gap_s: float = 1.0) -> Any:
         """A ``TsGroup`` whose keys are the ids of the units, or their indices if the ids are no integers. Needs pynapple.

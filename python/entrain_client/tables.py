@@ -9,6 +9,9 @@ import numpy as np
 
 from .record import Record
 
+_NAMES = ("session", "recorded_session", "name", "source", "block")
+_IDS = ("id", "id_in_session")
+
 
 class Tables(Record):
     """A record of tables, with the ``warnings`` of the command that wrote them.
@@ -43,8 +46,19 @@ def read_table(path: Path, whole_numbers: bool = False, skip_rows: Container[int
     with path.open(encoding="utf-8", newline="") as file:
         header, *rows = ([_unescaped(cell) for cell in row] for row in csv.reader(file))
     rows = [row for index, row in enumerate(rows) if index not in skip_rows]
-    read = read_ids if whole_numbers else read_cells
-    return Record((name, read([row[i] for row in rows])) for i, name in enumerate(header))
+    return Record((name, read_column(name, [row[i] for row in rows], whole_numbers)) for i, name in enumerate(header))
+
+
+def read_column(name: str, cells: Sequence[str], whole_numbers: bool = True) -> np.ndarray:
+    """An array of numbers or of texts. Names stay texts if numbers would lose a part of them, as with 01 and 3.10."""
+    values = read_ids(cells) if whole_numbers else read_cells(cells)
+    if values.dtype.kind == "U":
+        return values
+    written = {re.sub(r"\.0+$", "", cell) for cell in cells if cell}
+    changed = any(re.search(r"^0\d|\.\d*0$|[eE]", cell) for cell in written)
+    merged = len(set(values[values == values].tolist())) < len(written)
+    separated = any("_" in cell for cell in written)  # Python would read 2024_03 as one number
+    return np.array(list(cells)) if separated or changed and (name in _NAMES or merged and name in _IDS) else values
 
 
 def _unescaped(cell: str) -> str:

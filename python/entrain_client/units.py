@@ -46,7 +46,8 @@ def indices(name: str, given: Any, ids: np.ndarray, names: Optional[np.ndarray] 
     if chosen.dtype == bool:
         return _of_mask(name, given, len(ids))
     if chosen.ndim != 1 or chosen.dtype.kind not in "iuf" or (chosen != np.round(chosen)).any():
-        raise EntrainError(f"{name}: must be a filter expression, rows of a table with ids, a Boolean mask, or indices of neurons")
+        raise EntrainError(
+            f"{name}: must be a filter expression, rows of a table with ids, a Boolean mask, or indices of neurons; for ids, give by_id()")
     return _from_zero(name, given, chosen, ids)
 
 

@@ -99,6 +99,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldPoolSessionsInMemory() throws IOException, InterruptedException {
+    assertThat(run(on(engine), python, TESTS.resolve("test_pooling.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldScoreStimulations() throws IOException, InterruptedException {
     assertThat(run(on(engine), python, TESTS.resolve("test_stimulations.py").toString())).endsWith("OK\n");
   }
