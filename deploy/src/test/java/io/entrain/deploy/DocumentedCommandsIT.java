@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -122,6 +123,9 @@ class DocumentedCommandsIT {
   /** The networks are so small that optimised machine code costs more time than it saves. Pages with larger ones run without this. */
   private static final String QUICK_START = " -XX:TieredStopAtLevel=1 -Dentrain.kernels=scalar";
 
+  /** Tests run side by side, and open their ports only minutes after they have chosen them. */
+  private static final Set<String> CHOSEN_PORTS = ConcurrentHashMap.newKeySet();
+
   @TempDir
   static Path unpacked;
 
@@ -165,7 +169,8 @@ class DocumentedCommandsIT {
   private static String freePorts() {
     while (true) {
       String prefix = Integer.toString(ThreadLocalRandom.current().nextInt(110, 320));
-      if (Stream.of("20", "21", "22", "30", "31", "32", "80", "81", "82").allMatch(last -> isFree(Integer.parseInt(prefix + last)))) {
+      if (Stream.of("20", "21", "22", "30", "31", "32", "80", "81", "82").allMatch(last -> isFree(Integer.parseInt(prefix + last)))
+          && CHOSEN_PORTS.add(prefix)) {
         return prefix;
       }
     }
