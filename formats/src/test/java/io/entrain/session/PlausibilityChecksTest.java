@@ -60,4 +60,11 @@ class PlausibilityChecksTest {
     assertThat(PlausibilityChecks.of(recording(1, new Trials(trials)))).isEmpty();
     assertThat(Misreading.of(recording(1, Trials.none()), false, Misreading.Assumed.NOTHING)).isEmpty();
   }
+
+  @Test
+  void shouldNoteUnitsThatHaveTheSameId() {
+    AttributeTable units = AttributeTable.ofRows(3).withConstant("id", "1");
+    assertThat(PlausibilityChecks.of(new SpikeRecording(units, Trials.none(), new double[] {1, 2, 3}, new int[] {0, 1, 2, 3})))
+        .singleElement().asString().startsWith("duplicate-ids: 2 units");
+  }
 }
