@@ -98,7 +98,7 @@ final class SessionColumns {
   private List<String> find() {
     List<String> columns = new ArrayList<>(shared.keySet().stream().filter(column -> ofUnits(column).equalsIgnoreCase(SESSION)).toList());
     for (String column : shared.keySet()) {
-      if (!given.isCondition(column) && refines(columns, column) && firesOnlyInOwnTrials(column)) {
+      if (!given.isCondition(column) && KeyColumns.refines(trials, columns, column) && firesOnlyInOwnTrials(column)) {
         columns.add(column);
       }
     }
@@ -108,11 +108,6 @@ final class SessionColumns {
       requireOneClock(columns);
     }
     return columns;
-  }
-
-  private boolean refines(List<String> columns, String added) {
-    return Set.copyOf(trials.keys(Stream.concat(columns.stream(), Stream.of(added)).toList())).size()
-        > Set.copyOf(trials.keys(columns)).size();
   }
 
   private boolean firesOnlyInOwnTrials(String column) {

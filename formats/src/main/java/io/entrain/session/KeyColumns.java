@@ -42,6 +42,12 @@ public final class KeyColumns {
         .or(() -> table.columns().stream().filter(column -> texts && common(distinct, table, column) == distinct.size()).findFirst());
   }
 
+  /** Whether an added column tells apart some rows that have equal values in the other columns. */
+  public static boolean refines(AttributeTable table, List<String> columns, String added) {
+    List<String> all = Stream.concat(columns.stream(), Stream.of(added)).toList();
+    return Set.copyOf(table.keys(all)).size() > Set.copyOf(table.keys(columns)).size();
+  }
+
   private static long common(Set<String> values, AttributeTable table, String column) {
     Set<String> cells = Set.copyOf(table.texts(column));
     return values.stream().map(new EqualValues(List.of(cells, values))::canonical).filter(cells::contains).count();

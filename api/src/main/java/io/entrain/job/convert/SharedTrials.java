@@ -10,9 +10,7 @@ import io.entrain.session.format.ReadingLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** One table with the trials of several sessions. Each session gets the rows that have its name, or its attributes. */
 final class SharedTrials {
@@ -28,9 +26,7 @@ final class SharedTrials {
     List<String> keys = new ArrayList<>();
     for (String column : sessions.columns()) {
       List<String> values = sessions.texts(column);
-      boolean separates = Set.copyOf(sessions.keys(Stream.concat(keys.stream(), Stream.of(column)).toList())).size()
-          > Set.copyOf(sessions.keys(keys)).size();
-      Optional<String> counterpart = separates && !values.contains("")
+      Optional<String> counterpart = KeyColumns.refines(sessions, keys, column) && !values.contains("")
           ? KeyColumns.counterpart(column, values, table)
           : Optional.empty();
       if (counterpart.isPresent()) {

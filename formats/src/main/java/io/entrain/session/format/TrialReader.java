@@ -14,7 +14,7 @@ public interface TrialReader {
 
   Optional<Trials> read(ReadingOptions options, ReadingLog log);
 
-  /** Reads a recording, and gives it these trials. Of its own trials, it keeps the conditions that these lack. */
+  /** Reads a recording, and joins the separate table of trials to it. Condition columns that only the recording has are kept. */
   default Recording join(BiFunction<ReadingOptions, ReadingLog, Recording> reader, ReadingOptions options, ReadingLog log) {
     ReadingLog ofTrials = new ReadingLog();
     Optional<Trials> separate = read(options, ofTrials);
