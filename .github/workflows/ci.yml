@@ -72,3 +72,18 @@ jobs:
           java-version: 25
           cache: maven
       - run: mvn test -B -ntp
+
+  newest-jdk: # the launcher accepts any JDK from 25 on
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ">=26"
+          check-latest: true
+          cache: maven
+      - run: mvn test -B -ntp
+      - run: ENTRAIN_CACHE=now ./entrain quickstart --recording

@@ -13,6 +13,8 @@ class VectorSupportTest {
   @CsvSource({
     "-Xmixed, true vectors of",
     "-XX:TieredStopAtLevel=1, 'false without vectors, because Java was started without its optimising compiler'",
+    "-XX:TieredStopAtLevel=3, 'false without vectors, because Java was started without its optimising compiler'",
+    "-XX:-TieredCompilation, true vectors of",
     "-Xint, 'false without vectors, because Java was started without its optimising compiler'",
     "-Dentrain.kernels=scalar, 'false without vectors, because of the system property'"
   })
