@@ -316,6 +316,39 @@ class LauncherTest {
     }
   }
 
+  private void awaitCacheOfNode() {
+    await().until(() -> caches().size() == 1 && Files.notExists(Path.of(caches().getFirst().toString().replace(".aot", ".new"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "7"})
+  void shouldLetANodeMakeTheCacheOfItsJobsAlsoInABatchJob(String batchJob) throws IOException, InterruptedException {
+    Map<String, String> variables = new HashMap<>(withCaches());
+    variables.put("SLURM_JOB_ID", batchJob);
+    List<String> first = start(variables, "node");
+    awaitCacheOfNode();
+    assertThat(first).contains("-Dentrain.job-cache=" + caches().getFirst()).isEqualTo(start(variables, "node"));
+    assertThat(start(variables, "fit", "x")).contains("-XX:AOTCache=" + caches().getFirst());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "param, -XX:MaxRAM=40g, false",
+    "param, -XX:MaxRAM=44g, true",
+    "param, -XX:MaxRAM=1t -Xmx31G, false",
+    "list, -Xmx1g -Xmx32768m, true",
+    "fit, -XX:MaxRAM=300g, false",
+    "fit, -XX:MaxRAM=300g -XX:MaxRAMPercentage=90, true",
+    "train, -XX:-UseCompressedOops, true"
+  })
+  void shouldKeepASeparateCacheForHeapsWithoutCompressedPointers(String command, String options, boolean large)
+      throws IOException, InterruptedException {
+    Map<String, String> variables = new HashMap<>(withCaches());
+    variables.putAll(Map.of("ENTRAIN_CACHE", "now", "ENTRAIN_JAVA_OPTS", options));
+    assertThat(start(variables, command, "x").contains("-XX:-UseCompressedOops")).isEqualTo(large);
+    assertThat(caches().getFirst().toString().endsWith("-large.aot")).isEqualTo(large);
+  }
+
   private static Optional<Path> vectorClasses(List<String> arguments) {
     return arguments.stream().filter(argument -> argument.startsWith("-Xbootclasspath/a:")).findFirst()
         .map(argument -> Path.of(argument.substring(argument.indexOf(':') + 1)));
@@ -324,6 +357,7 @@ class LauncherTest {
   @Test
   void shouldReplaceTheModuleForVectorsByACopyThatItMakesIfItIsMissing() throws IOException, InterruptedException {
     List<String> first = start(withCaches(), "node");
+    awaitCacheOfNode();
     Path copy = vectorClasses(first).orElseThrow();
     assertThat(first).contains("@" + copy.toString().replace(".jar", ".options")).noneMatch(word -> word.endsWith("compute.options"));
     Files.delete(copy);
@@ -335,7 +369,8 @@ class LauncherTest {
   @ParameterizedTest
   @CsvSource({"cache, ''", "/dev/null, options", "a:b, options"})
   void shouldKeepTheModuleForVectorsIfNoCopyCanBeUsed(String cache, String options) throws IOException, InterruptedException {
-    List<String> arguments = start(Map.of("XDG_CACHE_HOME", folder.resolve(cache).toString(), "VECTOR_OPTIONS", options), "node");
+    List<String> arguments =
+        start(Map.of("XDG_CACHE_HOME", folder.resolve(cache).toString(), "VECTOR_OPTIONS", options, "ENTRAIN_CACHE", "now"), "node");
     assertThat(vectorClasses(arguments)).isEmpty();
     assertThat(arguments).contains("@" + folder.toRealPath().resolve("lib/compute.options"));
   }

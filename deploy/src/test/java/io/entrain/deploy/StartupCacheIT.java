@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartupCacheIT {
   private static final String DATE = "2026-11-24T00:00:00Z";
 
+  private static final String FROM_THE_CACHE = "io.entrain.cli.Main source: shared objects file";
   private static final String PROGRAM =
       """
       package io.entrain.cli;
@@ -34,12 +36,14 @@ class StartupCacheIT {
   @TempDir
   Path folder;
 
+  private String memory = "8g";
+
   private String run(String... command) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     builder.environment().put("ENTRAIN_CACHE", "now");
-    builder.environment().put("ENTRAIN_JAVA_OPTS", "-Xlog:class+load");
+    builder.environment().put("ENTRAIN_JAVA_OPTS", "-Xlog:class+load -Xms16m -XX:MaxRAM=" + memory);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
@@ -62,16 +66,30 @@ class StartupCacheIT {
     return Files.size(Files.setLastModifiedTime(folder.resolve("lib/entrain.jar"), FileTime.from(Instant.parse(DATE))));
   }
 
+  /** Adds the launcher to what has been built, and returns it. */
+  private String install() throws IOException {
+    Files.copy(Path.of("../cli/toolchain.sh"), folder.resolve("lib/toolchain.sh"));
+    Files.createFile(folder.resolve("lib/compute.options"));
+    return Files.copy(Path.of("../entrain"), folder.resolve("entrain"), StandardCopyOption.COPY_ATTRIBUTES).toString();
+  }
+
+  @Test
+  void shouldUseACacheOnMachinesOfAnySizeThatShareTheirHome() throws IOException, InterruptedException {
+    build("same");
+    String launcher = install();
+    for (String size : List.of("8g", "64g", "42g", "41g")) {
+      memory = size;
+      assertThat(run(launcher, "param")).as(size).contains(FROM_THE_CACHE);
+    }
+  }
+
   @Test
   void shouldRunTheNewCodeOfARebuiltJarWithTheSameSizeAndDate() throws IOException, InterruptedException {
     long size = build("old");
-    String launcher = Files.copy(Path.of("../entrain"), folder.resolve("entrain"), StandardCopyOption.COPY_ATTRIBUTES).toString();
-    Files.copy(Path.of("../cli/toolchain.sh"), folder.resolve("lib/toolchain.sh"));
-    Files.createFile(folder.resolve("lib/compute.options"));
-    String fromTheCache = "io.entrain.cli.Main source: shared objects file";
-    assertThat(run(launcher, "param")).contains("the old code", fromTheCache);
+    String launcher = install();
+    assertThat(run(launcher, "param")).contains("the old code", FROM_THE_CACHE);
 
     assertThat(build("new")).isEqualTo(size);
-    assertThat(run(launcher, "param")).contains("the new code", fromTheCache);
+    assertThat(run(launcher, "param")).contains("the new code", FROM_THE_CACHE);
   }
 }
