@@ -105,3 +105,14 @@ __device__ inline double normalNumber(const NoiseCounter& counter, int step, int
   const double value = (turn & 1) == second ? cosine : sine;
   return radius * ((second ? turn >= 2 : turn == 1 || turn == 2) ? -value : value);
 }
+
+/** The normal number of a neuron in a step from a table, see NormalTable. */
+template <typename Real>
+__device__ Real tableNumber(const Real* table, const NoiseCounter& counter, int step, unsigned neuron) {
+  const unsigned size = 1 << 15;
+  const unsigned group = 1024;
+  const unsigned place = philox<10>(counter.key, neuron / group, step, counter.trial, 0).word[0] + neuron % group;
+  const unsigned signs = philox<10>(counter.key, neuron / 32, 0, counter.trial, 1).word[0];
+  const Real number = table[place % size];
+  return int(signs << neuron % 32) < 0 ? -number : number;
+}

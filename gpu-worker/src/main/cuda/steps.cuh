@@ -12,6 +12,8 @@ struct Noise {
   const Real* amplitude;
   /** Numbers of the host, from the first step of the launch on; null if the counter gives them. */
   const Real* numbers;
+  /** The table from which the counter chooses the numbers; null if they are computed. */
+  const Real* table;
   NoiseCounter counter;
   /** 0: the noise is added to the potential. 1: it is a current. 2: it is a current that errors and measurements leave out. */
   int current;
@@ -91,6 +93,7 @@ __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
   Real noiseCurrent = 0;
   if (a.noise.amplitude != nullptr) {
     const Real number = a.noise.numbers != nullptr ? a.noise.numbers[size_t(step - a.first) * neurons + i]
+                        : a.noise.table != nullptr ? tableNumber(a.noise.table, a.noise.counter, step, a.noise.firstNeuron + i)
                                                    : normalNumber(a.noise.counter, step, a.noise.firstNeuron + i, Real());
     if (a.noise.current) {
       noiseCurrent = a.noise.amplitude[i] * number;

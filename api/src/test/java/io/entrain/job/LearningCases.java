@@ -38,6 +38,7 @@ final class LearningCases {
       "stimulus.args { mu = 0.1, sig = 0.3 }, targets.args { Amp = 0.4, biasType = ramping }",
       "targets.args.biasType = ou",
       "sig = 0.3",
+      "sig = 0.3, noise_generator = table",
       "sig = 0.3, noise_model = current",
       "K = 0, sig = 0.65, L = 20, correlation_var = uplastic",
       "K = 0, sig = 0.65, L = 20, noise_model = current, noise_in_error = false",

@@ -52,7 +52,7 @@ public final class Main {
     switch (command) {
       case "init", "test" -> KernelWarmUp.ofSteps();
       case "train" -> KernelWarmUp.ofLearning();
-      case "fit", "cross-validate", "perturb" -> KernelWarmUp.ofNoise();
+      case "fit", "cross-validate", "perturb" -> KernelWarmUp.ofFits();
       default -> {}
     }
   }

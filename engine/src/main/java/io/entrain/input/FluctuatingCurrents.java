@@ -1,11 +1,13 @@
 package io.entrain.input;
 
-import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronRange;
-import io.entrain.random.NormalField;
+import io.entrain.random.NormalTable;
 import io.entrain.random.RandomStream;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.IntStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The part of the {@link TrialCurrents} that changes within one trial, for a range of neurons. Each factor and each private part is a
@@ -18,26 +20,45 @@ public final class FluctuatingCurrents {
   /** The whole current is clipped at this number of standard deviations. Beyond it, cells would burst faster than recorded ones ever do. */
   private static final double MAX_DEVIATIONS = 3;
 
-  private final TrialCurrents model;
-  private final NeuronRange range;
-  private final int trial;
   private final int interval;
-  private final double decay;
-  private final double amplitude;
-  private final NormalField sharedNoise;
-  private final NormalField privateNoise;
+  private final float decay;
+  private final float amplitude;
+  private final Processes privateParts;
 
-  /** The groups of the range in ascending order, and the position of each neuron's group among them. */
-  private final int[] groups;
+  /** The factors of each group that has neurons in the range. */
+  private final Map<Integer, Processes> factors = new HashMap<>();
 
-  private final int[] groupOfNeuron;
-  private final double[][] factors;
-  private final double[] privateParts;
-  private final double[] constants;
-  private final double[] limits;
+  private final List<Run> runs = new ArrayList<>();
+
+  /** {@code [factor][neuron of the range]}, so that the loops over neurons use vector instructions. */
+  private final float[][] loadings;
+
+  private final float[] privateDeviations;
+
+  /** The limits of each current, which allow for its constant part. */
+  private final double[] lowest;
+  private final double[] highest;
+
+  private final float[] sums;
   private final double[] currents;
-  private final float[] normals;
   private int drawnRows;
+
+  /** Consecutive neurons of the range that have the same factors. */
+  private record Run(int from, int to, float[] factors) {}
+
+  /** Independent processes, which are numbered like neurons. */
+  private record Processes(NormalTable noise, float[] values, float[] normals) {
+    Processes(RandomStream stream, int trial, int first, int count) {
+      this(new NormalTable(stream, trial, first, first + count), new float[count], new float[count]);
+    }
+
+    void advance(int row, float decay, float innovation) {
+      noise.draw(row, normals);
+      for (int i = 0; i < values.length; i++) {
+        values[i] = decay * values[i] + innovation * normals[i];
+      }
+    }
+  }
 
   /**
    * Prepares the currents of a trial.
@@ -46,22 +67,38 @@ public final class FluctuatingCurrents {
    * @param sign -1 gives the opposite currents, and 1 the drawn ones
    */
   public FluctuatingCurrents(TrialCurrents model, long seed, String kind, int trial, int sign, NeuronRange range, double dtMs) {
-    this.model = model;
-    this.range = range;
-    this.trial = trial;
     interval = (int) Math.max(1, Math.round(INTERVAL_MS / dtMs));
-    decay = StrictMath.exp(-interval * dtMs / model.timeCourse().tauMs());
-    amplitude = sign * Math.sqrt(1 - model.timeCourse().constantShare());
-    sharedNoise = new NormalField(RandomStream.of(seed, kind + "-shared-fluctuation"));
-    privateNoise = new NormalField(RandomStream.of(seed, kind + "-private-fluctuation"));
-    groups = Arrays.stream(model.groups(), range.from(), range.to()).distinct().sorted().toArray();
-    groupOfNeuron = Arrays.stream(model.groups(), range.from(), range.to()).map(group -> Arrays.binarySearch(groups, group)).toArray();
-    factors = new double[groups.length][model.factors()];
-    privateParts = new double[range.size()];
-    constants = Arrays.stream(model.draw(seed, kind, trial, range)).map(constant -> sign * constant).toArray();
-    limits = IntStream.range(range.from(), range.to()).mapToDouble(neuron -> MAX_DEVIATIONS * model.deviation(neuron)).toArray();
-    currents = new double[range.size()];
-    normals = new float[Math.max(range.size(), model.factors()) + 2 * NormalField.BATCH];
+    decay = (float) StrictMath.exp(-interval * dtMs / model.timeCourse().tauMs());
+    amplitude = (float) (sign * Math.sqrt(1 - model.timeCourse().constantShare()));
+    int size = range.size();
+    privateParts = new Processes(RandomStream.of(seed, kind + "-private-fluctuation"), trial, range.from(), size);
+    loadings = new float[model.factors()][size];
+    privateDeviations = new float[size];
+    lowest = new double[size];
+    highest = new double[size];
+    sums = new float[size];
+    currents = new double[size];
+    double[] constants = model.draw(seed, kind, trial, range);
+    for (int i = 0; i < size; i++) {
+      int neuron = range.from() + i;
+      setNeuron(i, model, neuron, sign * constants[i]);
+      if (i == size - 1 || model.groups()[neuron] != model.groups()[neuron + 1]) {
+        Processes shared = factors.computeIfAbsent(
+            model.groups()[neuron],
+            group -> new Processes(RandomStream.of(seed, kind + "-shared-fluctuation-" + group), trial, 0, loadings.length));
+        runs.add(new Run(runs.isEmpty() ? 0 : runs.getLast().to, i + 1, shared.values));
+      }
+    }
+  }
+
+  private void setNeuron(int index, TrialCurrents model, int neuron, double constant) {
+    for (int factor = 0; factor < loadings.length; factor++) {
+      loadings[factor][index] = (float) model.loadings()[neuron][factor];
+    }
+    privateDeviations[index] = (float) model.privateDeviations()[neuron];
+    double limit = MAX_DEVIATIONS * model.deviation(neuron);
+    lowest[index] = -limit - constant;
+    highest[index] = limit - constant;
   }
 
   /** The last step that has the same currents as this one. */
@@ -78,24 +115,27 @@ public final class FluctuatingCurrents {
   }
 
   private void drawRow(int row) {
-    double innovation = row == 0 ? amplitude : amplitude * Math.sqrt(1 - decay * decay);
-    for (int group = 0; group < groups.length; group++) {
-      sharedNoise.draw(trial, groups[group], row, 0, model.factors(), normals);
-      advance(factors[group], innovation, 0);
+    float innovation = row == 0 ? amplitude : amplitude * (float) Math.sqrt(1 - decay * decay);
+    factors.values().forEach(ofGroup -> ofGroup.advance(row, decay, innovation));
+    privateParts.advance(row, decay, innovation);
+    Arrays.fill(sums, 0);
+    for (Run run : runs) {
+      for (int factor = 0; factor < loadings.length; factor++) {
+        addFactor(loadings[factor], run.factors[factor], run.from, run.to);
+      }
     }
-    int skipped = range.from() % NormalField.BATCH;
-    privateNoise.draw(trial, 0, row, range.from() - skipped, range.to(), normals);
-    advance(privateParts, innovation, skipped);
-    for (int i = 0; i < currents.length; i++) {
-      int neuron = range.from() + i;
-      double sum = Vectors.dot(model.loadings()[neuron], factors[groupOfNeuron[i]]) + model.privateDeviations()[neuron] * privateParts[i];
-      currents[i] = Math.abs(constants[i] + sum) > limits[i] ? Math.copySign(limits[i], constants[i] + sum) - constants[i] : sum;
+    addPrivatePartsAndClip(privateParts.values);
+  }
+
+  private void addFactor(float[] ofNeurons, float value, int from, int to) {
+    for (int i = from; i < to; i++) {
+      sums[i] += ofNeurons[i] * value;
     }
   }
 
-  private void advance(double[] processes, double innovation, int firstNormal) {
-    for (int i = 0; i < processes.length; i++) {
-      processes[i] = decay * processes[i] + innovation * normals[firstNormal + i];
+  private void addPrivatePartsAndClip(float[] values) {
+    for (int i = 0; i < sums.length; i++) {
+      currents[i] = Math.min(highest[i], Math.max(lowest[i], sums[i] + privateDeviations[i] * values[i]));
     }
   }
 }

@@ -3,9 +3,6 @@ package io.entrain.input;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.RandomStream;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Currents that vary from trial to trial. A neuron receives the sum of some factors, which it shares with its group, and of a private
@@ -33,11 +30,16 @@ public record TrialCurrents(int[] groups, double[][] loadings, double[] privateD
    */
   public double[] draw(long seed, String kind, int trial, NeuronRange range) {
     RandomStream shared = RandomStream.of(seed, kind + "-shared-current");
-    RandomStream own = RandomStream.of(seed, kind + "-private-current");
-    Map<Integer, double[]> factors = new HashMap<>();
-    return IntStream.range(range.from(), range.to()).mapToDouble(neuron -> {
-      double[] ofGroup = factors.computeIfAbsent(groups[neuron], group -> shared.normals(group, trial, factors()));
-      return Vectors.dot(loadings[neuron], ofGroup) + privateDeviations[neuron] * own.sequence(neuron, trial).nextNormal();
-    }).map(current -> Math.sqrt(timeCourse.constantShare()) * current).toArray();
+    double[] currents = RandomStream.of(seed, kind + "-private-current").firstNormals(range.from(), range.to(), trial);
+    double amplitude = Math.sqrt(timeCourse.constantShare());
+    double[] factors = {};
+    for (int i = 0; i < currents.length; i++) {
+      int neuron = range.from() + i;
+      if (i == 0 || groups[neuron] != groups[neuron - 1]) {
+        factors = shared.normals(groups[neuron], trial, factors());
+      }
+      currents[i] = amplitude * (Vectors.dot(loadings[neuron], factors) + privateDeviations[neuron] * currents[i]);
+    }
+    return currents;
   }
 }

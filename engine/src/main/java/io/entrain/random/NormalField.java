@@ -1,5 +1,6 @@
 package io.entrain.random;
 
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.Precision;
 
 /**
@@ -38,7 +39,7 @@ public final class NormalField {
 
   /** Describes the numbers of a trial. */
   public NoiseCounter counter(int trial, int task) {
-    return new NoiseCounter(stream.key(), trial, task);
+    return new NoiseCounter(stream.key(), trial, task, NoiseGenerator.COMPUTED);
   }
 
   /**

@@ -41,6 +41,19 @@ public final class RandomStream {
     return normals;
   }
 
+  /** Returns the first normal number of the {@link #sequence} of each of the neurons {@code from .. to-1}. */
+  public double[] firstNormals(int from, int to, int trial) {
+    double[] normals = new double[to - from];
+    int[] words = new int[NormalKernel.NUMBERS];
+    double[] pair = new double[2];
+    for (int i = 0; i < normals.length; i++) {
+      block(0, from + i, trial, 0, words, 0);
+      BoxMuller.transform(words, 2, pair);
+      normals[i] = pair[0];
+    }
+    return normals;
+  }
+
   /** Key of Philox, different for each stream. */
   long key() {
     return key;

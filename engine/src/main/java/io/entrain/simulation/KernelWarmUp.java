@@ -10,10 +10,9 @@ import io.entrain.learning.LaneLayout;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import io.entrain.random.NormalField;
+import io.entrain.random.NormalTable;
 import io.entrain.random.RandomStream;
-import io.entrain.random.UniformField;
-import io.entrain.random.UniformLimits;
+import io.entrain.synapse.FloatNoiseKernel;
 import io.entrain.synapse.FloatStaticSynapses;
 import io.entrain.synapse.FloatSynapticCurrents;
 import io.entrain.synapse.NeuronBlock;
@@ -49,27 +48,33 @@ public final class KernelWarmUp {
     });
   }
 
-  /** Calls the kernels that draw noise and the spikes of feed-forward neurons, as fitted networks have them. */
-  public static void ofNoise() {
-    start(KernelWarmUp::draw);
+  /** Calls the kernels of a time step of a fitted network, which has noise and no static synapses. */
+  public static void ofFits() {
+    start(KernelWarmUp::stepWithNoise);
   }
 
   private static void start(Runnable calls) {
     Thread.ofPlatform().name("entrain-warm-up").daemon().start(calls);
   }
 
-  static void draw() {
-    RandomStream stream = RandomStream.of(0, "warm-up");
-    NormalField normals = new NormalField(stream);
-    UniformField uniforms = new UniformField(stream);
-    UniformLimits limits = new UniformLimits(NEURONS / 4, 1);
+  static void stepWithNoise() {
+    NormalTable table = new NormalTable(RandomStream.of(0, "warm-up"), 0, 0, NEURONS);
+    FloatNoiseKernel noise = FloatNoiseKernel.create();
+    FloatWeightKernel weights = FloatWeightKernel.create();
+    float[] normals = new float[NEURONS];
     for (int step = 1; step <= CALLS; step++) {
-      normals.draw(0, 0, step, 0, NEURONS / 2, new float[NEURONS]);
-      uniforms.drawBelow(limits, 0, step, new int[NEURONS]);
+      table.draw(step, normals);
+      noise.add(normals, normals, 0, new float[NEURONS], 0, NEURONS);
+      weights.addSegments(normals, new int[2], 0, 2, new float[NEURONS], new int[2]);
     }
+    step(false);
   }
 
   static void step() {
+    step(true);
+  }
+
+  private static void step(boolean balanced) {
     NeuronRange range = new NeuronRange(0, NEURONS);
     double[] ones = new double[NEURONS];
     Arrays.fill(ones, 1);
@@ -85,7 +90,9 @@ public final class KernelWarmUp {
     spike.add(0);
     NeuronBlock block = NeuronBlock.of(range)[0];
     for (int step = 1; step <= CALLS; step++) {
-      synapses.deliver(spike, currents, 0);
+      if (balanced) {
+        synapses.deliver(spike, currents, 0);
+      }
       cells.advance(currents, block, currents.external, step, new int[NEURONS], 0);
     }
   }

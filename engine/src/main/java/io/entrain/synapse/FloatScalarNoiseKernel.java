@@ -11,16 +11,16 @@ final class FloatScalarNoiseKernel implements FloatNoiseKernel {
   }
 
   @Override
-  public void add(float[] amplitude, float[] normals, float[] target, int at, int size) {
+  public void add(float[] amplitude, float[] normals, int first, float[] target, int at, int size) {
     for (int i = 0; i < size; i++) {
-      target[at + i] = Math.fma(amplitude[at + i], normals[i], target[at + i]);
+      target[at + i] = Math.fma(amplitude[at + i], normals[first + i], target[at + i]);
     }
   }
 
   @Override
-  public void set(float[] amplitude, float[] normals, float[] target, int at, int size) {
+  public void set(float[] amplitude, float[] normals, int first, float[] target, int at, int size) {
     for (int i = 0; i < size; i++) {
-      target[at + i] = amplitude[at + i] * normals[i];
+      target[at + i] = amplitude[at + i] * normals[first + i];
     }
   }
 }

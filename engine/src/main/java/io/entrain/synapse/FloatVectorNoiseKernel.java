@@ -21,16 +21,16 @@ final class FloatVectorNoiseKernel implements FloatNoiseKernel {
   }
 
   @Override
-  public void add(float[] amplitude, float[] normals, float[] target, int at, int size) {
+  public void add(float[] amplitude, float[] normals, int first, float[] target, int at, int size) {
     for (int i = 0; i < size; i += SPECIES.length()) {
-      load(amplitude, at + i).fma(load(normals, i), load(target, at + i)).intoArray(target, at + i);
+      load(amplitude, at + i).fma(load(normals, first + i), load(target, at + i)).intoArray(target, at + i);
     }
   }
 
   @Override
-  public void set(float[] amplitude, float[] normals, float[] target, int at, int size) {
+  public void set(float[] amplitude, float[] normals, int first, float[] target, int at, int size) {
     for (int i = 0; i < size; i += SPECIES.length()) {
-      load(amplitude, at + i).mul(load(normals, i)).intoArray(target, at + i);
+      load(amplitude, at + i).mul(load(normals, first + i)).intoArray(target, at + i);
     }
   }
 

@@ -10,6 +10,6 @@ class KernelWarmUpTest {
   void shouldCallTheKernelsWithValidArguments() {
     assertThatNoException().isThrownBy(KernelWarmUp::step);
     assertThatNoException().isThrownBy(KernelWarmUp::learn);
-    assertThatNoException().isThrownBy(KernelWarmUp::draw);
+    assertThatNoException().isThrownBy(KernelWarmUp::stepWithNoise);
   }
 }

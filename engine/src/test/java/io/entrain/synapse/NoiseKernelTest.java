@@ -34,11 +34,11 @@ class NoiseKernelTest {
     FloatNoiseKernel[] kernels = {new FloatScalarNoiseKernel(), new FloatVectorNoiseKernel()};
     for (int i = 0; i < 2; i++) {
       kernels[i].add(0.65f, normals, targets[i], AT, SIZE);
-      kernels[i].add(amplitude, normals, targets[i], AT, SIZE);
+      kernels[i].add(amplitude, normals, 0, targets[i], AT, SIZE);
     }
     assertThat(targets[1]).isEqualTo(targets[0]).isNotEqualTo(start);
     for (int i = 0; i < 2; i++) {
-      kernels[i].set(amplitude, normals, targets[i], AT, SIZE);
+      kernels[i].set(amplitude, normals, 0, targets[i], AT, SIZE);
     }
     assertThat(targets[1]).isEqualTo(targets[0]).startsWith(Arrays.copyOf(start, AT)).endsWith(start[AT + SIZE + 4]);
   }
@@ -52,7 +52,7 @@ class NoiseKernelTest {
     DoubleNoiseKernel[] kernels = {new DoubleScalarNoiseKernel(), new DoubleVectorNoiseKernel()};
     for (int i = 0; i < 2; i++) {
       kernels[i].add(0.65, normals, targets[i], AT, SIZE);
-      kernels[i].add(amplitude, normals, targets[i], AT, SIZE);
+      kernels[i].add(amplitude, normals, 0, targets[i], AT, SIZE);
     }
     assertThat(targets[1]).isEqualTo(targets[0]).isNotEqualTo(start);
   }

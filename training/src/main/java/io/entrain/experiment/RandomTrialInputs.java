@@ -3,6 +3,7 @@ package io.entrain.experiment;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.FeedForwardFiring;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.TimeConfig;
 import io.entrain.input.FluctuatingCurrents;
 import io.entrain.input.TrialCurrents;
@@ -17,6 +18,7 @@ import io.entrain.random.UniformLimits;
 import io.entrain.recording.Stimulation;
 import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.simulation.StimulusRows;
+import io.entrain.simulation.TableNoise;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.synapse.NeuronBlock;
 import io.entrain.synapse.SpikeList;
@@ -29,9 +31,12 @@ import org.jspecify.annotations.Nullable;
  * were stimulated in the trials of the task are held at their targets.
  */
 public final class RandomTrialInputs implements TrialInputs {
+  private static final int[] NO_SPIKES = {};
+
   private final NeuronConstants constants;
   private final RandomStream potentials;
   private final RandomStream noise;
+  private final NoiseGenerator generator;
   private final long seed;
   private final String kind;
   private final int trial;
@@ -89,6 +94,7 @@ public final class RandomTrialInputs implements TrialInputs {
     this.constants = constants;
     this.potentials = RandomStream.of(config.seed(), kind + "-potential");
     this.noise = RandomStream.of(config.seed(), kind + "-noise");
+    this.generator = config.dynamics().noise().generator();
     this.seed = config.seed();
     this.kind = kind;
     this.trial = trial;
@@ -108,7 +114,7 @@ public final class RandomTrialInputs implements TrialInputs {
   private RegularSpikes regularSpikes() {
     double[] phases = new double[firing.length];
     uniforms.draw(trial, 0, phases);
-    return new RegularSpikes(time, tables.feedForwardRates(), tables.activeInputs().get(), phases);
+    return new RegularSpikes(time, tables.activeInputs().get(), phases);
   }
 
   private static NeuronPerturbation holding(ExperimentConfig config, Stimulation stimulation) {
@@ -120,10 +126,9 @@ public final class RandomTrialInputs implements TrialInputs {
 
   @Override
   public void initialPotentials(NeuronRange range, double[] v0) {
-    for (int i = 0; i < range.size(); i++) {
-      int neuron = range.from() + i;
-      double z = potentials.sequence(neuron, trial).nextNormal();
-      v0[i] = constants.cell().initialPotential(neuron, z);
+    double[] normals = potentials.firstNormals(range.from(), range.to(), trial);
+    for (int i = 0; i < normals.length; i++) {
+      v0[i] = constants.cell().initialPotential(range.from() + i, normals[i]);
     }
   }
 
@@ -163,6 +168,9 @@ public final class RandomTrialInputs implements TrialInputs {
 
   @Override
   public NoiseSource noise(NeuronRange range) {
+    if (generator == NoiseGenerator.TABLE) {
+      return new TableNoise(noise, trial, range);
+    }
     NormalField field = new NormalField(noise);
     return new NoiseSource() {
       @Override
@@ -220,7 +228,8 @@ public final class RandomTrialInputs implements TrialInputs {
       return;
     }
     if (kept[step] == null) {
-      kept[step] = Arrays.copyOf(firing, draw(step));
+      int count = draw(step);
+      kept[step] = count == 0 ? NO_SPIKES : Arrays.copyOf(firing, count);
     }
     add(step, kept[step], kept[step].length, spikes);
   }

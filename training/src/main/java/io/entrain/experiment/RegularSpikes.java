@@ -1,8 +1,7 @@
 package io.entrain.experiment;
 
 import io.entrain.config.TimeConfig;
-import io.entrain.linalg.RealArray;
-import io.entrain.network.NeuronTable;
+import java.util.List;
 
 /**
  * Regular spikes of the feed-forward neurons in one trial. The phase of a neuron begins at a random number from [0, 1) and grows with the
@@ -11,27 +10,26 @@ import io.entrain.network.NeuronTable;
  */
 final class RegularSpikes {
   private final TimeConfig time;
-  private final NeuronTable ratesHz;
-  private final int[] candidates;
+  private final List<ActiveInputs> rows;
   private final double[] initialPhases;
   private final double[] phases;
 
   /** The neurons with a rate above 0 in {@link #row}, and by how much the phase of each grows in a step. */
-  private final int[] active;
+  private int[] active = {};
   private final double[] increments;
-  private int activeCount;
-  private int row = -1;
+
+  private final int interval;
+  private int row;
+  private int lastStepOfRow;
   private int lastStep = Integer.MAX_VALUE;
 
-  /** {@code candidates}: all neurons that ever have a rate above 0, ascending. */
-  RegularSpikes(TimeConfig time, NeuronTable ratesHz, int[] candidates, double[] initialPhases) {
+  RegularSpikes(TimeConfig time, List<ActiveInputs> rows, double[] initialPhases) {
     this.time = time;
-    this.ratesHz = ratesHz;
-    this.candidates = candidates;
+    this.rows = rows;
+    interval = time.feedForwardInterval();
     this.initialPhases = initialPhases;
     phases = new double[initialPhases.length];
-    active = new int[candidates.length];
-    increments = new double[candidates.length];
+    increments = new double[initialPhases.length];
   }
 
   /** Writes the neurons that fire in a step, ascending, and returns their number. Steps may come in any order; ascending is fastest. */
@@ -39,34 +37,33 @@ final class RegularSpikes {
     if (step <= lastStep) {
       System.arraycopy(initialPhases, 0, phases, 0, phases.length);
       lastStep = time.silentSteps();
+      selectRow(0, time.stimOffStep() + interval);
     }
     int count = 0;
     while (lastStep < step) {
       lastStep++;
-      selectRow(time.feedForwardRow(lastStep));
+      if (lastStep > lastStepOfRow) {
+        selectRow(row + 1, lastStepOfRow + interval);
+      }
       count = advance(firing);
     }
     return count;
   }
 
-  private void selectRow(int next) {
-    if (next == row) {
-      return;
-    }
+  private void selectRow(int next, int until) {
+    lastStepOfRow = until;
     row = next;
-    activeCount = 0;
-    RealArray rates = ratesHz.rows()[row];
-    for (int neuron : candidates) {
-      if (rates.get(neuron) > 0) {
-        active[activeCount] = neuron;
-        increments[activeCount++] = Math.min(1, rates.get(neuron) * time.dtMs() / 1000);
-      }
+    active = rows.get(row).neurons();
+    double[] ratesHz = rows.get(row).ratesHz();
+    for (int i = 0; i < active.length; i++) {
+      double increment = ratesHz[i] * time.dtMs() / 1000;
+      increments[i] = increment < 1 ? increment : 1;
     }
   }
 
   private int advance(int[] firing) {
     int count = 0;
-    for (int i = 0; i < activeCount; i++) {
+    for (int i = 0; i < active.length; i++) {
       int neuron = active[i];
       phases[neuron] += increments[i];
       if (phases[neuron] >= 1) {

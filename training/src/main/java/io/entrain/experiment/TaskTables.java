@@ -1,11 +1,10 @@
 package io.entrain.experiment;
 
 import io.entrain.input.TrialCurrents;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronTable;
 import io.entrain.parallel.Lazy;
 import io.entrain.recording.Stimulation;
-import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -17,14 +16,14 @@ import java.util.stream.IntStream;
  * @param feedForwardRates rates of the feed-forward neurons in Hz, with the rows of {@link io.entrain.config.TimeConfig#feedForwardRow}
  * @param stimulation neurons that were stimulated in the recording, and are held at their targets; empty: none
  * @param trialCurrents the currents that vary between trials, of all neurons and in double precision; empty: none
- * @param activeInputs the feed-forward neurons that ever have a rate above 0, ascending. Those of other tasks are often silent
+ * @param activeInputs the rates above 0 in each row of the feed-forward rates. Most neurons are silent in a row
  */
 public record TaskTables(
     TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation,
-    Optional<TrialCurrents> trialCurrents, Supplier<int[]> activeInputs) {
+    Optional<TrialCurrents> trialCurrents, Supplier<List<ActiveInputs>> activeInputs) {
   private TaskTables(
       TaskStimulus stimulus, NeuronTable targets, NeuronTable rates, Optional<Stimulation> stimulation, Optional<TrialCurrents> currents) {
-    this(stimulus, targets, rates, stimulation, currents, new Lazy<>(() -> activeColumns(rates)));
+    this(stimulus, targets, rates, stimulation, currents, new Lazy<>(() -> ActiveInputs.of(rates)));
   }
 
   /** A task without trial currents. */
@@ -35,18 +34,6 @@ public record TaskTables(
   /** A task in which no neurons are held. */
   public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates) {
     this(stimulus, targets, feedForwardRates, Optional.empty());
-  }
-
-  private static int[] activeColumns(NeuronTable rates) {
-    BitSet active = new BitSet();
-    for (RealArray row : rates.rows()) {
-      for (int column = 0; column < row.length(); column++) {
-        if (row.get(column) > 0) {
-          active.set(column);
-        }
-      }
-    }
-    return active.stream().toArray();
   }
 
   /** The same task with other rates of the feed-forward neurons. */

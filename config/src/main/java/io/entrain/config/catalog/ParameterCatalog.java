@@ -24,6 +24,7 @@ import io.entrain.config.CovarianceFormat;
 import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.FeedForwardTraces;
 import io.entrain.config.LearningRule;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.NoiseModel;
 import io.entrain.config.Precision;
 import io.entrain.config.TaskOrder;
@@ -140,6 +141,7 @@ public final class ParameterCatalog {
     choice("feedforward_traces", names(FeedForwardTraces.class), Map.of());
     choice(SIGN, names(WeightSign.class), Map.of());
     choice("noise_model", names(NoiseModel.class), Map.of());
+    choice("noise_generator", names(NoiseGenerator.class), Map.of());
     SPECS.put("cell_model", new ParameterSpec("cell_model", CHOICE_OR_PLUGIN, Limit.NONE, names(CellKind.class), Map.of()));
     SPECS.put("choose_task", new ParameterSpec("choose_task", CHOICE_OR_PLUGIN, Limit.NONE, names(TaskOrder.BuiltIn.class), Map.of()));
     choice("FloatPrecision", names(Precision.class), Map.of("float16", FEW_DIGITS, "bfloat16", FEW_DIGITS));

@@ -26,7 +26,8 @@ record AddedParameters(Map<String, String> earlierValues) {
               Map.entry("lead_in", "0 ms"),
               Map.entry("feedforward_every", "0 ms"),
               Map.entry("noise_in_error", "true"),
-              Map.entry("feedforward_firing", "poisson")));
+              Map.entry("feedforward_firing", "poisson"),
+              Map.entry("noise_generator", "computed")));
 
   AddedParameters {
     earlierValues = Map.copyOf(earlierValues);

@@ -15,6 +15,7 @@ import io.entrain.config.LearningConfig;
 import io.entrain.config.LearningRule;
 import io.entrain.config.NeuronValues;
 import io.entrain.config.NoiseConfig;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.NoiseModel;
 import io.entrain.config.NumericsConfig;
 import io.entrain.config.PluginConfig;
@@ -67,7 +68,7 @@ final class ExperimentAssembler {
     return new ExperimentConfig(
         time(),
         new PopulationConfig(neurons, integer("Ne"), integer("LX")),
-        new Dynamics(cell.cell(), synapses(), new NoiseConfig(evaluator.choice("noise_model", NoiseModel.class), sig.value()), learning()),
+        new Dynamics(cell.cell(), synapses(), noise(sig.value()), learning()),
         new NumericsConfig(evaluator.choice("FloatPrecision", Precision.class), covariance(), evaluator.text("PCompute").equals("rows")),
         new Generators(staticWiring.value(), plasticWiring.value(), stimulus.value(), targets.value(), feedForwardRates.value()),
         new Samples(Math.min(integer("u0_ncells"), neurons), Math.min(integer("example_neurons"), neurons)),
@@ -107,6 +108,11 @@ final class ExperimentAssembler {
   private SynapseConfig synapses() {
     return new SynapseConfig(
         number("tau_bale"), number("tau_bali"), tauPlas.value(), integer("K"), number("X_bale"), number("X_bali"), number("wpX"));
+  }
+
+  private NoiseConfig noise(NeuronValues sig) {
+    return new NoiseConfig(
+        evaluator.choice("noise_model", NoiseModel.class), sig, evaluator.choice("noise_generator", NoiseGenerator.class));
   }
 
   private LearningConfig learning() {

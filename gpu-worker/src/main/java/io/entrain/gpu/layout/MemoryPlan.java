@@ -3,11 +3,13 @@ package io.entrain.gpu.layout;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.GlifConfig;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.gpu.driver.DeviceFacts;
 import io.entrain.learning.GainState;
 import io.entrain.network.NeuronRange;
+import io.entrain.random.NormalTable;
 import io.entrain.simulation.NetworkMemory;
 import io.entrain.simulation.NetworkSize;
 
@@ -183,7 +185,8 @@ public final class MemoryPlan {
     long traces = size.learns() ? presynaptic().count() * (real + 2 * Double.BYTES) : 0;
     long feedForward = presynaptic().feedForward();
     long drawnAhead = bitmaps(feedForward, TrialSegments.STEPS) + (size.learns() ? feedForward * TrialSegments.EXPECTED_TRACES * real : 0);
-    return neurons * (arrays * real + FIXED_STATE + rolling) + spikes + traces + drawnAhead;
+    long noise = config.dynamics().noise().generator() == NoiseGenerator.TABLE ? NormalTable.SIZE * real : 0;
+    return neurons * (arrays * real + FIXED_STATE + rolling) + spikes + traces + drawnAhead + noise;
   }
 
   /** Bytes of a ring with the spikes of some neurons in at least this number of steps. */

@@ -1,6 +1,7 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.cell.WhiteNoise;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.NoiseModel;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
@@ -8,6 +9,7 @@ import io.entrain.gpu.kernel.Device;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.NoiseCounter;
+import io.entrain.random.NormalTable;
 import io.entrain.simulation.TrialInputs.NoiseSource;
 import io.entrain.synapse.NeuronBlock;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** White noise of a range of neurons. The device draws its numbers, if they follow from a counter; otherwise they are copied to it. */
 final class DeviceNoise {
-  private static final NoiseCounter UNUSED = new NoiseCounter(0, 0, 0);
+  private static final NoiseCounter UNUSED = new NoiseCounter(0, 0, 0, NoiseGenerator.COMPUTED);
 
   private final Device device;
   private final NeuronRange range;
@@ -24,6 +26,7 @@ final class DeviceNoise {
   private final @Nullable DeviceBuffer amplitude;
   private final int steps;
   private @Nullable DeviceBuffer numbers;
+  private @Nullable DeviceBuffer table;
   private @Nullable NoiseSource source;
   private NoiseCounter counter = UNUSED;
 
@@ -52,6 +55,9 @@ final class DeviceNoise {
     if (source != null && numbers == null) {
       numbers = device.zeros((long) steps * range.size());
     }
+    if (counter.generator() == NoiseGenerator.TABLE && table == null) {
+      table = device.reals(NormalTable.SIZE, place -> NormalTable.doubleNumbers()[place]);
+    }
   }
 
   /** Copies the numbers of some steps to the device, if it cannot draw them. */
@@ -74,6 +80,7 @@ final class DeviceNoise {
   void addTo(KernelArguments arguments) {
     add(arguments, amplitude);
     add(arguments, source == null ? null : numbers);
+    add(arguments, counter.generator() == NoiseGenerator.TABLE ? table : null);
     arguments.int64(counter.key()).int32(counter.trial()).int32(counter.task()).int32(current).int32(range.from());
   }
 

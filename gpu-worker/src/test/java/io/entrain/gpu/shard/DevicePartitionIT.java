@@ -3,6 +3,7 @@ package io.entrain.gpu.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.SynapticCurrent;
 import io.entrain.gpu.InterpretedGpus;
@@ -22,6 +23,7 @@ import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
 import io.entrain.simulation.OnProcessors;
 import io.entrain.simulation.StimulusRows;
+import io.entrain.simulation.TableNoise;
 import io.entrain.simulation.TrialInputs;
 import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver;
@@ -214,7 +216,11 @@ class DevicePartitionIT {
   }
 
   /** Inputs whose noise follows from a counter, and whose targets are multiplied by a factor. */
-  private record ChangedInputs(TrialInputs inputs, double factor) implements TrialInputs {
+  private record ChangedInputs(TrialInputs inputs, double factor, NoiseGenerator generator) implements TrialInputs {
+    ChangedInputs(TrialInputs inputs, double factor) {
+      this(inputs, factor, NoiseGenerator.COMPUTED);
+    }
+
     @Override
     public void initialPotentials(NeuronRange range, double[] v0) {
       inputs.initialPotentials(range, v0);
@@ -222,6 +228,9 @@ class DevicePartitionIT {
 
     @Override
     public NoiseSource noise(NeuronRange range) {
+      if (generator == NoiseGenerator.TABLE) {
+        return new TableNoise(RandomStream.of(1, "test"), 7, range);
+      }
       NormalField field = new NormalField(RandomStream.of(1, "test"));
       return new NoiseSource() {
         @Override
@@ -268,10 +277,10 @@ class DevicePartitionIT {
 
   /** Both have noise: 6 in single precision, 15 in double precision. */
   @ParameterizedTest
-  @ValueSource(longs = {SMALL, 15})
-  void shouldDrawTheNoiseOfProcessors(long seed) {
+  @CsvSource({SMALL + ", COMPUTED", "15, COMPUTED", SMALL + ", TABLE", "15, TABLE"})
+  void shouldDrawTheNoiseOfProcessors(long seed, NoiseGenerator generator) {
     RandomNetwork network = new RandomNetwork(seed);
-    TrialInputs inputs = new ChangedInputs(network.inputs(0), 1);
+    TrialInputs inputs = new ChangedInputs(network.inputs(0), 1, generator);
     int[] spikes = onProcessors(network.model()).run(TrialKind.TEST, inputs, TrialObserver.NONE);
     assertThat(onDevice(network.model(), 1).run(TrialKind.TEST, inputs, TrialObserver.NONE)).isEqualTo(spikes);
     assertThat(network.model().constants().noise()).isPresent();
