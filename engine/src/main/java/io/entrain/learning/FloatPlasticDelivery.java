@@ -4,6 +4,7 @@ package io.entrain.learning;
 import io.entrain.synapse.FloatNeuronArrays;
 import io.entrain.synapse.SpikeList;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers spikes through {@link FloatPlasticSynapses}. Each neuron receives its charge in ascending order of the presynaptic neurons. Not
@@ -28,8 +29,19 @@ public final class FloatPlasticDelivery {
   @SuppressWarnings("UnusedVariable")
   private int loaded;
 
+  /** Null in training, and if the synapses have no such copy. */
+  private @Nullable FloatFrozenWeights frozen;
+
   public FloatPlasticDelivery(FloatPlasticSynapses synapses) {
     this.synapses = synapses;
+  }
+
+  /** Begins a trial. Unless it is one of training, the weights must not change before the next call. */
+  public void begin(boolean training) {
+    if (training) {
+      synapses.discardFrozen();
+    }
+    frozen = training ? null : synapses.frozen();
   }
 
   /** Reads from the lists of single synapses that {@link #deliver} will need, so that their cache lines are loaded in parallel. */
@@ -38,7 +50,7 @@ public final class FloatPlasticDelivery {
     int[] targets = synapses.single.target;
     int[] indices = synapses.single.weight;
     int sum = 0;
-    for (int i = 0; targets.length > 0 && i < spikes.size(); i++) {
+    for (int i = 0; frozen == null && targets.length > 0 && i < spikes.size(); i++) {
       int last = Math.max(begin[spikes.neuron(i) + 1] - 1, 0);
       int first = Math.min(begin[spikes.neuron(i)], last);
       int middle = (first + last) >>> 1;
@@ -49,6 +61,14 @@ public final class FloatPlasticDelivery {
 
   /** Adds the charge of the spikes to {@code charge}, an array in the layout of {@link FloatNeuronArrays}. */
   public void deliver(SpikeList spikes, float[] charge) {
+    if (frozen == null) {
+      deliverFromLists(spikes, charge);
+    } else {
+      frozen.deliver(spikes, kernel, charge);
+    }
+  }
+
+  private void deliverFromLists(SpikeList spikes, float[] charge) {
     for (int i = 0; synapses.single.target.length > 0 && i < spikes.size(); i++) {
       if (synapses.haveLimits()) {
         addLimited(charge, spikes.neuron(i));

@@ -50,6 +50,11 @@ public final class FloatPlasticSynapses implements LearnedRows {
    */
   final @Nullable OutLists segments;
 
+  private @Nullable FloatFrozenWeights frozen;
+
+  /** Whether {@link #frozen} belongs to the present weights. */
+  private volatile boolean frozenIsCurrent;
+
   /**
    * Reads the rows of the layout's range from a table with one row per postsynaptic neuron.
    *
@@ -131,6 +136,20 @@ public final class FloatPlasticSynapses implements LearnedRows {
   void limit(float[] lowestWeights, float[] highestWeights) {
     lowest = lowestWeights;
     highest = highestWeights;
+  }
+
+  /** The copy for trials without learning; null if these synapses do not suit one. Thread-safe. */
+  synchronized @Nullable FloatFrozenWeights frozen() {
+    if (!frozenIsCurrent) {
+      frozen = FloatFrozenWeights.of(this).orElse(null);
+      frozenIsCurrent = true;
+    }
+    return frozen;
+  }
+
+  /** Must be called whenever the weights change. */
+  void discardFrozen() {
+    frozenIsCurrent = false;
   }
 
   boolean haveLimits() {
@@ -240,6 +259,7 @@ public final class FloatPlasticSynapses implements LearnedRows {
     for (int input = 0; input < length; input++) {
       weights[weight(local, input)] = values[at + input];
     }
+    discardFrozen();
     replaced.accept(local);
   }
 }

@@ -97,6 +97,7 @@ class FloatPartition implements Partition, RangeView {
     double[] v0 = new double[range().size()];
     inputs.initialPotentials(range(), v0);
     currents.begin();
+    plasticDelivery.begin(trialKind == TrialKind.TRAINING);
     cells.begin(v0);
     if (noise != null) {
       noise.begin(inputs.noise(range()));
@@ -166,7 +167,7 @@ class FloatPartition implements Partition, RangeView {
 
   @Override
   public final SpikeList spikes(int step) {
-    return spikes[step % spikes.length];
+    return spikes[delay == 1 ? step & 1 : step % spikes.length];
   }
 
   /** Most of the time goes into waiting for memory, so the lists of both kinds of synapses are requested before any is used. */
@@ -175,7 +176,7 @@ class FloatPartition implements Partition, RangeView {
     if (list.size() == 0) {
       return;
     }
-    int slot = step % delay;
+    int slot = currents.slot(step);
     if (kind != TrialKind.INITIAL) {
       plasticDelivery.prefetch(list);
     }
@@ -192,7 +193,7 @@ class FloatPartition implements Partition, RangeView {
 
   @Override
   public final void deliverFeedForward(int step, SpikeList list) {
-    plasticDelivery.deliver(list, currents.inP[step % delay]);
+    plasticDelivery.deliver(list, currents.inP[currents.slot(step)]);
   }
 
   @Override

@@ -109,7 +109,7 @@ public final class FloatSynapticCurrents {
 
   /** Index in {@link #inE}, {@link #inI} and {@link #inP} of the charge that arrives in a step. */
   public int slot(int step) {
-    return step % inP.length;
+    return inP.length == 1 ? 0 : step % inP.length; // a division would take as long as the step of some dozen neurons
   }
 
   /** Resets the state to that before step 1: no currents and no charge. */

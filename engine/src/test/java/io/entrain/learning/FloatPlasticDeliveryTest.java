@@ -8,9 +8,11 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.synapse.FloatNeuronArrays;
 import io.entrain.synapse.SpikeList;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,10 +47,40 @@ class FloatPlasticDeliveryTest {
     IntStream.range(0, neurons * INPUTS).filter(synapse -> fires(table.partners()[synapse]))
         .forEach(synapse -> expected[FloatNeuronArrays.BEGIN + synapse / INPUTS] += (float) table.weights().get(synapse));
 
-    new FloatPlasticDelivery(synapses).deliver(spikes, charge);
+    float[] fromCopy = charge.clone();
+    FloatPlasticDelivery delivery = new FloatPlasticDelivery(synapses);
+    delivery.deliver(spikes, charge);
+    delivery.begin(false);
+    delivery.deliver(spikes, fromCopy);
 
     assertThat(synapses.segments != null).as(name).isEqualTo(segmented);
-    assertThat(charge).isEqualTo(expected);
+    assertThat(charge).isEqualTo(expected).isEqualTo(fromCopy);
+    assertThat(synapses.frozen() == null).isEqualTo(interleaved);
+  }
+
+  @Test
+  void shouldDeliverTheNewWeightsAfterTrainingAndAfterARestore() {
+    SynapseTable table = synapses(16, _ -> 0);
+    FloatPlasticSynapses synapses = new FloatPlasticSynapses(table, new LaneLayout(table, table.rows(), Sharing.OF_INPUTS), SOURCES);
+    assertThat(frozenCharge(synapses)).isNotZero();
+
+    new FloatPlasticDelivery(synapses).begin(true);
+    Arrays.fill(synapses.weights(), 1);
+    assertThat(frozenCharge(synapses)).isEqualTo(INPUTS);
+
+    synapses.set(0, RealArray.allocate(Precision.FLOAT32, INPUTS), 0, INPUTS);
+    assertThat(frozenCharge(synapses)).isZero();
+  }
+
+  /** What the first neuron receives if all fire in a trial without learning. */
+  private static float frozenCharge(FloatPlasticSynapses synapses) {
+    SpikeList spikes = new SpikeList(SOURCES);
+    IntStream.range(0, SOURCES).forEach(spikes::add);
+    float[] charge = new FloatNeuronArrays(synapses.layout().range()).zeros();
+    FloatPlasticDelivery delivery = new FloatPlasticDelivery(synapses);
+    delivery.begin(false);
+    delivery.deliver(spikes, charge);
+    return charge[FloatNeuronArrays.BEGIN];
   }
 
   private static boolean fires(int source) {
