@@ -65,6 +65,6 @@ final class FeedForwardSpikes {
 
   /** The feed-forward neurons that fired in this step; valid for two synaptic delays. */
   SpikeList spikes(int step) {
-    return spikes[step % spikes.length];
+    return spikes[spikes.length == 2 ? step & 1 : step % spikes.length];
   }
 }

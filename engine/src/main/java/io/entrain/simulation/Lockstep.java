@@ -35,6 +35,11 @@ final class Lockstep implements LocalSpikes {
   private final boolean connected;
 
   private final TimeConfig time;
+
+  /** Numbers of steps, which {@link #time} would compute by a division in every round. */
+  private final int steps;
+  private final int delay;
+
   private final ThreadTeam team;
 
   /** For each partition: step to which its spike traces are updated. */
@@ -74,6 +79,8 @@ final class Lockstep implements LocalSpikes {
     this.remote = remote;
     this.remoteTraces = remoteTraces;
     this.time = time;
+    steps = time.steps();
+    delay = time.delaySteps();
     remoteRanges = remote == null ? 0 : remote.ranges().size();
     deliveryOrder = deliveryOrder(partitions, remote);
     Partition first = partitions.getFirst();
@@ -158,7 +165,7 @@ final class Lockstep implements LocalSpikes {
 
     void run() {
       int first = 1;
-      while (first <= time.steps()) {
+      while (first <= steps) {
         if (member.pauses()) {
           long pause = System.nanoTime();
           first = member.pause();
@@ -169,7 +176,7 @@ final class Lockstep implements LocalSpikes {
         boolean choosing = !connected && member.choosesAfter(first, last);
         runRound(first, last, choosing);
         first = last + 1;
-        if (choosing && first <= time.steps()) {
+        if (choosing && first <= steps) {
           member.adoptChoice(first, threads);
         }
       }
@@ -273,7 +280,7 @@ final class Lockstep implements LocalSpikes {
     /** Computes in advance what the next step needs apart from spikes. This is no part of the time of an exchange. */
     private void computeAhead() {
       long started = System.nanoTime();
-      for (int partition = thread; partition < member.end() && nextStep <= time.steps(); partition++) {
+      for (int partition = thread; partition < member.end() && nextStep <= steps; partition++) {
         partitions.get(partition).computeAhead(nextStep);
       }
       processes -= System.nanoTime() - started;
@@ -285,7 +292,7 @@ final class Lockstep implements LocalSpikes {
    * spikes are delivered once in every delay and before every update of the weights.
    */
   private int lastStepOfRound(int first, TrialKind kind) {
-    int last = Math.min(first + (connected ? LONGEST_ROUND : time.delaySteps()) - 1, time.steps());
+    int last = Math.min(first + (connected ? LONGEST_ROUND : delay) - 1, steps);
     return kind == TrialKind.TRAINING ? Math.min(last, time.nextUpdate(first) - 1) : last;
   }
 

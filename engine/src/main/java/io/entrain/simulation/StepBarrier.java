@@ -37,7 +37,7 @@ class StepBarrier {
    * @return false if the barrier is broken
    */
   boolean await(int thread, int stride, long round) {
-    int members = Math.ceilDiv(threads, stride);
+    int members = stride == 1 ? threads : Math.ceilDiv(threads, stride);
     long stage = round * STAGES;
     for (int step = 1; step < members; step *= FAN) {
       rounds.set(thread, ++stage);

@@ -118,7 +118,7 @@ final class ThreadTeam {
 
     /** Whether the thread before this one runs its partition. */
     boolean pauses() {
-      return thread % share != 0;
+      return share > 1 && thread % share != 0;
     }
 
     /** Waits until the thread before this one gives the partition back. Returns the next step. */

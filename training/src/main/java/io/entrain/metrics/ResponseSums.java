@@ -68,6 +68,8 @@ public final class ResponseSums {
   }
 
   private final class Counter implements SpikeObserver {
+    private final int stimOff = time.stimOffStep();
+    private final int interval = time.learningInterval();
     private final int first;
     private final int[][] counts;
     private final int[] columns;
@@ -91,7 +93,7 @@ public final class ResponseSums {
 
     @Override
     public void stepped(int step, RangeView view) {
-      int row = before + Math.floorDiv(step - time.stimOffStep() - 1, time.learningInterval());
+      int row = before + Math.floorDiv(step - stimOff - 1, interval);
       for (int spike = 0; row >= 0 && row < counts.length && spike < view.spikeCount(); spike++) {
         int column = columns[view.spikingNeuron(spike) - range.from()];
         if (column >= 0) {

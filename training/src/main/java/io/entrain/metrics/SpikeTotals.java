@@ -12,12 +12,16 @@ import io.entrain.synapse.SpikeList;
 /** Numbers of spikes of all neurons in the training period, summed over trials. Thread-safe. */
 public final class SpikeTotals {
   private final TimeConfig time;
+  private final int stimOff;
+  private final int steps;
   private final int feedForward;
   private final long[] spikes;
   private int trials;
 
   public SpikeTotals(NetworkModel model) {
     time = model.time();
+    stimOff = time.stimOffStep();
+    steps = time.steps();
     feedForward = model.feedForward();
     spikes = new long[model.neurons() + feedForward];
   }
@@ -26,7 +30,7 @@ public final class SpikeTotals {
   public TrialObserver trial(TrialInputs inputs) {
     SpikeList list = new SpikeList(feedForward);
     long[] counts = new long[feedForward];
-    for (int step = time.stimOffStep() + 1; feedForward > 0 && step <= time.steps(); step++) {
+    for (int step = stimOff + 1; feedForward > 0 && step <= steps; step++) {
       list.clear();
       inputs.feedForwardSpikes(step, list);
       for (int i = 0; i < list.size(); i++) {
@@ -50,7 +54,7 @@ public final class SpikeTotals {
   public synchronized double[] ratesPerMs() {
     double[] rates = new double[spikes.length];
     for (int neuron = 0; neuron < rates.length; neuron++) {
-      rates[neuron] = spikes[neuron] / (trials * (time.steps() - time.stimOffStep()) * time.dtMs());
+      rates[neuron] = spikes[neuron] / (trials * (steps - stimOff) * time.dtMs());
     }
     return rates;
   }
@@ -66,7 +70,7 @@ public final class SpikeTotals {
 
     @Override
     public void stepped(int step, RangeView view) {
-      for (int spike = 0; step > time.stimOffStep() && spike < view.spikeCount(); spike++) {
+      for (int spike = 0; step > stimOff && spike < view.spikeCount(); spike++) {
         counts[view.spikingNeuron(spike) - range.from()]++;
       }
     }
