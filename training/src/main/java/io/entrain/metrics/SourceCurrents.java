@@ -14,23 +14,28 @@ import io.entrain.simulation.TrialInputs;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.synapse.SpikeList;
 import io.entrain.synapse.SynapseConstants;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * The plastic current of some neurons, split by the area of the presynaptic neurons and averaged over the test trials of one task. It is
- * computed from the spikes after each trial, in order of time and neuron, so the result depends neither on shards nor on the order of the
- * trials. Thread-safe.
+ * linear in the spikes, so those of a batch of trials are filtered together, in order of time and neuron. The result depends neither on
+ * shards nor on the order in which the trials end. Thread-safe.
  */
 public final class SourceCurrents {
   private static final double UNITS_PER_ONE = 0x1p36;
+
+  /** The spikes of a batch stay in memory until it is complete. */
+  private static final int BATCH_TRIALS = 32;
 
   private final NetworkModel model;
   private final RollingWindow window;
@@ -47,6 +52,9 @@ public final class SourceCurrents {
   private final long[][] sums;
   /** The results of {@link #decays}, by number of steps. */
   private final Map<Integer, double[]> decays = new ConcurrentHashMap<>();
+
+  /** The completed trials of each batch that is not yet in the sums. */
+  private final Map<Integer, List<Trial>> batches = new HashMap<>();
 
   private int trials;
 
@@ -86,16 +94,20 @@ public final class SourceCurrents {
     }
   }
 
-  /** An observer for one trial, whose {@link Trial#complete} must be called afterwards. */
-  public Trial trial() {
-    return new Trial();
+  /** An observer for one trial, whose {@link Trial#complete} must be called afterwards. {@code index}: from 0, within its task. */
+  public Trial trial(int index) {
+    return new Trial(index / BATCH_TRIALS);
   }
 
   /** Collects the spikes of the neurons that are presynaptic to the chosen ones, in one trial. */
   public final class Trial implements TrialObserver {
     private final Queue<Spikes> ranges = new ConcurrentLinkedQueue<>();
 
-    private Trial() {}
+    private final int batch;
+
+    private Trial(int batch) {
+      this.batch = batch;
+    }
 
     @Override
     public RangeObserver observe(NeuronRange range) {
@@ -108,7 +120,8 @@ public final class SourceCurrents {
     public void complete(TrialInputs inputs) {
       Spikes feedForward = new Spikes();
       SpikeList list = new SpikeList(model.feedForward());
-      for (int step = model.time().silentSteps() + 1; model.feedForward() > 0 && step <= model.time().steps(); step++) {
+      int last = model.feedForward() > 0 ? model.time().steps() : 0;
+      for (int step = model.time().silentSteps() + 1; step <= last; step++) {
         list.clear();
         inputs.feedForwardSpikes(step, list);
         for (int i = 0; i < list.size(); i++) {
@@ -116,7 +129,7 @@ public final class SourceCurrents {
         }
       }
       ranges.add(feedForward);
-      SourceCurrents.this.add(ranges.stream().flatMapToLong(Spikes::stream).sorted().toArray());
+      takeIfComplete(this).ifPresent(SourceCurrents.this::add);
     }
   }
 
@@ -124,6 +137,7 @@ public final class SourceCurrents {
   private final class Spikes implements SpikeObserver {
     private long[] spikes = new long[64];
     private int count;
+    private int next;
 
     @Override
     public void stepped(int step, RangeView view) {
@@ -139,17 +153,31 @@ public final class SourceCurrents {
       }
     }
 
-    private LongStream stream() {
-      return Arrays.stream(spikes, 0, count);
+    /** Counts the spikes of a step, and marks their neurons. The steps must come in ascending order. */
+    private void count(int step, int[] counts, BitSet fired) {
+      for (; next < count && spikes[next] >>> 32 == step; next++) {
+        counts[(int) spikes[next]]++;
+        fired.set((int) spikes[next]);
+      }
     }
   }
 
-  private void add(long[] spikes) {
+  /** Adds a trial to its batch, and returns the batch if this was its last one. */
+  private synchronized Optional<List<Trial>> takeIfComplete(Trial trial) {
+    trials++;
+    List<Trial> batch = batches.computeIfAbsent(trial.batch, _ -> new ArrayList<>());
+    batch.add(trial);
+    return batch.size() < BATCH_TRIALS ? Optional.empty() : Optional.ofNullable(batches.remove(trial.batch));
+  }
+
+  private void add(List<Trial> batch) {
+    List<Spikes> lists = batch.stream().flatMap(trial -> trial.ranges.stream()).toList();
+    int[] counts = new int[begin.length];
     SynapseConstants constants = model.constants().synapses();
     double[] current = new double[areas.size() * chosen.length];
     double[][] averages = new double[window.rows()][];
     RollingAverage average = new RollingAverage(window, current.length, (row, _, values) -> averages[row] = values.clone());
-    int next = 0;
+    int next = 1;
     int last = 0;
     for (int step = 1; step <= model.time().steps(); step++) {
       if (window.samples(step)) {
@@ -157,13 +185,8 @@ public final class SourceCurrents {
         for (int i = 0; i < current.length; i++) {
           current[i] *= decay[i];
         }
-        for (; next < spikes.length && (spikes[next] >>> 32) + constants.delaySteps() <= step; next++) {
-          int neuron = (int) spikes[next];
-          int since = step - (int) (spikes[next] >>> 32) - constants.delaySteps();
-          decay = decays.computeIfAbsent(since, this::decays);
-          for (int synapse = begin[neuron]; synapse < begin[neuron + 1]; synapse++) {
-            current[column[synapse]] += charge[synapse] * decay[column[synapse]];
-          }
+        for (; next + constants.delaySteps() <= step; next++) {
+          addCharges(lists, next, counts, decays.computeIfAbsent(step - next - constants.delaySteps(), this::decays), current);
         }
         average.add(step, current);
         last = step;
@@ -173,15 +196,33 @@ public final class SourceCurrents {
     addRows(averages);
   }
 
+  /** Adds what is left of the spikes of one step to the current. {@code counts}: working memory that is zero before and after. */
+  private void addCharges(List<Spikes> lists, int step, int[] counts, double[] decay, double[] current) {
+    BitSet fired = new BitSet();
+    for (Spikes list : lists) {
+      list.count(step, counts, fired);
+    }
+    for (int neuron = fired.nextSetBit(0); neuron >= 0; neuron = fired.nextSetBit(neuron + 1)) {
+      double spikes = counts[neuron];
+      counts[neuron] = 0;
+      for (int synapse = begin[neuron]; synapse < begin[neuron + 1]; synapse++) {
+        current[column[synapse]] += spikes * charge[synapse] * decay[column[synapse]];
+      }
+    }
+  }
+
   /** Factors by which the current of each column decreases in some steps. */
   private double[] decays(int steps) {
     SynapseConstants constants = model.constants().synapses();
-    return IntStream.range(0, areas.size() * chosen.length)
-        .mapToDouble(i -> StrictMath.pow(1 - constants.dtMs() / constants.tauPlasMs()[chosen[i % chosen.length]], steps)).toArray();
+    double[] factors = new double[areas.size() * chosen.length];
+    for (int i = 0; i < factors.length; i++) {
+      factors[i] =
+          i < chosen.length ? StrictMath.pow(1 - constants.dtMs() / constants.tauPlasMs()[chosen[i]], steps) : factors[i - chosen.length];
+    }
+    return factors;
   }
 
   private synchronized void addRows(double[][] averages) {
-    trials++;
     for (int row = 0; row < sums.length; row++) {
       for (int i = 0; i < sums[row].length; i++) {
         sums[row][i] += Math.round(averages[row][i] * UNITS_PER_ONE);
@@ -191,6 +232,8 @@ public final class SourceCurrents {
 
   /** The mean over trials for each area, [row][chosen neuron]; to be called after all trials. */
   public synchronized Map<String, float[][]> means() {
+    batches.values().forEach(this::add);
+    batches.clear();
     Map<String, float[][]> means = new LinkedHashMap<>();
     for (int area = 0; area < areas.size(); area++) {
       float[][] ofArea = new float[sums.length][chosen.length];

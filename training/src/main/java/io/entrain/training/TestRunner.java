@@ -249,7 +249,7 @@ public final class TestRunner {
     if (log != null) {
       observers.add(log.observer(task * options.trials() + trial / experiment.tasks().size()));
     }
-    SourceCurrents.@Nullable Trial currents = sources.isEmpty() ? null : sources.get(task).trial();
+    SourceCurrents.@Nullable Trial currents = sources.isEmpty() ? null : sources.get(task).trial(trial / experiment.tasks().size());
     if (currents != null) {
       observers.add(currents);
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SourceCurrentsIT {
   private static final int[] CHOSEN = {3, 0, 70};
-  private static final int TRIALS = 4;
+  private static final int TRIALS = 35;
 
   @TempDir
   Path directory;
@@ -96,7 +96,7 @@ class SourceCurrentsIT {
     LocalNetworkPart part = OnProcessors.withoutLearning(experiment.model(), shards);
     int[] areas = IntStream.range(0, 100).map(neuron -> neuron % 2).toArray();
     SourceCurrents currents = new SourceCurrents(experiment.model(), part.learned().weights(), CHOSEN, List.of("a", "b"), areas);
-    SourceCurrents.Trial trial = currents.trial();
+    SourceCurrents.Trial trial = currents.trial(0);
     RandomTrialInputs inputs =
         new RandomTrialInputs(experiment.config(), experiment.model().constants(), "test", 0, experiment.tasks().getFirst());
     part.run(TrialKind.TEST, inputs, trial);
