@@ -174,12 +174,25 @@ public final class NumericDataset {
       fill(buffer, (from + done) * size, now * size);
       if (same) {
         MemorySegment.copy(memory, stored, 0, target, at + done, now);
+      } else if (target instanceof int[] ints && format.is(ValueLayout.JAVA_LONG)) {
+        narrow(memory.asSlice(0, (long) now * size).toArray(ValueLayout.JAVA_LONG_UNALIGNED.withOrder(format.order())), ints, at + done);
       } else {
         for (int i = 0; i < now; i++) {
           convert(conversion, memory, i * size, at + done + i);
         }
       }
       done += now;
+    }
+  }
+
+  /** Files have the neurons of millions of spikes in 64 bits, which would be slow to convert one by one. */
+  private void narrow(long[] values, int[] target, int at) {
+    try {
+      for (int i = 0; i < values.length; i++) {
+        target[at + i] = toInt(values[i]);
+      }
+    } catch (ArithmeticException e) {
+      throw new DataFileException(file.path(), what(), String.valueOf(e.getMessage()), e);
     }
   }
 

@@ -4,7 +4,6 @@ import io.entrain.files.DataFileException;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -94,10 +93,15 @@ public record SpikeDatasets(long[] offsets, double[] startMs, double[] stopMs, i
     SpikeDatasets trials = new SpikeDatasets(file.longs(group + OFFSETS), start, file.doubles(group + STOP), tasks);
     trials.check(file, times.length, group.isEmpty() ? start.length : file.texts("tasks").size());
     require(file, NEURONS, neurons.length == times.length, "must have one number for each spike");
-    int highest = Arrays.stream(neurons).max().orElse(0);
+    int lowest = 0;
+    int highest = 0;
+    for (int neuron : neurons) {
+      lowest = Math.min(lowest, neuron);
+      highest = Math.max(highest, neuron);
+    }
     String root = "/" + group.replaceFirst("/$", "");
     int count = file.hasAttribute(root, COUNT) ? (int) file.integer(root, COUNT) : highest + 1;
-    require(file, NEURONS, highest < count && Arrays.stream(neurons).min().orElse(0) >= 0, "must be neurons counted from 0");
+    require(file, NEURONS, highest < count && lowest >= 0, "must be neurons counted from 0");
     return new Content(trials, count, times, neurons);
   }
 

@@ -8,7 +8,6 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SpikeLog.Chunk;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -96,7 +95,11 @@ public final class SpikeFile {
   }
 
   private static long[] widened(int[] numbers) {
-    return Arrays.stream(numbers).asLongStream().toArray();
+    long[] wide = new long[numbers.length];
+    for (int i = 0; i < wide.length; i++) {
+      wide[i] = numbers[i];
+    }
+    return wide;
   }
 
   private void writeNpz(Path file) {

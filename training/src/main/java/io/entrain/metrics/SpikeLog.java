@@ -65,8 +65,8 @@ public final class SpikeLog implements AutoCloseable {
 
   private final class Recorder implements SpikeObserver {
     private final int trial;
-    private final int[] stepOfSpike = new int[CHUNK];
-    private final int[] neurons = new int[CHUNK];
+    private int[] stepOfSpike = new int[CHUNK / 16];
+    private int[] neurons = new int[stepOfSpike.length];
     private int length;
 
     private Recorder(int trial) {
@@ -82,6 +82,9 @@ public final class SpikeLog implements AutoCloseable {
           neurons[length++] = neuron;
           if (length == CHUNK) {
             flush();
+          } else if (length == neurons.length) {
+            stepOfSpike = Arrays.copyOf(stepOfSpike, 2 * length);
+            neurons = Arrays.copyOf(neurons, 2 * length);
           }
         }
       }
@@ -144,7 +147,12 @@ public final class SpikeLog implements AutoCloseable {
   /** The time of each spike of a chunk on this axis, ms. */
   double[] timesMs(Chunk chunk) {
     long before = (long) chunk.trial() * steps;
-    return Arrays.stream(read(chunk, 0)).mapToDouble(step -> (before + step) * dtMs).toArray();
+    int[] stepOfSpike = read(chunk, 0);
+    double[] timesMs = new double[stepOfSpike.length];
+    for (int i = 0; i < timesMs.length; i++) {
+      timesMs[i] = (before + stepOfSpike[i]) * dtMs;
+    }
+    return timesMs;
   }
 
   /** The neuron of each spike of a chunk, from 0. */
