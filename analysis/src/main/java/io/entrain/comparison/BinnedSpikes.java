@@ -40,8 +40,8 @@ final class BinnedSpikes {
 
   private BinnedSpikes(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs, boolean withNoise) {
     this.neurons = neurons;
-    observed = new int[tasks * neurons][bins];
-    spikes.trials().stream().filter(trial -> trial.task() < tasks).forEach(trial -> countObserved(trial, bins, binMs));
+    observed = Parallel.map(tasks, task -> spikes.select(trial -> trial.task() == task).observedTrials(bins, binMs)).stream()
+        .flatMap(ofTask -> Arrays.stream(ofTask, 0, neurons)).toArray(int[][]::new);
     trials = Arrays.stream(observed).mapToInt(ofBins -> Arrays.stream(ofBins).min().orElse(0)).toArray();
     sums = new double[tasks * neurons][bins];
     last = new double[tasks * neurons][bins];
@@ -78,15 +78,6 @@ final class BinnedSpikes {
   static Sums sums(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs) {
     BinnedSpikes binned = new BinnedSpikes(spikes, neurons, tasks, bins, binMs, false);
     return new Sums(binned.sums, binned.trials);
-  }
-
-  private void countObserved(Trial trial, int bins, double binMs) {
-    for (int neuron = 0; neuron < neurons; neuron++) {
-      int end = trial.endBin(neuron, binMs, bins);
-      for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
-        observed[trial.task() * neurons + neuron][bin]++;
-      }
-    }
   }
 
   private void count(Trial trial, double[][] counts, double binMs, double recordedBinMs) {

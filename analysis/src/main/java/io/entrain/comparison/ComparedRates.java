@@ -68,21 +68,13 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
 
   private static float[][] psth(SpikeTrains trains, Bins bins) {
     double[][] counts = new double[trains.neurons()][bins.rows];
-    int[][] observedTrials = new int[trains.neurons()][bins.rows];
     int rows = (int) Math.min(bins.rows, Math.rint(trains.periodMs() / bins.rowMs));
-    for (SpikeTrains.Trial trial : trains.trials()) {
-      count(trial, trains.binMs(), bins.rowMs, rows, counts);
-      for (int neuron = 0; neuron < counts.length; neuron++) {
-        int end = trial.endBin(neuron, bins.rowMs, rows);
-        for (int row = trial.firstBin(neuron, bins.rowMs); row < end; row++) {
-          observedTrials[neuron][row]++;
-        }
-      }
-    }
+    int[][] observedTrials = trains.observedTrials(rows, bins.rowMs);
+    trains.trials().forEach(trial -> count(trial, trains.binMs(), bins.rowMs, rows, counts));
     float[][] hz = new float[bins.rows][trains.neurons()];
     for (int neuron = 0; neuron < counts.length; neuron++) {
       double[] count = counts[neuron];
-      int[] observed = observedTrials[neuron];
+      int[] observed = Arrays.copyOf(observedTrials[neuron], bins.rows);
       double[] raw = new double[bins.rows];
       Arrays.setAll(raw, row -> observed[row] == 0 ? Double.NaN : count[row] * MS_PER_SECOND / (observed[row] * bins.rowMs));
       double[] smooth = bins.smoothing.smoothWithin(raw, bins.rowMs / MS_PER_SECOND);

@@ -2,8 +2,8 @@ package io.entrain.comparison;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,9 +47,9 @@ public record CountResiduals(FactorAnalysis residuals, double[] means, double[] 
     double[] means = new double[rows.length];
     double[] variances = new double[rows.length];
     double[] fano = new double[rows.length];
-    for (int i = 0; i < rows.length; i++) {
-      boolean whole = Arrays.stream(rows[i]).noneMatch(count -> Math.abs(count - Math.rint(count)) >= ROUNDING);
-      DoubleSummaryStatistics counted = new DoubleSummaryStatistics();
+    Parallel.forEach(rows.length, i -> {
+      boolean whole = areWhole(rows[i]);
+      Total counted = new Total();
       int first = 0;
       for (int window = 0; window < windows; window++) {
         for (List<Trial> task : tasks) {
@@ -57,11 +57,21 @@ public record CountResiduals(FactorAnalysis residuals, double[] means, double[] 
           first += task.size();
         }
       }
-      means[i] = counted.getAverage();
-      variances[i] = Vectors.dot(rows[i], rows[i]) / Math.max(1, counted.getCount());
+      means[i] = counted.spikes / Math.max(1, counted.windows);
+      variances[i] = Vectors.dot(rows[i], rows[i]) / Math.max(1, counted.windows);
       fano[i] = whole ? variances[i] / means[i] : Double.NaN;
-    }
+    });
     return new CountResiduals(FactorAnalysis.of(rows), means, variances, fano, windows * (trials.size() - tasks.size()));
+  }
+
+  /** Whether all counts are whole numbers or NaN. */
+  static boolean areWhole(double[] counts) {
+    for (double count : counts) {
+      if (Math.abs(count - Math.rint(count)) >= ROUNDING) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns {@code [neuron][window * trials + trial]}, with NaN where a neuron was not observed. */
@@ -86,15 +96,30 @@ public record CountResiduals(FactorAnalysis residuals, double[] means, double[] 
     return counts;
   }
 
-  /** Subtracts the mean of a range of counts, and makes up for its degree of freedom. Those that count are added to the statistics. */
-  private static void centre(double[] counts, int from, int to, DoubleSummaryStatistics counted) {
-    DoubleSummaryStatistics observed = Arrays.stream(counts, from, to).filter(count -> !Double.isNaN(count)).summaryStatistics();
-    long size = observed.getCount();
+  /** The windows of a neuron that count, and their spikes. */
+  private static final class Total {
+    private int windows;
+    private double spikes;
+  }
+
+  /** Subtracts the mean of a range of counts, and makes up for its degree of freedom. Those that count are added to the total. */
+  private static void centre(double[] counts, int from, int to, Total counted) {
+    int size = 0;
+    double sum = 0;
     for (int i = from; i < to; i++) {
-      counts[i] = size < 2 || Double.isNaN(counts[i]) ? 0 : (counts[i] - observed.getAverage()) * Math.sqrt(size / (size - 1.0));
+      if (!Double.isNaN(counts[i])) {
+        size++;
+        sum += counts[i];
+      }
+    }
+    double mean = sum / size;
+    double scale = Math.sqrt(size / (size - 1.0));
+    for (int i = from; i < to; i++) {
+      counts[i] = size < 2 || Double.isNaN(counts[i]) ? 0 : (counts[i] - mean) * scale;
     }
     if (size > 1) {
-      counted.combine(observed);
+      counted.windows += size;
+      counted.spikes += sum;
     }
   }
 
@@ -106,9 +131,9 @@ public record CountResiduals(FactorAnalysis residuals, double[] means, double[] 
   double[] noiseCorrelations(int maxNeurons) {
     double[][] standardised = residuals.standardised();
     int count = Math.min(maxNeurons, standardised.length);
-    List<double[]> rows = IntStream.range(0, count).mapToObj(i -> standardised[(int) ((long) i * standardised.length / count)]).toList();
-    return IntStream.range(0, count).boxed()
-        .flatMapToDouble(i -> IntStream.range(0, i).mapToDouble(j -> Vectors.dot(rows.get(i), rows.get(j)))).toArray();
+    double[][] rows =
+        IntStream.range(0, count).mapToObj(i -> standardised[(int) ((long) i * standardised.length / count)]).toArray(double[][]::new);
+    return Parallel.map(count, i -> Vectors.dots(rows, i, rows[i])).stream().flatMapToDouble(Arrays::stream).toArray();
   }
 
   /** The fraction of the variance along some orthonormal axes, beyond that which independent neurons would have there. */

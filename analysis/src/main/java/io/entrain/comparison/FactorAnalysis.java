@@ -27,7 +27,7 @@ public record FactorAnalysis(double[][] standardised) {
 
   private static double[] normalised(double[] values) {
     double norm = Math.sqrt(Vectors.dot(values, values));
-    return Arrays.stream(values).map(value -> norm > 1e-9 ? value / norm : 0).toArray();
+    return norm > 1e-9 ? Vectors.divided(values, norm) : new double[values.length];
   }
 
   /**
@@ -60,10 +60,7 @@ public record FactorAnalysis(double[][] standardised) {
     DrawSequence draws = RandomStream.of(0, "shared-axes").sequence(0, 0);
     Arrays.setAll(axes, _ -> Arrays.stream(standardised).mapToDouble(_ -> draws.nextNormal()).toArray());
     for (int iteration = 0; iteration < ITERATIONS; iteration++) {
-      List<double[]> products = Parallel.map(count, k -> {
-        double[] scores = project(axes[k]);
-        return Arrays.stream(standardised).mapToDouble(row -> Vectors.dot(row, scores)).toArray();
-      });
+      List<double[]> products = Parallel.map(count, k -> Vectors.dots(standardised, standardised.length, project(axes[k])));
       for (int k = 0; k < count; k++) {
         double[] next = products.get(k);
         for (int earlier = 0; earlier < k; earlier++) {

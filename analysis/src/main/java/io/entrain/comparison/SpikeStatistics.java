@@ -1,6 +1,8 @@
 package io.entrain.comparison;
 
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.Vectors;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,9 +23,6 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   private static final int MAX_IN_PAIRS = 300;
   private static final double MS_PER_SECOND = 1000;
 
-  /** Files store counts as rates in single precision. */
-  private static final double ROUNDING = 1e-2;
-
   static SpikeStatistics of(SpikeTrains spikes) {
     double[][] counts = new double[spikes.neurons()][spikes.trials().size()];
     double[] rates = new double[spikes.neurons()];
@@ -33,17 +32,23 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
         counts[own.neurons()[spike]][trial] += own.count(spike);
       }
     }
-    for (int neuron = 0; neuron < rates.length; neuron++) {
-      int own = neuron;
-      double observed = spikes.trials().stream().mapToDouble(trial -> trial.observedDurationMs(own, spikes.periodMs()) / spikes.periodMs())
-          .average().orElse(1);
-      rates[neuron] = MS_PER_SECOND * mean(counts[neuron]) / (observed * spikes.periodMs());
-      Arrays.setAll(counts[own], trial -> spikes.trials().get(trial).observes(own, 0, spikes.periodMs()) ? counts[own][trial] : Double.NaN);
-    }
+    Parallel.forEach(rates.length, neuron -> {
+      double total = 0;
+      double observedMs = 0;
+      for (int index = 0; index < counts[neuron].length; index++) {
+        Trial trial = spikes.trials().get(index);
+        total += counts[neuron][index];
+        observedMs += trial.observedDurationMs(neuron, spikes.periodMs());
+        if (!trial.observes(neuron, 0, spikes.periodMs())) {
+          counts[neuron][index] = Double.NaN;
+        }
+      }
+      rates[neuron] = MS_PER_SECOND * total / observedMs;
+    });
     int[] tasks = spikes.trials().stream().mapToInt(Trial::task).toArray();
     double[] unknown = new double[rates.length];
     Arrays.fill(unknown, Double.NaN);
-    boolean counted = Arrays.stream(counts).flatMapToDouble(Arrays::stream).noneMatch(n -> Math.abs(n - Math.rint(n)) >= ROUNDING);
+    boolean counted = Arrays.stream(counts).allMatch(CountResiduals::areWhole);
     List<int[]> ofTasks = IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(0))
         .mapToObj(task -> IntStream.range(0, tasks.length).filter(trial -> tasks[trial] == task).toArray()).toList();
     double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, ofTasks)).toArray() : unknown;
@@ -104,19 +109,18 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   }
 
   private static double[] countCorrelations(double[][] counts, int[] tasks) {
+    int taskCount = Arrays.stream(tasks).max().orElse(0) + 1;
     double[][] normalised =
-        Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, tasks)).filter(ofNeuron -> ofNeuron.length > 0).toArray(double[][]::new);
+        Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, tasks, taskCount)).filter(ofNeuron -> ofNeuron.length > 0)
+            .toArray(double[][]::new);
     int neurons = Math.min(normalised.length, MAX_IN_PAIRS);
-    double[] correlations = new double[neurons * (neurons - 1) / 2];
-    int pair = 0;
-    for (int i = 0; i < neurons; i++) {
-      double[] one = normalised[(int) ((long) i * normalised.length / neurons)];
-      for (int j = 0; j < i; j++) {
-        double[] other = normalised[(int) ((long) j * normalised.length / neurons)];
-        correlations[pair++] = correlation(one, other);
-      }
-    }
-    return Arrays.stream(correlations).filter(value -> !Double.isNaN(value)).toArray();
+    double[][] rows =
+        IntStream.range(0, neurons).mapToObj(i -> normalised[(int) ((long) i * normalised.length / neurons)]).toArray(double[][]::new);
+    return Parallel.map(neurons, i -> {
+      double[] products = Vectors.dots(rows, i, rows[i]);
+      Arrays.setAll(products, j -> Double.isNaN(products[j]) ? correlation(rows[i], rows[j]) : products[j]);
+      return products;
+    }).stream().flatMapToDouble(Arrays::stream).filter(value -> !Double.isNaN(value)).toArray();
   }
 
   /** The correlation of normalised counts in the trials in which both neurons were observed; NaN if these are too few. */
@@ -133,12 +137,12 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
         common++;
       }
     }
-    return common == one.length ? product : common < MIN_COMMON_TRIALS ? Double.NaN : product / Math.sqrt(ofOne * ofOther);
+    return common < MIN_COMMON_TRIALS ? Double.NaN : product / Math.sqrt(ofOne * ofOther);
   }
 
   /** The counts without the mean of each task, with square sum 1; empty if they do not vary. */
-  private static double[] normalised(double[] counts, int[] tasks) {
-    double[] sums = new double[Arrays.stream(tasks).max().orElse(0) + 1];
+  private static double[] normalised(double[] counts, int[] tasks, int taskCount) {
+    double[] sums = new double[taskCount];
     int[] trials = new int[sums.length];
     for (int trial = 0; trial < counts.length; trial++) {
       if (!Double.isNaN(counts[trial])) {
@@ -147,8 +151,11 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
       }
     }
     double[] deviations = new double[counts.length];
-    Arrays.setAll(deviations, trial -> counts[trial] - sums[tasks[trial]] / trials[tasks[trial]]);
-    double norm = Math.sqrt(Arrays.stream(deviations).filter(value -> !Double.isNaN(value)).map(value -> value * value).sum());
-    return norm < 1e-9 ? new double[0] : Arrays.stream(deviations).map(value -> value / norm).toArray();
+    double squares = 0;
+    for (int trial = 0; trial < counts.length; trial++) {
+      deviations[trial] = counts[trial] - sums[tasks[trial]] / trials[tasks[trial]];
+      squares += Double.isNaN(deviations[trial]) ? 0 : deviations[trial] * deviations[trial];
+    }
+    return Math.sqrt(squares) < 1e-9 ? new double[0] : Vectors.divided(deviations, Math.sqrt(squares));
   }
 }

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.SpikeDatasets;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.parallel.Parallel;
@@ -108,11 +109,15 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     }
 
     private Trial only(IntPredicate chosen) {
-      int[] kept = IntStream.range(0, neurons.length).filter(chosen).toArray();
-      return new Trial(
-          task, fold, Arrays.stream(kept).mapToDouble(spike -> timesMs[spike]).toArray(),
-          Arrays.stream(kept).map(spike -> neurons[spike]).toArray(),
-          counts.length == 0 ? counts : Arrays.stream(kept).mapToDouble(spike -> counts[spike]).toArray(), observedMs);
+      int[] kept = new int[neurons.length];
+      int count = 0;
+      for (int spike = 0; spike < neurons.length; spike++) {
+        kept[count] = spike;
+        count += chosen.test(spike) ? 1 : 0;
+      }
+      kept = Arrays.copyOf(kept, count);
+      double[] keptCounts = counts.length == 0 ? counts : Vectors.select(counts, kept);
+      return new Trial(task, fold, Vectors.select(timesMs, kept), Vectors.select(neurons, kept), keptCounts, observedMs);
     }
 
     /** Whether all neurons are known to have been observed throughout. */
@@ -183,7 +188,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     IntStream.range(0, chosen.length).filter(i -> chosen[i] >= 0).forEach(i -> numbers[chosen[i]] = i);
     return new SpikeTrains(chosen.length, periodMs, binMs, antithetic, Parallel.map(trials, trial -> {
       Trial kept = trial.only(spike -> numbers[trial.neurons[spike]] >= 0);
-      return new Trial(trial.task, trial.fold, kept.timesMs, Arrays.stream(kept.neurons).map(old -> numbers[old]).toArray(), kept.counts);
+      return new Trial(trial.task, trial.fold, kept.timesMs, Vectors.select(numbers, kept.neurons), kept.counts);
     }));
   }
 
@@ -215,6 +220,24 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
   /** Whether all neurons were observed throughout all trials. */
   public boolean isComplete() {
     return trials.stream().allMatch(Trial::isComplete);
+  }
+
+  /** The number of trials in which each neuron was observed throughout each bin, {@code [neuron][bin]}. */
+  int[][] observedTrials(int bins, double widthMs) {
+    int[][] counts = new int[neurons][bins + 1];
+    List<Trial> partial = trials.stream().filter(trial -> !trial.isComplete()).toList();
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      int[] changes = counts[neuron];
+      changes[0] = trials.size() - partial.size();
+      for (Trial trial : partial) {
+        int end = Math.max(0, trial.endBin(neuron, widthMs, bins));
+        changes[Math.min(end, trial.firstBin(neuron, widthMs))]++;
+        changes[end]--;
+      }
+      Vectors.accumulate(changes);
+      counts[neuron] = Arrays.copyOf(changes, bins);
+    }
+    return counts;
   }
 
   /** Whether the activity was recorded in bins, so that single spikes are not known. */
@@ -292,15 +315,27 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     for (int trial = 0; trial < activity.tasks().length; trial++) {
       float[] ratesHz = activity.trial().apply(trial);
       rows = ratesHz.length / activity.neurons();
-      int[] active = IntStream.range(0, ratesHz.length).filter(i -> ratesHz[i] != 0).toArray();
-      trials.add(
-          new Trial(
-              activity.tasks()[trial], activity.folds()[trial],
-              Arrays.stream(active).mapToDouble(i -> (i / activity.neurons() + 0.5) * binMs).toArray(),
-              Arrays.stream(active).map(i -> i % activity.neurons()).toArray(),
-              Arrays.stream(active).mapToDouble(i -> ratesHz[i] * activity.binS()).toArray()).observedOnly(observed.apply(trial)));
+      trials.add(binnedTrial(activity, trial, ratesHz).observedOnly(observed.apply(trial)));
     }
     return new SpikeTrains(activity.neurons(), rows * binMs, binMs, trials);
+  }
+
+  private static Trial binnedTrial(TrialActivity activity, int number, float[] ratesHz) {
+    int count = 0;
+    for (float rateHz : ratesHz) {
+      count += rateHz != 0 ? 1 : 0;
+    }
+    Trial trial = new Trial(activity.tasks()[number], activity.folds()[number], new double[count], new int[count], new double[count]);
+    int next = 0;
+    for (int i = 0; next < count; i++) {
+      if (ratesHz[i] != 0) {
+        int row = i / activity.neurons();
+        trial.timesMs[next] = (row + 0.5) * (1000 * activity.binS());
+        trial.neurons[next] = i % activity.neurons();
+        trial.counts[next++] = ratesHz[i] * activity.binS();
+      }
+    }
+    return trial;
   }
 
   private static Trial trial(SpikeDatasets.Content spikes, int trial, int fold, double start, double period) {

@@ -15,6 +15,63 @@ public final class Vectors {
     return sum;
   }
 
+  /** The {@link #dot} product of each of the first {@code count} rows with a vector. Four sums at a time need not wait for each other. */
+  public static double[] dots(double[][] rows, int count, double[] vector) {
+    double[] products = new double[count];
+    int row = 0;
+    for (; row + 4 <= count; row += 4) {
+      fourDots(rows, row, vector, products);
+    }
+    for (; row < count; row++) {
+      products[row] = dot(rows[row], vector);
+    }
+    return products;
+  }
+
+  private static void fourDots(double[][] rows, int first, double[] vector, double[] products) {
+    double a = 0;
+    double b = 0;
+    double c = 0;
+    double d = 0;
+    for (int i = 0; i < vector.length; i++) {
+      a += rows[first][i] * vector[i];
+      b += rows[first + 1][i] * vector[i];
+      c += rows[first + 2][i] * vector[i];
+      d += rows[first + 3][i] * vector[i];
+    }
+    products[first] = a;
+    products[first + 1] = b;
+    products[first + 2] = c;
+    products[first + 3] = d;
+  }
+
+  /** The elements with these indices. */
+  public static int[] select(int[] values, int[] indices) {
+    int[] selected = new int[indices.length];
+    for (int i = 0; i < indices.length; i++) {
+      selected[i] = values[indices[i]];
+    }
+    return selected;
+  }
+
+  /** The elements with these indices. */
+  public static double[] select(double[] values, int[] indices) {
+    double[] selected = new double[indices.length];
+    for (int i = 0; i < indices.length; i++) {
+      selected[i] = values[indices[i]];
+    }
+    return selected;
+  }
+
+  /** A new array with each value divided by a number. */
+  public static double[] divided(double[] values, double divisor) {
+    double[] quotients = new double[values.length];
+    for (int i = 0; i < values.length; i++) {
+      quotients[i] = values[i] / divisor;
+    }
+    return quotients;
+  }
+
   public static double mean(double[] values) {
     return Arrays.stream(values).sum() / values.length;
   }

@@ -42,7 +42,7 @@ public final class TargetCorrelation {
 
   /** Returns the correlation of two series of equal length; NaN if one of them is constant or contains a NaN. */
   public static double of(double[] x, double[] y) {
-    if (constantOrNaN(x) || constantOrNaN(y)) {
+    if (isConstant(x) || isConstant(y)) {
       return Double.NaN;
     }
     double meanX = mean(x);
@@ -60,15 +60,13 @@ public final class TargetCorrelation {
     return Math.clamp(covariance / Math.sqrt(varianceX * varianceY), -1.0, 1.0);
   }
 
-  private static boolean constantOrNaN(double[] series) {
-    boolean varies = false;
+  private static boolean isConstant(double[] series) {
     for (double value : series) {
-      if (Double.isNaN(value)) {
-        return true;
+      if (value != series[0]) {
+        return false;
       }
-      varies |= value != series[0];
     }
-    return !varies;
+    return true;
   }
 
   private static double mean(double[] series) {

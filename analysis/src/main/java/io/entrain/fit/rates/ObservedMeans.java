@@ -32,8 +32,9 @@ final class ObservedMeans {
 
   /** Those of all such neurons in the trials of a task. {@code cosines}: {@code [row][frequency]}. */
   static List<ObservedMeans> of(List<Trial> trials, int neurons, int rows, double rowMs, double[][] cosines) {
+    List<Trial> incomplete = trials.stream().filter(trial -> !trial.isComplete()).toList();
     List<ObservedMeans> partial = IntStream.range(0, neurons)
-        .filter(neuron -> trials.stream().anyMatch(trial -> !trial.observes(neuron, 0, rows * rowMs)))
+        .filter(neuron -> incomplete.stream().anyMatch(trial -> !trial.observes(neuron, 0, rows * rowMs)))
         .mapToObj(neuron -> new ObservedMeans(neuron, cosines)).toList();
     if (!partial.isEmpty()) {
       visit(trials, partial, new double[neurons][rows], rowMs, ObservedMeans::addToMeans);
@@ -45,7 +46,7 @@ final class ObservedMeans {
   private static void visit(List<Trial> trials, List<ObservedMeans> partial, double[][] counts, double rowMs, RowVisitor visitor) {
     int rows = counts[0].length;
     for (Trial trial : trials) {
-      Arrays.stream(counts).forEach(own -> Arrays.fill(own, 0));
+      partial.forEach(own -> Arrays.fill(counts[own.neuron], 0));
       for (int spike = 0; spike < trial.timesMs().length; spike++) {
         counts[trial.neurons()[spike]][Math.min(rows - 1, (int) (trial.timesMs()[spike] / rowMs))] += trial.count(spike);
       }

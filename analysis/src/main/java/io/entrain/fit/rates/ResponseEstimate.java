@@ -5,7 +5,10 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Estimates the firing rates behind recorded spikes by a Wiener filter: each frequency of the mean response is multiplied by the share of
@@ -171,16 +174,19 @@ public final class ResponseEstimate {
     double[][] sum = new double[neurons][frequencies];
     double[][] squares = new double[neurons][frequencies];
     double[][] own = new double[neurons][frequencies];
+    BitSet fired = new BitSet();
     for (Trial trial : trials) {
       for (int spike = 0; spike < trial.timesMs().length; spike++) {
         int row = (int) (trial.timesMs()[spike] / binMs);
         if (row < rows) {
           Vectors.addScaled(own[trial.neurons()[spike]], cosines[row], trial.count(spike));
+          fired.set(trial.neurons()[spike]);
         }
       }
-      for (int neuron = 0; neuron < neurons; neuron++) {
+      for (int neuron = fired.nextSetBit(0); neuron >= 0; neuron = fired.nextSetBit(neuron + 1)) {
         moveToSums(own[neuron], sum[neuron], squares[neuron]);
       }
+      fired.clear();
     }
     int n = trials.size();
     Spectrum spectrum =
@@ -201,17 +207,23 @@ public final class ResponseEstimate {
   /** The coefficients of each task after the filter. */
   private List<double[][]> filtered(List<Spectrum> tasks) {
     int count = tasks.size();
-    double[][] common = map((f, i) -> tasks.stream().mapToDouble(task -> task.mean()[f][i]).sum() / count);
-    double[][] noise = map((f, i) -> tasks.stream().mapToDouble(task -> task.noise()[f][i]).sum());
-    SignalShare ofCommon =
-        new SignalShare(map((f, i) -> common[f][i] * common[f][i]), map((f, i) -> noise[f][i] / count / count), 1);
-    double[][] differences = map((f, i) -> tasks.stream().mapToDouble(task -> task.mean()[f][i] - common[f][i]).map(d -> d * d).sum());
-    SignalShare ofDifferences = new SignalShare(differences, map((f, i) -> noise[f][i] * (count - 1) / count), 0);
+    double[][] common = map((f, i) -> sum(tasks, task -> task.mean()[f][i]) / count);
+    double[][] noise = map((f, i) -> sum(tasks, task -> task.noise()[f][i]));
+    double[][] differences = map((f, i) -> sum(tasks, task -> (task.mean()[f][i] - common[f][i]) * (task.mean()[f][i] - common[f][i])));
+    double[][] ofCommon =
+        map(new SignalShare(map((f, i) -> common[f][i] * common[f][i]), map((f, i) -> noise[f][i] / count / count), 1)::of);
+    double[][] ofDifferences = map(new SignalShare(differences, map((f, i) -> noise[f][i] * (count - 1) / count), 0)::of);
     return tasks.stream()
-        .map(
-            task -> map(
-                (f, i) -> common[f][i] * ofCommon.of(f, i) + (task.mean()[f][i] - common[f][i]) * ofDifferences.of(f, i)))
-        .toList();
+        .map(task -> map((f, i) -> common[f][i] * ofCommon[f][i] + (task.mean()[f][i] - common[f][i]) * ofDifferences[f][i])).toList();
+  }
+
+  /** A compensated sum. Stored fits are recognised by the bits of their rates, so it must stay one. */
+  private static double sum(List<Spectrum> tasks, ToDoubleFunction<Spectrum> term) {
+    DoubleSummaryStatistics terms = new DoubleSummaryStatistics();
+    for (Spectrum task : tasks) {
+      terms.accept(term.applyAsDouble(task));
+    }
+    return terms.getSum();
   }
 
   private float[] ratesHz(double[][] coefficients, double[][] cosines) {

@@ -1,5 +1,6 @@
 package io.entrain.fit.rates;
 
+import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents.Event;
 import java.util.ArrayList;
@@ -79,17 +80,15 @@ public final class ResponseSharpness {
     double[] kernel = kernel(widthMs);
     double[] losses = new double[tablesHz.getFirst().length / neurons];
     double[] smooth = new double[neurons];
-    for (float[] table : tablesHz) {
+    for (float[] ofTask : tablesHz) {
+      double[][] table = ResponseEstimate.inRows(List.of(ofTask), neurons);
       for (int row = 0; row < losses.length; row++) {
         Arrays.fill(smooth, 0);
         for (int shift = 1 - kernel.length; shift < kernel.length; shift++) {
-          int from = neurons * reflected(row + shift, losses.length);
-          for (int neuron = 0; neuron < neurons; neuron++) {
-            smooth[neuron] += kernel[Math.abs(shift)] * table[from + neuron];
-          }
+          Vectors.addScaled(smooth, table[reflected(row + shift, losses.length)], kernel[Math.abs(shift)]);
         }
         for (int neuron = 0; neuron < neurons && variance > 0; neuron++) {
-          double lost = table[row * neurons + neuron] - smooth[neuron];
+          double lost = table[row][neuron] - smooth[neuron];
           losses[row] += lost * lost / variance;
         }
       }

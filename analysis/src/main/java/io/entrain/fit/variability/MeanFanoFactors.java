@@ -2,6 +2,7 @@ package io.entrain.fit.variability;
 
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -26,10 +27,10 @@ public record MeanFanoFactors(double[] windowsMs, double[] values) {
   /** The values of the neurons of some trials, in these windows. One in which a neuron was never observed is left out. */
   double[] measure(SpikeTrains trials) {
     int[] neurons = IntStream.range(0, trials.neurons()).toArray();
-    List<double[]> logs = Arrays.stream(windowsMs).mapToObj(windowMs -> {
-      CountResiduals counts = CountResiduals.of(trials, neurons, trials.periodMs(), windowMs);
+    List<double[]> logs = Parallel.map(windowsMs.length, window -> {
+      CountResiduals counts = CountResiduals.of(trials, neurons, trials.periodMs(), windowsMs[window]);
       return Arrays.stream(neurons).mapToDouble(i -> StrictMath.log(counts.variances()[i] / counts.means()[i])).toArray();
-    }).toList();
+    });
     return Arrays.stream(neurons)
         .mapToDouble(i -> logs.stream().mapToDouble(log -> log[i]).filter(Double::isFinite).average().orElse(Double.NaN))
         .map(StrictMath::exp).toArray();
