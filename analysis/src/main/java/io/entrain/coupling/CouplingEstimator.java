@@ -142,8 +142,8 @@ public final class CouplingEstimator {
     return new Couplings(
         choice.tauMs, incoming, signs, choice.oneSign, population.ratesHz(), undisturbed.errors().coincidence().select(incoming.columns()),
         Arrays.stream(all).mapToDouble(target -> deviationHz(incoming, target, ofTraces)).toArray(),
-        usesShortlists(all.length) ? computedOnDemand(trials, choice.tauMs) : _ -> ofTraces, choice.explained.value(),
-        choice.explained.error());
+        usesShortlists(all.length) ? computedOnDemand(trials, choice.tauMs) : _ -> ofTraces, choice.explained().value(),
+        choice.explained().error());
   }
 
   private static TraceCovariance computedOnDemand(BinnedTrials trials, double tauMs) {
@@ -193,12 +193,25 @@ public final class CouplingEstimator {
     return 1000 * Math.sqrt(Math.max(0, variance));
   }
 
-  private record Choice(double tauMs, boolean screened, boolean oneSign, Prediction.Estimate explained, Prediction inWindows) {}
+  private record Choice(double tauMs, boolean screened, boolean oneSign, Prediction.Timescales prediction) {
+    Prediction.Estimate explained() {
+      return prediction.inBins().explained();
+    }
+
+    boolean isBetterThan(Choice other) {
+      return explained().value() > other.explained().value() || isClear(prediction.inWindows().gainOver(other.prediction.inWindows()));
+    }
+
+    boolean isCertainlyBetterThan(Choice other) {
+      return isCertain(prediction.inBins().gainOver(other.prediction.inBins()))
+          && isCertain(prediction.inWindows().gainOver(other.prediction.inWindows()));
+    }
+  }
 
   /**
    * The time constant that predicts the left-out trials best; null if none certainly does. A longer one also wins if it is clearly better
    * in long windows: where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a
-   * spike. Each neuron gets one sign, unless couplings of both signs clearly predict better.
+   * spike. The search ends at a time constant that is certainly worse in both respects.
    */
   private @Nullable Choice choose(ExpectedCounts expected, int[] leftOut, int[] targets) {
     FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
@@ -206,27 +219,30 @@ public final class CouplingEstimator {
     for (double tauMs : timeConstantsMs) {
       int[][] sources = usesShortlists(targets.length)
           ? new Shortlists(population, covariance, tauMs).of(targets)
-          : SparseMatrix.densePattern(trials.neurons());
+          : NeuronPairs.rows(targets, trials.neurons());
       Regression regression = Regression.of(population, covariance, tauMs, sources);
-      for (boolean screened : screenings()) {
-        SparseMatrix free = Regression.couplings(_ -> regression, targets, knownSigns, screened);
-        SparseMatrix signed = Regression.couplings(_ -> regression, targets, signs(free), screened);
-        List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(SynapticWeights.of(tauMs, each, targets))).toList();
-        List<Prediction.Timescales> predictions = Prediction.ofEach(expected, leftOut, targets, both);
-        Prediction.Timescales ofFree = predictions.getFirst();
-        Prediction.Timescales ofSigned = predictions.getLast();
-        boolean oneSign = !isClear(ofFree.inBins().gainOver(ofSigned.inBins()));
-        Prediction.Timescales chosen = oneSign ? ofSigned : ofFree;
-        Prediction.Estimate explained = chosen.inBins().explained();
-        if (explained.value() > CERTAINTY * explained.error()) {
-          Prediction inWindows = chosen.inWindows();
-          if (best == null || explained.value() > best.explained.value() || isClear(inWindows.gainOver(best.inWindows))) {
-            best = new Choice(tauMs, screened, oneSign, explained, inWindows);
-          }
+      List<Choice> tried = screenings().stream().map(screened -> tryOut(regression, screened, expected, leftOut, targets)).toList();
+      if (best != null && tried.stream().allMatch(best::isCertainlyBetterThan)) {
+        break;
+      }
+      for (Choice choice : tried) {
+        if (isCertain(choice.explained()) && (best == null || choice.isBetterThan(best))) {
+          best = choice;
         }
       }
     }
     return best;
+  }
+
+  /** Each neuron gets one sign, unless couplings of both signs clearly predict better. */
+  private Choice tryOut(Regression regression, boolean screened, ExpectedCounts expected, int[] leftOut, int[] targets) {
+    double tauMs = regression.covariance().trace().tauMs;
+    SparseMatrix free = Regression.couplings(_ -> regression, targets, knownSigns, screened);
+    SparseMatrix signed = Regression.couplings(_ -> regression, targets, signs(free), screened);
+    List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(SynapticWeights.of(tauMs, each, targets))).toList();
+    List<Prediction.Timescales> predictions = Prediction.ofEach(expected, leftOut, targets, both);
+    boolean oneSign = !isClear(predictions.getFirst().inBins().gainOver(predictions.getLast().inBins()));
+    return new Choice(tauMs, screened, oneSign, oneSign ? predictions.getLast() : predictions.getFirst());
   }
 
   /** The same choice with the {@link NeuronSample} only. */
@@ -246,6 +262,10 @@ public final class CouplingEstimator {
       return List.of(false);
     }
     return recorded < MIN_ALWAYS_SCREENED ? List.of(true, false) : List.of(true);
+  }
+
+  private static boolean isCertain(Prediction.Estimate gain) {
+    return gain.value() > CERTAINTY * gain.error();
   }
 
   private static boolean isClear(Prediction.Estimate gain) {

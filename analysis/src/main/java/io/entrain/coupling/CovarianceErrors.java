@@ -1,7 +1,6 @@
 package io.entrain.coupling;
 
 import io.entrain.linalg.SparseMatrix;
-import java.util.Arrays;
 
 /**
  * Standard errors of the covariances of rates with earlier spike traces, divided by the standard deviation of the trace, 1/ms. They allow
@@ -17,6 +16,10 @@ import java.util.Arrays;
 record CovarianceErrors(double[] ofIndependent, SparseMatrix coincidence) {
   /** The errors of the covariances of a neuron with the traces for which it has a coincidence, in their order. */
   double[] onto(int target) {
-    return Arrays.stream(coincidence.values()[target]).map(factor -> ofIndependent[target] * Math.sqrt(factor)).toArray();
+    double[] errors = coincidence.values()[target].clone();
+    for (int i = 0; i < errors.length; i++) {
+      errors[i] = ofIndependent[target] * Math.sqrt(errors[i]);
+    }
+    return errors;
   }
 }

@@ -5,6 +5,7 @@ import io.entrain.linalg.SparseProductKernel;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FluctuationCovariance {
   private static final int COLUMNS = SparseProductKernel.COLUMNS;
+
+  /** Short trials are joined up to this length, because a neuron has too few spikes in one to repay the visit. */
+  private static final int JOINED_BINS = 200;
 
   private final int bins;
 
@@ -232,17 +236,24 @@ final class FluctuationCovariance {
     SparseMatrix means = SparseMatrix.zeros(pairs);
     int[] columns = NeuronPairs.union(Arrays.stream(pairs).distinct().toList());
     SparseProductKernel kernel = SparseProductKernel.create();
+    int together = Math.max(1, JOINED_BINS / Math.max(1, length));
+    List<SpikeCounts> joined =
+        Parallel.map(factors.stream().gather(Gatherers.windowFixed(together)).toList(), part -> SpikeCounts.concatenate(part, length));
     Parallel.forEach(Math.ceilDiv(columns.length, COLUMNS), block -> {
       int[] neurons = Arrays.copyOfRange(columns, block * COLUMNS, Math.min(columns.length, (block + 1) * COLUMNS));
       int end = neurons[neurons.length - 1] + 1;
       int[] rows = IntStream.range(0, symmetric ? end : pairs.length).filter(i -> hasAny(pairs[i], neurons[0], end)).toArray();
       double[] tile = new double[length * COLUMNS];
+      double[] joinedTiles = new double[together * tile.length];
       double[] sums = new double[rows.length * COLUMNS];
       for (int term = 0; term < factors.size(); term++) {
         Arrays.fill(tile, 0);
         tiles.fill(term, neurons, tile);
-        SpikeCounts counts = factors.get(term);
-        kernel.add(rows, counts.offsets(), counts.bins(), counts.counts(), tile, sums);
+        System.arraycopy(tile, 0, joinedTiles, term % together * tile.length, tile.length);
+        if ((term + 1) % together == 0 || term + 1 == factors.size()) {
+          SpikeCounts counts = joined.get(term / together);
+          kernel.add(rows, counts.offsets(), counts.bins(), counts.counts(), joinedTiles, sums);
+        }
       }
       store(sums, rows, neurons, symmetric, means);
     });

@@ -54,8 +54,8 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         actual[neuron] = Arrays.stream(own).mapToObj(trial -> expected.fluctuation(trial, neuron)).toArray(double[][]::new);
       }
       Map<Double, double[][]> traces = new HashMap<>();
-      for (int i = 0; i < targets.length; i++) {
-        for (int alternative = 0; alternative < inputs.size(); alternative++) {
+      for (int alternative = 0; alternative < inputs.size(); alternative++) { // the traces of one alternative stay in the cache
+        for (int i = 0; i < targets.length; i++) {
           double[] predicted = new double[own.length * bins];
           for (Inputs part : inputs.get(alternative)) {
             double[][] ofSources = traces.computeIfAbsent(part.tauMs, tauMs -> joinedTraces(actual, needed, tauMs));

@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.coupling.Lasso.Range;
 import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.function.IntFunction;
@@ -86,7 +87,7 @@ final class Regression {
   /** The sources of a neuron that may be its candidates. This needs no covariances of the traces or counts of different neurons. */
   int[] shortlist(int target) {
     Equation equation = new Equation(target);
-    return select(equation.sources, Screening.shortlist(equation.scores(), population.recorded));
+    return Vectors.select(equation.sources, Screening.shortlist(equation.scores(), population.recorded));
   }
 
   private synchronized Lasso ofAll() {
@@ -106,14 +107,6 @@ final class Regression {
       }
     }
     return new Lasso(correlations);
-  }
-
-  private static int[] select(int[] values, int[] indices) {
-    return Arrays.stream(indices).map(i -> values[i]).toArray();
-  }
-
-  private static double[] select(double[] values, int[] indices) {
-    return Arrays.stream(indices).mapToDouble(i -> values[i]).toArray();
   }
 
   /** The regression of one neuron. The arrays have an element for each of its sources. */
@@ -151,11 +144,13 @@ final class Regression {
     /** Without screening, all neurons must be sources. */
     Incoming solve(int[] signs, boolean screened) {
       int[] free = screened ? Screening.candidates(scores(), population.recorded) : sources;
-      int[] neurons = select(sources, free);
+      int[] neurons = Vectors.select(sources, free);
       Range[] ranges = Arrays.stream(free).mapToObj(i -> related[i] ? Range.ofSign(signs[sources[i]]) : Range.ZERO).toArray(Range[]::new);
-      double[] solved = (screened ? among(neurons) : ofAll()).solve(select(products, free), select(penalties, free), ranges);
+      double[] solved =
+          (screened ? among(neurons) : ofAll()).solve(Vectors.select(products, free), Vectors.select(penalties, free), ranges);
       int[] coupled = IntStream.range(0, solved.length).filter(i -> solved[i] != 0).toArray();
-      return new Incoming(select(neurons, coupled), Arrays.stream(coupled).mapToDouble(i -> toCoupling(solved[i], neurons[i])).toArray());
+      return new Incoming(
+          Vectors.select(neurons, coupled), Arrays.stream(coupled).mapToDouble(i -> toCoupling(solved[i], neurons[i])).toArray());
     }
 
     double[] scores() {

@@ -3,6 +3,7 @@ package io.entrain.coupling;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 
@@ -84,6 +85,27 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
       offsets[neuron + 1] = next;
     }
     return new SpikeCounts(offsets, bins, counts);
+  }
+
+  /** The counts of several trials of this number of bins, one after the other, as those of one trial. */
+  static SpikeCounts concatenate(List<SpikeCounts> trials, int length) {
+    if (trials.size() == 1) {
+      return trials.getFirst();
+    }
+    int size = trials.stream().mapToInt(trial -> trial.bins.length).sum();
+    SpikeCounts all = new SpikeCounts(new int[trials.getFirst().offsets.length], new int[size], new double[size]);
+    int next = 0;
+    for (int neuron = 0; neuron < all.neurons(); neuron++) {
+      for (int trial = 0; trial < trials.size(); trial++) {
+        SpikeCounts own = trials.get(trial);
+        for (int i = own.offsets[neuron]; i < own.offsets[neuron + 1]; i++) {
+          all.bins[next] = trial * length + own.bins[i];
+          all.counts[next++] = own.counts[i];
+        }
+      }
+      all.offsets[neuron + 1] = next;
+    }
+    return all;
   }
 
   int neurons() {
