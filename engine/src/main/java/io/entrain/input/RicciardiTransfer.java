@@ -51,6 +51,11 @@ public final class RicciardiTransfer {
   private static final int ORDER = 5;
   private static final int MAX_EVALUATIONS = 500;
   private static final int MAX_DOUBLINGS = 60;
+  private static final int MAX_SECANT_STEPS = 8;
+  private static final double LAST_SECANT_STEP = 1e-5;
+
+  /** The change of the logarithm of a low rate if the input changes by sigma. */
+  private static final double TYPICAL_SLOPE = 3;
 
   private final double sigma;
   private final double logLeakRate;
@@ -160,6 +165,26 @@ public final class RicciardiTransfer {
     }
     double logTarget = StrictMath.log(target);
     return logRate(threshold) < logTarget ? solve(logTarget, sigma) : solve(logTarget, -sigma);
+  }
+
+  /**
+   * As {@link #meanInput}, to about 1e-6. It is several times as fast if the result is near a guess, from which it takes secant steps.
+   */
+  public double meanInputNear(double rateHz, double guess) {
+    double logTarget = StrictMath.log(rateHz / (1 - rateHz * refractorySeconds));
+    double input = guess;
+    double error = logRate(input) - logTarget;
+    double step = -error * sigma / TYPICAL_SLOPE;
+    for (int i = 0; i < MAX_SECANT_STEPS && Math.abs(step) < sigma; i++) {
+      input += step;
+      double next = logRate(input) - logTarget;
+      step *= next / (error - next);
+      error = next;
+      if (Math.abs(step) < LAST_SECANT_STEP) {
+        return input + step;
+      }
+    }
+    return meanInput(rateHz);
   }
 
   /** Solves {@code logRate(mu) = logTarget} on the side of the threshold to which {@code step} points. */

@@ -200,4 +200,16 @@ class RicciardiTransferTest {
     assertThat(new RicciardiTransfer(sigma, 10, 1 + raised, raised).rate(mean)).isCloseTo(simulatedHz, withinPercentage(15));
     assertThat(withSigma(sigma).rate(mean)).isGreaterThan(1.5 * simulatedHz);
   }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.5, 3, 40, 250})
+  void shouldFindTheSameInputFromAnyGuess(double rate) {
+    for (double sigma : new double[] {0, 0.05, 0.65}) {
+      RicciardiTransfer transfer = new RicciardiTransfer(sigma, 10, 1, 0, 0.5);
+      double exact = transfer.meanInput(rate);
+      for (double error : new double[] {-5, -0.3, -0.01, 0, 0.1, 0.5, 30}) {
+        assertThat(transfer.meanInputNear(rate, exact + error)).as("sigma %s, error %s", sigma, error).isCloseTo(exact, within(1e-6));
+      }
+    }
+  }
 }

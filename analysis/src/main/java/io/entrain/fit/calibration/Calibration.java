@@ -378,7 +378,7 @@ public final class Calibration {
   private static double change(RicciardiTransfer transfer, double needed, double lowest, double modelHz) {
     // An enlarged excess can exceed the highest rate that a neuron can have.
     double reached =
-        modelHz <= MIN_RATE_HZ ? lowest : transfer.meanInput(Math.min(modelHz, transfer.rate(needed + MAX_CHANGE / STEP_SIZE)));
+        modelHz <= MIN_RATE_HZ ? lowest : transfer.meanInputNear(Math.min(modelHz, transfer.rate(needed + MAX_CHANGE / STEP_SIZE)), needed);
     return Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
   }
 }
