@@ -2,7 +2,9 @@ package io.entrain.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,5 +34,17 @@ class InputGroupsTest {
   void shouldConnectAllNeuronsIfCouplingsAreDenseOrNeuronsFew() {
     assertThat(inputs(300, 12)).allMatch(own -> own.cardinality() == 300);
     assertThat(inputs(200, 1)).allMatch(own -> own.cardinality() == 200);
+  }
+
+  @Test
+  void shouldDivideAGroupThatWouldSetTheTimeOfItsBatchAndKeepItsCouplings() {
+    double[][] weights = new double[800][800];
+    for (int neuron = 0; neuron < weights.length; neuron++) {
+      int couplings = neuron < 16 ? 32 : 4;
+      Arrays.fill(weights[neuron], neuron % 16 * couplings, (neuron % 16 + 1) * couplings, 1);
+    }
+    List<BitSet> inputs = InputGroups.of(SparseMatrix.dense(weights), 40, new BitSet());
+    assertThat(inputs).hasSize(800).allMatch(own -> own.cardinality() == 64);
+    assertThat(inputs.get(15)).isEqualTo(inputs.get(14)).isEqualTo(BitSets.of(IntStream.range(14 * 32, 16 * 32)));
   }
 }
