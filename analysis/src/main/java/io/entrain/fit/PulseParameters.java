@@ -98,7 +98,9 @@ public final class PulseParameters {
         "needs one value of at most " + MAX_DECAY_MS + " ms, because slower synapses would hold its memory");
     refuse(
         !wiring.plugin().equals(SharedPlasticWiring.class.getName()), "plastic_wiring.plugin = " + wiring.plugin(), "has its own wiring");
-    refuse(wiring.integer("Linh") != hidden, "Linh = " + wiring.integer("Linh"), "has synapses from all of its hidden neurons");
+    refuse(
+        wiring.integer("Linh") != hidden, "Linh = " + wiring.integer("Linh"),
+        "has synapses from all of its hidden neurons, of which there are " + hidden);
     Stream.of("wpee", "wpie", "wpei", "wpii")
         .forEach(key -> refuse(wiring.number(key) != 0, key, "begins with the weights of a regression"));
   }

@@ -20,22 +20,28 @@ public final class ShortLeadIn {
 
   /**
    * Adds a shorter lead-in to a parameter file, unless the network settles too slowly for it, or the settings need the usual one.
+   * It also lets a user set {@code stim_off} alone, since the other times then follow it.
    *
    * @param given settings that will be used with the file
    * @param directory where the file will be
    */
   public static String addTo(String parameters, GivenSettings given, Path directory, DesignOverrides overrides) {
-    return RecordedNetwork.parse(parameters, given, directory)
+    Optional<ExperimentConfig> usual = RecordedNetwork.parse(parameters, given, directory);
+    return usual.or(() -> RecordedNetwork.parse(withLeadIn(parameters, MIN_LEAD_IN_MS), given, directory))
         .filter(config -> FitDesign.of(NetworkTraits.of(config, false, List.of()), overrides).start().regression())
-        .flatMap(ShortLeadIn::leadInMs)
-        .map(leadInMs -> parameters + ConfigTemplate.SETTLING.text(Map.of("duration", RecordedNetwork.ms(leadInMs))))
+        .flatMap(ShortLeadIn::leadInMs).filter(leadInMs -> usual.isEmpty() || leadInMs < usual.get().time().stimOffMs())
+        .map(leadInMs -> withLeadIn(parameters, leadInMs))
         .filter(shorter -> RecordedNetwork.parse(shorter, given, directory).isPresent()).orElse(parameters);
+  }
+
+  private static String withLeadIn(String parameters, double leadInMs) {
+    return parameters + ConfigTemplate.SETTLING.text(Map.of("duration", RecordedNetwork.ms(leadInMs)));
   }
 
   private static Optional<Double> leadInMs(ExperimentConfig config) {
     return config.dynamics().cell() instanceof LifConfig
         && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
-            ? Optional.of(Math.max(MIN_LEAD_IN_MS, TIME_CONSTANTS * tauMs)).filter(leadInMs -> leadInMs < config.time().stimOffMs())
+            ? Optional.of(Math.max(MIN_LEAD_IN_MS, TIME_CONSTANTS * tauMs))
             : Optional.empty();
   }
 }

@@ -18,7 +18,8 @@ class ShortLeadInTest {
       TILED | 30 | tau_plas = 40 ms                    | 420
       TILED | 20 | tau_plas = 10 ms                    | 200
       TILED | 20 | tau_plas = 150 ms                   | 1000
-      TILED | 20 | tau_plas = 40 ms, stim_off = 2 s    | 2000
+      TILED | 20 | tau_plas = 40 ms, stim_off = 2 s   | 2000
+      TILED | 20 | tau_plas = 40 ms, stim_off = 0.2 s | 200
       TILED | 20 | tau_plas = 40 ms, stim_on = 700 ms  | 1000
       TILED | 20 | tau_plas = 40 ms, K = 2             | 1000
       CUES  | 20 | tau_plas = 40 ms                    | 1000

@@ -15,6 +15,7 @@ import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.PulseParameters;
 import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.SettingsCheck;
 import io.entrain.fit.ShortLeadIn;
 import io.entrain.fit.calibration.CandidateNetwork;
 import io.entrain.fit.rates.EstimatedRates;
@@ -49,7 +50,10 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
   /** Runs the stage, and records it in the plan. */
   void run() {
     FitSpec spec = plan.spec();
-    EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates).predicting(spec.predict());
+    if (Files.exists(parameterFile())) {
+      Continuation.requireHidden(spec, config(), directory);
+    }
+    EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates);
     String denoising = rates.denoise(reporter).orElse("none");
     CouplingOutcome.Listener listener = (outcome, message) -> {
       plan.addOutcome(outcome);
@@ -79,8 +83,8 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
         ? List.of(PulseParameters.text(rates, plan.spec().hidden(), plan.overrides()))
         : couplings.candidates(rates, inputs, settings, directory, plan.overrides());
     List<String> candidates = networks.stream()
-        .map(text -> LongSteps.addTo(text, rates, settings, directory))
-        .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides())).toList();
+        .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides()))
+        .map(text -> LongSteps.addTo(text, rates, settings, directory)).toList();
     writeParameters(candidates.getFirst());
     if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
       List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings)).toList();
@@ -141,8 +145,15 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
   /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */
   private EstimatedRates rates() {
     List<String> events = plan.spec().events();
-    EstimatedRates rates = events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events);
-    return Files.exists(parameterFile()) ? rates.withRowsOf(config().time().learnEveryMs()).orElse(rates) : rates.resolved();
+    EstimatedRates rates = (events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events)).predicting(plan.spec().predict());
+    if (Files.exists(parameterFile())) {
+      ExperimentConfig config = config();
+      EstimatedRates inRows = rates.withRowsOf(config.time().learnEveryMs()).orElse(rates);
+      SettingsCheck.requireSuitable(config, List.of(inRows));
+      return inRows;
+    }
+    new SettingsCheck(plan.spec(), plan.overrides(), directory).run(rates);
+    return rates.resolved();
   }
 
   private void reportParameters(EstimatedRates rates) {

@@ -132,6 +132,17 @@ public final class ConfigLoader {
             });
   }
 
+  /**
+   * Reads the parameters that a directory would have with this text as its parameter file. The experiment must not be simulated.
+   *
+   * @throws ConfigException as {@link #load}
+   */
+  public static LoadedConfig preview(String text, GivenSettings given, Path directory) {
+    Path base = base(directory);
+    Config settings = given.over(GivenSettings.kept(base), base).withFallback(ParameterFile.parse(text, "chosen for the recording", base));
+    return ParameterReading.ofNewNetwork(settings, base).load(() -> Seed.drawn(OptionalLong.empty()));
+  }
+
   private static LoadedConfig load(Path directory, GivenSettings given, Function<SeedFile, OptionalLong> newSeed) {
     Path base = base(directory);
     Config besides = given.over(GivenSettings.kept(base), base);

@@ -1,0 +1,119 @@
+package io.entrain.fit;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.experiment.HiddenNeurons;
+import io.entrain.fit.rates.EstimatedRates;
+import io.entrain.fit.rates.RatesToLearn;
+import io.entrain.input.EventPulses;
+import io.entrain.recording.TrialEvents;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * Refuses the settings of a user before rates and couplings are estimated. The parameter file will depend on these estimates, so the
+ * settings are tried with the files of two extreme outcomes. Only a problem that both have is certain; others are found with the real file.
+ */
+public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path directory) {
+  private static final float RATE_HZ = 5;
+
+  /**
+   * Checks the settings for a recording, of which only the sizes and the events are used.
+   *
+   * @throws ConfigException if they would be refused whatever the estimates are
+   */
+  public void run(EstimatedRates recorded) {
+    if (spec.settings().lines().stream().allMatch(line -> line.matches("seed\\s*=\\s*-?\\d+"))) {
+      return;
+    }
+    List<String> problems = new ArrayList<>(problems(Extreme.of(recorded.undisturbed(), false), recorded));
+    if (!problems.isEmpty()) {
+      problems.retainAll(problems(Extreme.of(resolutions(recorded).getLast().undisturbed(), true), recorded));
+    }
+    if (!problems.isEmpty()) {
+      throw new ConfigException(String.join("\n", problems));
+    }
+  }
+
+  /** The rates in all lengths of rows that a fit may choose, the longest first. */
+  private static List<EstimatedRates> resolutions(EstimatedRates rates) {
+    return Stream.iterate(Optional.of(rates), Optional::isPresent, last -> last.flatMap(each -> each.withRowsOf(each.rowMs() / 2)))
+        .flatMap(Optional::stream).toList();
+  }
+
+  /**
+   * Checks that valid parameters suit a recording.
+   *
+   * @param resolutions its rates in each length of rows that they may get
+   */
+  public static void requireSuitable(ExperimentConfig config, List<EstimatedRates> resolutions) {
+    boolean pulses = EventPulses.areInputsOf(config);
+    if (pulses) {
+      PulseParameters.requireSupported(config);
+    }
+    EstimatedRates rates = resolutions.getFirst();
+    if (HiddenNeurons.first(config) != rates.neurons()) {
+      throw new ConfigException(
+          "%s = %d: must be %d, the number of recorded units"
+              .formatted(pulses ? "Ne" : "Ncells", HiddenNeurons.first(config), rates.neurons()));
+    }
+    if (resolutions.stream().noneMatch(each -> each.rows() == config.time().targetRows())) {
+      String duration = RecordedNetwork.ms(config.time().trainDurationMs());
+      String setting = duration.equals(RecordedNetwork.ms(rates.rows() * rates.rowMs()))
+          ? "learn_every = " + RecordedNetwork.ms(config.time().learnEveryMs())
+          : "train_duration = " + duration;
+      throw new ConfigException(
+          "%s: must suit the recording, which has %d bins of %s; convert it again to change them"
+              .formatted(setting, rates.rows(), RecordedNetwork.ms(rates.rowMs())));
+    }
+  }
+
+  private List<String> problems(Extreme rates, EstimatedRates recorded) {
+    try {
+      String text = ShortLeadIn.addTo(parameters(rates), spec.settings(), directory, overrides);
+      text = LongSteps.addTo(text, rates, spec.settings(), directory);
+      requireSuitable(ConfigLoader.preview(text, spec.settings(), directory).experiment(), resolutions(recorded));
+      return List.of();
+    } catch (ConfigException e) {
+      return e.getMessage().lines().toList();
+    }
+  }
+
+  private String parameters(Extreme rates) {
+    RecordedNetwork.Inputs inputs = Objects.requireNonNull(spec.inputs());
+    OptionalInt excitatory = OptionalInt.of(rates.fast ? rates.neurons - 1 : 1);
+    return inputs == RecordedNetwork.Inputs.PULSES
+        ? PulseParameters.text(rates, spec.hidden(), overrides)
+        : RecordedNetwork.parameters(rates, inputs, Optional.empty(), excitatory, overrides);
+  }
+
+  /** Rates that are constant, or that are {@code fast}: they change with every row, and tell the task from the beginning. */
+  private record Extreme(int neurons, int tasks, int rows, double rowMs, List<TrialEvents.Event> events, boolean fast)
+      implements RatesToLearn {
+    static Extreme of(RatesToLearn recorded, boolean fast) {
+      return new Extreme(recorded.neurons(), recorded.tasks(), recorded.rows(), recorded.rowMs(), recorded.events(), fast);
+    }
+
+    @Override
+    public List<float[]> tablesHz() {
+      float[] table = new float[rows * neurons];
+      for (int row = 0; row < rows; row += fast ? 2 : 1) {
+        Arrays.fill(table, row * neurons, (row + 1) * neurons, RATE_HZ);
+      }
+      return Collections.nCopies(tasks, table);
+    }
+
+    @Override
+    public boolean differBetweenTasks(double untilMs) {
+      return fast;
+    }
+  }
+}
