@@ -54,6 +54,8 @@ if "%COMMAND%"=="node" set "MEMORY=%MEMORY% -XX:+UseAdaptiveSizePolicyWithSystem
 rem The JVM does not start with two garbage collectors.
 for %%o in (%ENTRAIN_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "COLLECTOR="
 set "COMMON=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true %MEMORY% %COLLECTOR%"
+rem Programs read standard output, so the warnings of the JVM must go elsewhere.
+set "COMMON=%COMMON% -Xlog:all=off -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr"
 if "%ENTRAIN_JAVA_COMMAND%"=="print" goto print_command
 rem The commands that Entrain suggests begin with the path of this script, unless it is installed.
 set "TYPED=%ROOT%entrain"

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -91,5 +92,17 @@ class StartupCacheIT {
 
     assertThat(build("new")).isEqualTo(size);
     assertThat(run(launcher, "param")).contains("the new code", FROM_THE_CACHE);
+  }
+
+  @Test
+  void shouldKeepWarningsOfTheJvmOutOfStandardOutput() throws IOException, InterruptedException {
+    build("only");
+    ProcessBuilder builder = new ProcessBuilder(install(), "param").redirectError(folder.resolve("errors").toFile());
+    builder.environment().putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME", "/dev/null"));
+    builder.environment().put("ENTRAIN_JAVA_OPTS", "-Xmx64m -XX:MaxNewSize=128m");
+    Process process = builder.start();
+    assertThat(process.getInputStream()).hasContent("the only code");
+    assertThat(process.waitFor()).isZero();
+    assertThat(folder.resolve("errors")).content().contains("[warning]");
   }
 }

@@ -85,7 +85,7 @@ final class JobLauncher {
     options.stream().map(option -> isDeletedCopy(option) ? "--add-modules=jdk.incubator.vector" : option).forEach(command::add);
     File cache = new File(System.getProperty(CACHE_PROPERTY, ""));
     if (cache.isFile() && cache.length() > 0) {
-      command.addAll(List.of("-Xlog:aot*=off", "-XX:AOTCache=" + cache));
+      command.addAll(List.of("-Xlog:aot*=off:stderr", "-XX:AOTCache=" + cache));
     }
     String design = System.getProperty(DesignOverrides.PROPERTY); // a program that embeds the node may have set it after the start
     if (design != null) {
