@@ -34,9 +34,10 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
     if (spec.settings().lines().stream().allMatch(line -> line.matches("seed\\s*=\\s*-?\\d+"))) {
       return;
     }
-    List<String> problems = new ArrayList<>(problems(Extreme.of(recorded.undisturbed(), false), recorded));
+    List<EstimatedRates> resolutions = resolutions(recorded);
+    List<String> problems = new ArrayList<>(problems(Extreme.of(recorded.undisturbed(), false), resolutions));
     if (!problems.isEmpty()) {
-      problems.retainAll(problems(Extreme.of(resolutions(recorded).getLast().undisturbed(), true), recorded));
+      problems.retainAll(problems(Extreme.of(resolutions.getLast().undisturbed(), true), resolutions));
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(String.join("\n", problems));
@@ -76,11 +77,10 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
     }
   }
 
-  private List<String> problems(Extreme rates, EstimatedRates recorded) {
+  private List<String> problems(Extreme rates, List<EstimatedRates> resolutions) {
     try {
-      String text = ShortLeadIn.addTo(parameters(rates), spec.settings(), directory, overrides);
-      text = LongSteps.addTo(text, rates, spec.settings(), directory);
-      requireSuitable(ConfigLoader.preview(text, spec.settings(), directory).experiment(), resolutions(recorded));
+      String text = FitTiming.addTo(parameters(rates), rates, spec.settings(), directory, overrides);
+      requireSuitable(ConfigLoader.preview(text, spec.settings(), directory).experiment(), resolutions);
       return List.of();
     } catch (ConfigException e) {
       return e.getMessage().lines().toList();

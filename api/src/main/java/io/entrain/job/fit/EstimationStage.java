@@ -10,13 +10,12 @@ import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
-import io.entrain.fit.LongSteps;
+import io.entrain.fit.FitTiming;
 import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.PulseParameters;
 import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.SettingsCheck;
-import io.entrain.fit.ShortLeadIn;
 import io.entrain.fit.calibration.CandidateNetwork;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.initialisation.InitOptions;
@@ -82,9 +81,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     List<String> networks = inputs == Inputs.PULSES
         ? List.of(PulseParameters.text(rates, plan.spec().hidden(), plan.overrides()))
         : couplings.candidates(rates, inputs, settings, directory, plan.overrides());
-    List<String> candidates = networks.stream()
-        .map(text -> ShortLeadIn.addTo(text, settings, directory, plan.overrides()))
-        .map(text -> LongSteps.addTo(text, rates, settings, directory)).toList();
+    List<String> candidates = networks.stream().map(text -> FitTiming.addTo(text, rates, settings, directory, plan.overrides())).toList();
     writeParameters(candidates.getFirst());
     if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
       List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings)).toList();
