@@ -293,19 +293,21 @@ final class RecordingValidator {
    * one, as trials with clocks of their own do.
    */
   private static boolean dividesOtherwise(Session learned, Session session) {
-    Map<String, String> folds = folds(learned);
-    return folds(session).entrySet().stream()
+    Map<String, String> folds = folds(learned, "");
+    return folds(session, "1").entrySet().stream()
         .anyMatch(trial -> folds.containsKey(trial.getKey()) && !Objects.equals(folds.get(trial.getKey()), trial.getValue()));
   }
 
-  private static Map<String, String> folds(Session session) {
+  /** {@code undivided}: the fold of the used trials if the recording has no folds. A comparison reads them all as fold 1. */
+  private static Map<String, String> folds(Session session, String undivided) {
     AttributeTable trials = session.trials();
     Map<String, String> folds = new HashMap<>();
     Map<String, Integer> occurrences = new HashMap<>();
     for (int trial = 0; trial < trials.rows(); trial++) {
       String start = trials.textOr(TrialEvents.START, trial, "");
       int occurrence = occurrences.merge(start, 1, Integer::sum);
-      String fold = trials.textOr(FOLD, trial, "");
+      boolean used = !trials.textOr("task", trial, "").isEmpty();
+      String fold = used && !trials.has(FOLD) ? undivided : trials.textOr(FOLD, trial, "");
       if (!fold.isEmpty()) {
         folds.put(start + " #" + occurrence, fold);
       }
