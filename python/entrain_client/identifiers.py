@@ -1,11 +1,22 @@
 """Arrays that are known to hold the ids of units, and not the indices of neurons."""
 
+import importlib
 from typing import Any, Iterable, Union
 
 import numpy as np
 
 # NumPy would give their results the type of their argument, although these are no ids.
 _ALLOCATING = (np.empty_like, np.full_like, np.ones_like, np.zeros_like)
+
+
+class _Call:
+    """Stands in a pickle for the result of a call, which is made when the pickle is loaded."""
+
+    def __init__(self, function: Any, *arguments: Any) -> None:
+        self._call = (function, arguments)
+
+    def __reduce__(self) -> Any:
+        return self._call
 
 
 class UnitIds(np.ndarray):
@@ -25,6 +36,12 @@ class UnitIds(np.ndarray):
     def argpartition(self, *arguments: Any, **keywords: Any) -> Any:
         return np.asarray(self).argpartition(*arguments, **keywords)
 
+    def __reduce_ex__(self, protocol: Any) -> Any:
+        """A pickle gives ids where this package has been imported, as in a worker process, and a plain array elsewhere."""
+        modules = _Call(getattr, _Call(importlib.import_module, "sys"), "modules")
+        array_type = _Call(getattr, _Call(dict.get, modules, __name__), UnitIds.__name__, np.ndarray)
+        return np.ndarray.view, (np.asarray(self), array_type)
+
     def __repr__(self) -> str:
         return repr(np.asarray(self))
 
@@ -33,7 +50,7 @@ def by_id(ids: Union[int, str, Iterable[Any]]) -> np.ndarray:
     """Names units by the ids that they have in the recording. Without this, numbers are the indices of neurons, from 0.
 
     ``ids``: one id, or several. The arrays ``unit_ids`` and the columns ``unit_id`` of this package are marked in this way already, until
-    they are converted to lists or to pandas.
+    they are converted to lists or to pandas, or passed through functions such as ``np.unique`` and ``np.concatenate``.
 
     >>> network.perturb(silence=entrain.by_id([55, 8]))
     """
