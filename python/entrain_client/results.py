@@ -9,9 +9,10 @@ import numpy as np
 
 from .alignment import Alignment
 from .command import EntrainError
-from .record import Record, Records
+from .record import Record
 from .tables import read_table
 from .units import Neurons
+from .verdicts import Verdicts
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -160,8 +161,8 @@ class PerturbationResults:
         sessions: Sequence[Record] = (),
     ) -> None:
         self.warnings = list(warnings)
-        self.verdicts = Records(verdicts)
-        self.sessions = Records(Record(session=row.session, **row.effect) for row in sessions)
+        self.verdicts = Verdicts(verdicts)
+        self.sessions = Verdicts(Record(session=row.session, **row.effect) for row in sessions)
         with h5py.File(file, "r") as source:
             perturbation = source.attrs["perturbation"]
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
