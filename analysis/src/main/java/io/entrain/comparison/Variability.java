@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
  * linear in the number of neurons.
  *
  * @param neurons the number of those that count: they fire at more than 1 Hz in the training trials, and were observed throughout
+ * @param windowMs the time in which spikes are counted
  */
-public record Variability(int neurons, Measures network, Measures training, Measures heldOut) {
+public record Variability(int neurons, double windowMs, Measures network, Measures training, Measures heldOut) {
   private static final double MIN_RATE_HZ = 1;
   private static final int MIN_NEURONS = 4;
   private static final int MIN_SAMPLES = 10;
@@ -56,17 +57,18 @@ public record Variability(int neurons, Measures network, Measures training, Meas
         List.of(model.select(trial -> tasks.contains(trial.task())), fitted, recorded.ofFold(heldOutFold)),
         trials -> CountResiduals.of(trials, neurons, periodMs, windowMs));
     return all.stream().allMatch(each -> each.samples() >= MIN_SAMPLES)
-        ? Optional.of(measure(all.get(0), all.get(1), all.get(2)))
+        ? Optional.of(measure(windowMs, all.get(0), all.get(1), all.get(2)))
         : Optional.empty();
   }
 
-  private static Variability measure(CountResiduals network, CountResiduals training, CountResiduals heldOut) {
+  private static Variability measure(double windowMs, CountResiduals network, CountResiduals training, CountResiduals heldOut) {
     int neurons = training.fano().length;
     double[][] axes = training.residuals().leadingAxes(Math.clamp(neurons / 3, 1, AXES));
     double[] recorded = heldOut.noiseCorrelations(MAX_IN_PAIRS);
     ToDoubleFunction<CountResiduals> match = own -> BinnedSpikes.correlation(own.noiseCorrelations(MAX_IN_PAIRS), recorded);
     return new Variability(
-        neurons, new Measures(Quantiles.of(network.fano()).median(), match.applyAsDouble(network), network.sharedVariance(axes)),
+        neurons, windowMs,
+        new Measures(Quantiles.of(network.fano()).median(), match.applyAsDouble(network), network.sharedVariance(axes)),
         new Measures(Quantiles.of(training.fano()).median(), match.applyAsDouble(training), Double.NaN),
         new Measures(Quantiles.of(heldOut.fano()).median(), Double.NaN, heldOut.sharedVariance(axes)));
   }
@@ -90,7 +92,7 @@ public record Variability(int neurons, Measures network, Measures training, Meas
         ? Optional.empty()
         : Optional.of(
             new Variability(
-                neurons, meanOf(sessions, Variability::network), meanOf(sessions, Variability::training),
+                neurons, sessions.getFirst().windowMs, meanOf(sessions, Variability::network), meanOf(sessions, Variability::training),
                 meanOf(sessions, Variability::heldOut)));
   }
 

@@ -57,9 +57,10 @@ public final class ComparisonTables {
   }
 
   private static CsvTable variability(Variability variability) {
-    CsvTable table = new CsvTable("neurons", "fano_factor", "noise_correlation_match", "shared_variance", "trials");
+    CsvTable table = new CsvTable("neurons", "fano_factor", "noise_correlation_match", "shared_variance", "trials", "window_ms");
     variability.forEach(
-        (trials, own) -> table.add(variability.neurons(), own.fanoFactor(), own.noiseCorrelationMatch(), own.sharedVariance(), trials));
+        (trials, own) -> table.add(
+            variability.neurons(), own.fanoFactor(), own.noiseCorrelationMatch(), own.sharedVariance(), trials, variability.windowMs()));
     return table;
   }
 

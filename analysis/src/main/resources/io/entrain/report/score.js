@@ -102,7 +102,7 @@ const Variability = () => {
   const measures = ["Fano factor", "noise correlations: r with held-out trials", "shared variance (%)"];
   return html`<section id="variability"><h2>Variability of single trials</h2>
     <p class="soft">${data.imaging ? "Summed activity" : "Spike counts"} of the ${table.neurons[0]} neurons above 1 Hz,
-      in windows of up to 400 ms. The noise correlations of the
+      in windows of ${table.window_ms ? fixed(Number(table.window_ms[0]), 0) : "up to 400"} ms. The noise correlations of the
       training trials show what can be reached. A network can have the right mean responses and still miss these measures.</p>
     <${Table} columns=${[{ name: "trials", wide: true }, ...numberColumns(...measures)]}
       rows=${table.trials.map((name, row) =>

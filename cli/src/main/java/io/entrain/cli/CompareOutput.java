@@ -111,6 +111,9 @@ final class CompareOutput {
             "in " + trials.replace(' ', '-') + " trials", RunText.number("%.2f", own.fanoFactor()),
             RunText.number("%.2f", own.noiseCorrelationMatch()), RunText.number("%.1f %%", 100 * own.sharedVariance())));
     table.lines().forEach(screen::detail);
+    screen.detail(
+        "These are counts in windows of " + Math.round(variability.windowMs()) + " ms, of the " + variability.neurons()
+            + " neurons above 1 Hz.");
     screen.detail("Judge single trials by this table. The median correlation of counts is near 0 even if neurons share much variance.");
   }
 
@@ -151,6 +154,7 @@ final class CompareOutput {
     add(table, "Fano factor", comparison, SpikeStatistics::fano);
     add(table, "correlation of counts", comparison, SpikeStatistics::countCorrelations);
     table.lines().forEach(screen::detail);
+    screen.detail("The Fano factor and the correlation above are those of counts in whole trials.");
     String scored = " (" + results.scoredTrials() + " trials)";
     double ceiling = median(comparison.ceiling());
     screen.detail(

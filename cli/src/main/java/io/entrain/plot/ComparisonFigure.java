@@ -82,7 +82,8 @@ public final class ComparisonFigure {
             new PanelGrid.Panel(CalciumImaging.rateLabel(results.neurons()), null, both(comparison, SpikeStatistics::ratesHz)),
             new PanelGrid.Panel(
                 title("CV of intervals", comparison.recorded().intervalCv()), null, both(comparison, SpikeStatistics::intervalCv)),
-            new PanelGrid.Panel(title("Fano factor", comparison.recorded().fano()), null, both(comparison, SpikeStatistics::fano)),
+            new PanelGrid.Panel(
+                title("Fano factor of whole trials", comparison.recorded().fano()), null, both(comparison, SpikeStatistics::fano)),
             new PanelGrid.Panel("noise correlation", null, both(comparison, SpikeStatistics::countCorrelations)),
             new PanelGrid.Panel("PSTH correlation" + scored, null, correlation.finish(PERCENT, MAX_TICKS)),
             new PanelGrid.Panel(title("bits per spike" + scored, comparison.bitsPerSpike()), null, bits.finish(PERCENT, MAX_TICKS)));
