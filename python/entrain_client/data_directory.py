@@ -29,8 +29,6 @@ from .units import Neurons
 Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
 
 PARAMETERS = "entrain.conf"
-# The folder for simulations that must not replace the trials of a fit. Its file "version" says whether they are the last test.
-_SIMULATED = ".simulated"
 _OF_A_FIT = ("fit.json", "test.h5", "spikes.h5")
 # Simulations without a seed are counted for each directory. Their seeds lie far from those that people choose.
 _FIRST_UNNAMED_SEED = 1 << 40
@@ -73,7 +71,7 @@ class Experiment:
 
     @property
     def param(self) -> Record:
-        """All parameters with their values, in ms, mV and Hz: ``net.param.dt`` or ``net.param["stimulus.args.mu"]``."""
+        """All parameters with their values, with times in ms and rates in Hz: ``net.param.dt`` or ``net.param["stimulus.args.mu"]``."""
         (shown,) = command.run("param", self.directory)
         return Record((name, parameter["value"]) for name, parameter in shown.items())
 
@@ -157,8 +155,8 @@ class Experiment:
         and a script gives the same ones whenever it is run. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
         with negative ids.
 
-        :meth:`results` then has these trials. A fit keeps those that it has scored, for its report, its figures and :func:`compare`,
-        unless ``restore`` is given.
+        :meth:`results` and :func:`compare` then use these trials. A fit keeps those that it has scored, with its score, its report and its
+        figures, unless ``restore`` is given.
 
         >>> network.simulate(20, seed=1).to_pandas()
         """
@@ -167,7 +165,7 @@ class Experiment:
             seed = _FIRST_UNNAMED_SEED + earlier
         scored = restore is None and all(
             (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
-        folder = directory / _SIMULATED if scored else directory
+        folder = directory / stored.SIMULATED if scored else directory
         given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
         command.run("test", directory, *command.options(given))
         if scored:
@@ -275,9 +273,8 @@ class Experiment:
 
     def results(self) -> TestResults:
         """Results of the last test. Warns if it was not one of the default checkpoint, and fails if its weights were replaced since."""
-        version = self._ready() / _SIMULATED / "version"
-        if version.exists() and version.read_text(encoding="ascii") == str(stored.test_version(self.directory)):
-            return TestResults(version.with_name("test.h5"), alignment.of(self.directory))
+        if folder := stored.last_simulation(self._ready()):
+            return TestResults(folder / "test.h5", alignment.of(self.directory))
         return self._stored_test()
 
     def _stored_test(self) -> TestResults:

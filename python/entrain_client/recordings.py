@@ -250,6 +250,12 @@ class FittedNetwork(Experiment):
 
     def predict(self) -> Prediction:
         """The PSTHs of all neurons in the network and in the held-out trials, as ``fit`` or the last :func:`compare` has scored them."""
+        folder = stored.last_comparison(self._ready())
+        if folder == self.directory:
+            return self._own_prediction()
+        return Prediction(folder / _COMPARED_RATES, alignment.of(self.directory), self._stored_test().learn_every_ms)
+
+    def _own_prediction(self) -> Prediction:
         file = self._file(_COMPARED_RATES, "test the network with spikes='all', and compare() it with its recording")
         stored.check(self.directory, _COMPARISON)
         return Prediction(file, alignment.of(self.directory), self.results().learn_every_ms)
@@ -266,7 +272,7 @@ class FittedNetwork(Experiment):
         same_weights = compared.state != "stale" and compared.get("checkpoint_loop") in (None, results.checkpoint_loop)
         if not (same_weights and (self.directory / _COMPARED_RATES).exists()):
             return results.plot(self.recording.unit_ids[chosen], task, ax)
-        rates = self.predict()
+        rates = self._own_prediction()
         label = "held-out trials" if rates.held_out else "recorded"
         return results._plot(chosen, task, rates.model_hz[task][:, chosen], rates.recorded_hz[task][:, chosen], label, ax)
 
@@ -418,7 +424,7 @@ def compare(
     perturbation: Optional[str] = None,
     **options: object,
 ) -> Comparison:
-    """Compares the last test of a network with a recording, after ``test(100, spikes="all")``.
+    """Compares the last test of a network with a recording, after ``fit``, ``simulate(100)`` or ``test(100, spikes="all")``.
 
     ``directory``: that of the network. ``recording``: a result of :func:`convert`, or its file. ``perturbation``: the name of a
     perturbation whose spikes were kept. ``fold``: the fold that is scored separately; by default the held-out one. Other options are those
@@ -431,7 +437,8 @@ def compare(
     >>> late = network.perturb(100, shift=("go", 300), spikes="all")
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
     """
-    given: Dict[str, object] = {"fold": fold, "perturbation": perturbation, **options}
+    simulated = stored.last_simulation(Path(directory)) if perturbation is None else None
+    given: Dict[str, object] = {"fold": fold, "perturbation": perturbation, "saved_in": simulated, **options}
     scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
     return _comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
 

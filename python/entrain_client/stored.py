@@ -1,12 +1,18 @@
 """Asks Entrain whether the results in a data directory describe its current network."""
 
 import functools
+import json
 from pathlib import Path
-from typing import Dict, Tuple
+from typing import Dict, Optional, Tuple
+
+import h5py
 
 from . import command
 from .command import EntrainError
 from .record import Record
+
+# The folder for simulations that must not replace the trials of a fit. Its file "version" says whether they are the last test.
+SIMULATED = ".simulated"
 
 
 def state(directory: Path, file: str) -> Record:
@@ -32,6 +38,24 @@ def version(directory: Path) -> Tuple[Tuple[int, int], ...]:
 def test_version(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever the network was trained or tested."""
     return _stamps(directory, "ckpt*.json", "test.h5")
+
+
+def last_simulation(directory: Path) -> Optional[Path]:
+    """The folder of the last test, if that was a simulation beside the trials of a fit."""
+    file = directory / SIMULATED / "version"
+    return file.parent if file.exists() and file.read_text(encoding="ascii") == str(test_version(directory)) else None
+
+
+def last_comparison(directory: Path) -> Path:
+    """The folder of the last comparison. That of other trials counts only as long as it has the weights of the last test."""
+    mark = directory / "comparisons" / "latest"
+    folder = mark.parent / mark.read_text(encoding="ascii").strip() if mark.exists() else directory
+    if folder == directory or not (folder / "comparison.json").exists() or not (directory / "test.h5").exists():
+        return directory
+    inputs = json.loads((folder / "comparison.json").read_text(encoding="utf-8"))["inputs"]
+    with h5py.File(directory / "test.h5", "r") as test:
+        digest = test.attrs.get("weights_digest", inputs["weights_digest"])  # releases before 0.5.0 stored none
+    return folder if inputs["weights_digest"] == (digest.decode() if isinstance(digest, bytes) else digest) else directory
 
 
 def _stamps(directory: Path, *patterns: str) -> Tuple[Tuple[int, int], ...]:

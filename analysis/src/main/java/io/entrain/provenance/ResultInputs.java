@@ -25,6 +25,8 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
   /** Name of the file with the inputs of the tables of a comparison, which are beside it. */
   public static final String COMPARISON_FILE = "comparison.json";
 
+  private static final String BIN = "bin_ms";
+
   /** The inputs of a score of the trials in a file of a test or of spikes. */
   public static ResultInputs of(Hdf5File simulated, RecordingFile recording, int fold) {
     WeightsId weights = WeightsId.read(simulated);
@@ -37,6 +39,11 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
     return ChecksummedJson.read(folder.resolve(COMPARISON_FILE)).map(ResultInputs::in);
   }
 
+  /** The width of the bins of the comparison in a folder, if it is stored. */
+  public static Optional<Integer> binMsOfComparison(Path folder) {
+    return ChecksummedJson.read(folder.resolve(COMPARISON_FILE)).filter(json -> json.has(BIN)).map(json -> json.integer(BIN));
+  }
+
   /** Reads the field {@value #FIELD} of an object. */
   public static ResultInputs in(JsonFields json) {
     JsonFields inputs = json.object(FIELD);
@@ -46,9 +53,9 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
   }
 
   /** Stores these inputs as those of the comparison in a folder, and returns the file. */
-  public Path writeForComparison(Path folder) {
+  public Path writeForComparison(Path folder, int binMs) {
     Path file = folder.resolve(COMPARISON_FILE);
-    AtomicFile.writeText(file, ChecksummedJson.render(ChecksummedJson.object().set(FIELD, Json.of(this))));
+    AtomicFile.writeText(file, ChecksummedJson.render(ChecksummedJson.object().put(BIN, binMs).set(FIELD, Json.of(this))));
     return file;
   }
 

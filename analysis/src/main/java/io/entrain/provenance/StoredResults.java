@@ -127,7 +127,12 @@ public final class StoredResults {
 
   /** The spikes of the last test that saved them. */
   public Optional<StoredResult> spikes() {
-    return find(SPIKES).map(file -> simulation(file, testWithSpikes()));
+    return find(SPIKES).map(this::spikes);
+  }
+
+  /** The spikes of a test that was saved in any folder. */
+  public StoredResult spikes(Path file) {
+    return simulation(file, testWithSpikes());
   }
 
   /** A file in HDF5 with the results or the spikes of a perturbation. */
@@ -207,7 +212,7 @@ public final class StoredResults {
   }
 
   private StoredResult result(Path file, WeightsId weights, State state, String commands) {
-    Path name = directory.relativize(file);
+    Path name = file.startsWith(directory) ? directory.relativize(file) : file;
     String why = switch (state) {
       case CURRENT -> "";
       case OTHER_CHECKPOINT -> "describes %s, but the current one is %s".formatted(network(weights), network(current));

@@ -27,6 +27,7 @@ import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
+import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.Estimates;
@@ -75,8 +76,11 @@ public final class CompareJob {
 
   private static final int MAX_NAMES = 5;
 
-  /** In the directory of a fit, this has a folder for each comparison with another recording. */
+  /** In the directory of a fit, this has a folder for each recording that other trials than the fit's own were compared with. */
   private static final String OTHER_RECORDINGS = "comparisons";
+
+  /** There, this file names the folder of the last comparison. It is missing if that was the fit's own. */
+  private static final String LATEST = "latest";
 
   /**
    * What to compare.
@@ -84,8 +88,15 @@ public final class CompareJob {
    * @param binMs width of the bins in which responses are compared
    * @param fold fold of the recording that is scored separately, from 1; 0: none; null: the one that the network has not learned
    * @param perturbation name of the files of a perturbation whose trials are compared in place of the test; null: none
+   * @param testFolder the folder in which the compared test was saved; null: the data directory
    */
-  public record Request(Path directory, Path recording, int binMs, @Nullable Integer fold, @Nullable String perturbation) {
+  public record Request(
+      Path directory, Path recording, int binMs, @Nullable Integer fold, @Nullable String perturbation, @Nullable Path testFolder) {
+    /** A comparison of trials that are in the data directory. */
+    public Request(Path directory, Path recording, int binMs, @Nullable Integer fold, @Nullable String perturbation) {
+      this(directory, recording, binMs, fold, perturbation, null);
+    }
+
     public Request {
       ConfigException.requireAtLeast(1, "bin", binMs);
       if (fold != null && perturbation != null) {
@@ -152,7 +163,7 @@ public final class CompareJob {
   }
 
   private Result compareTest(IntFunction<Estimates> ofFold) {
-    Path spikes = spikesOfTest(network, reporter);
+    Path spikes = request.testFolder() == null ? spikesOfTest(network, reporter) : spikesOfTestIn(request.testFolder());
     SpikeTrains allModel = read(spikes);
     List<SessionTrials> sessions = RecordingValidator.read(recording);
     SpikeTrains first = sessions.getFirst().read();
@@ -196,7 +207,8 @@ public final class CompareJob {
         : new SingleTrialCheck(network, estimates, sessions, heldOutFold, inputs, results.isPoorFit()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.addAll(writeRates(compared, heldOutFold, folder, inputs.weights()));
-    files.add(inputs.writeForComparison(folder));
+    files.add(inputs.writeForComparison(folder, binMs));
+    markAsLatest(folder);
     return new Result(
         results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoising, Optional.empty(), folder,
         files, reporter.warnings());
@@ -218,18 +230,37 @@ public final class CompareJob {
     return List.of(smoothed, compared.psths(heldOutFold, bins).write(folder, config.digest(), weights));
   }
 
-  /** Where the tables belong. Those in the directory of a fit are its score, which another recording must not replace. */
+  /** Where the tables belong. Those in the directory of a fit are its score, which other trials must not replace. */
   private Path folder(Provenance provenance, ResultInputs inputs) {
-    if (provenance.selection() == null || (recording.sessionIfConverted().isPresent() && LearnedRecording.isSame(network, recording))) {
+    if (provenance.selection() == null) {
       return directory;
     }
-    Path folder = directory.resolve(OTHER_RECORDINGS).resolve(inputs.recordingSha256());
+    boolean learned = recording.sessionIfConverted().isPresent() && LearnedRecording.isSame(network, recording);
+    Path folder =
+        learned && request.testFolder() == null ? directory : directory.resolve(OTHER_RECORDINGS).resolve(inputs.recordingSha256());
     Directories.create(folder);
-    reporter.warn(
-        Warning.Kind.RECORDING,
-        "%s: is not the recording that the network has learned. The fit keeps its own score, and this comparison is in %s."
-            .formatted(recording, folder));
+    if (!learned) {
+      reporter.warn(
+          Warning.Kind.RECORDING,
+          "%s: is not the recording that the network has learned. The fit keeps its own score, and this comparison is in %s."
+              .formatted(recording, folder));
+    }
     return folder;
+  }
+
+  private void markAsLatest(Path folder) {
+    Path mark = directory.resolve(OTHER_RECORDINGS).resolve(LATEST);
+    if (folder.equals(directory)) {
+      Directories.remove(mark);
+    } else {
+      AtomicFile.writeText(mark, folder.getFileName() + "\n");
+    }
+  }
+
+  private Path spikesOfTestIn(Path folder) {
+    Path spikes = spikesIn(folder, "a test with `spikes` all creates it");
+    check(network.results().spikes(spikes));
+    return spikes;
   }
 
   /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
@@ -294,7 +325,7 @@ public final class CompareJob {
     Optional<String> period = Optional.of(choice + ": compared from " + start + " on");
     ResultInputs inputs = inputs(spikes, 0);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
-    files.add(inputs.writeForComparison(folder));
+    files.add(inputs.writeForComparison(folder, binMs));
     return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), Optional.empty(), period, folder, files, reporter.warnings());
   }
 

@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
     name = "compare",
     description = {
       "Compare the spikes of a network with a recording.",
-      "Both must have the same neurons and tasks. First run 'entrain test DIR -n 100 --spikes all'."
+      "Both must have the same neurons and tasks. 'fit' does this itself; for other networks, first run the test below."
     },
-    footer = "  entrain compare my-data recorded-spikes.h5 --bin 50")
+    footer = {"  entrain test my-data -n 100 --spikes all", "  entrain compare my-data session.h5 --bin 10"})
 final class CompareCommand extends BaseCommand {
   @Mixin
   private SharedOptions.Figures figures;
@@ -30,7 +30,8 @@ final class CompareCommand extends BaseCommand {
 
   @Parameters(
       index = "1", arity = "0..1", paramLabel = "RECORDING",
-      description = "Recorded spikes, in a file like spikes.h5 (default: the mean rates that the network has learned).")
+      description = "A file that 'entrain convert' wrote, or spikes.h5 of another network "
+          + "(default: the mean rates that the network has learned).")
   private @Nullable Path recording;
 
   @Option(
@@ -56,13 +57,21 @@ final class CompareCommand extends BaseCommand {
           + "'entrain test DIR --shift ... --spikes all' prints.")
   private @Nullable String perturbation;
 
+  @Option(
+      names = "--saved-in", paramLabel = "FOLDER",
+      description = "Compare the trials that 'entrain test --save-in FOLDER --spikes all' wrote. A fit keeps its own score.")
+  private @Nullable Path testFolder;
+
   @Override
   public Integer call() {
+    if (testFolder != null && (recording == null || perturbation != null)) {
+      throw new ConfigException("--saved-in: needs a RECORDING, and cannot be combined with --perturbation");
+    }
     Format format = Format.parse(figures.name());
     if (recording == null) {
       return compareWithMeanRates();
     }
-    CompareJob.Request request = new CompareJob.Request(directory, recording, binMs, fold, perturbation);
+    CompareJob.Request request = new CompareJob.Request(directory, recording, binMs, fold, perturbation, testFolder);
     try (JobConsole console = new JobConsole(output.screen(out(), err()))) {
       CompareJob.Result result = CompareJob.run(request, console.context(null));
       CompareOutput.print(result, console);

@@ -55,7 +55,8 @@ class EarlierFitPlansIT {
     Path fit = stored.resolve("fitted");
     assertThat(StoredResults.in(fit).comparison().orElseThrow().state()).isEqualTo(StoredResult.State.CURRENT);
     ResultInputs own = ResultInputs.ofComparison(fit).orElseThrow();
-    new ResultInputs(own.checkpointLoop(), own.weightsDigest(), "0".repeat(16), own.fold(), own.simulatedTrials()).writeForComparison(fit);
+    new ResultInputs(own.checkpointLoop(), own.weightsDigest(), "0".repeat(16), own.fold(), own.simulatedTrials())
+        .writeForComparison(fit, 50);
     assertThat(StoredResults.in(fit).comparison().orElseThrow().state()).isEqualTo(StoredResult.State.STALE);
   }
 
