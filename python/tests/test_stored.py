@@ -1,9 +1,12 @@
 """Tests that results and recordings belong to the network with which they are opened. They need the entrain command."""
 
+import pickle
 import shutil
+import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import numpy as np
 from test_recordings import TABLE, session
@@ -86,6 +89,46 @@ class StoredResultsTest(unittest.TestCase):
         scored = [(network.directory / name).read_bytes() for name in ("test.h5", "spikes.h5")]
         self.assertFalse(np.array_equal(network.simulate(2).times_s, network.simulate(2).times_s))
         self.assertTrue(scored == [(network.directory / name).read_bytes() for name in ("test.h5", "spikes.h5")])
+
+    def test_compares_the_simulated_trials_and_keeps_the_score_of_the_fit(self) -> None:
+        network = self.open_network()
+        own = {file: file.read_bytes() for file in network.directory.glob("comparison*")}
+        spikes = network.simulate(4, seed=7)
+        compared = entrain.compare(network.directory, network.recording)
+        np.testing.assert_allclose(compared.neurons.model_hz, spikes.counts().sum(axis=1).mean(axis=0) / 0.4, atol=0.7)
+        assert network.comparison is not None
+        self.assertNotEqual(compared.explained, network.comparison.explained)
+        self.assertTrue(own == {file: file.read_bytes() for file in own})
+
+    def test_predicts_what_the_last_comparison_has_scored(self) -> None:
+        network = self.open_network()
+        own = network.predict().recorded_hz
+        some = {name: np.asarray(column)[:6] for name, column in TABLE.items()}
+        other = entrain.convert(session(), self.folder / "other.h5", trials=some, window=(0.1, 0.5))
+        with self.assertWarnsRegex(entrain.EntrainWarning, "keeps its own score"):
+            entrain.compare(network.directory, other)
+        self.assertFalse(self.open_network().predict().held_out)
+        recorded_hz = network.predict().recorded_hz
+        self.assertFalse(np.allclose(recorded_hz, own))
+        np.testing.assert_allclose(recorded_hz[0].mean(axis=0), other.counts().sum(axis=1).mean(axis=0) / 0.4, rtol=0.1)
+        entrain.compare(network.directory, network.recording)
+        np.testing.assert_array_equal(network.predict().recorded_hz, own)
+
+    def test_prints_verdicts_as_a_table_and_names_the_perturbation_in_the_methods(self) -> None:
+        network = self.open_network()
+        verdicts = network.perturb(2, silence="50%", during_s=(0.2, 0.4)).verdicts
+        header, row, note, *_ = str(verdicts).splitlines()
+        self.assertTrue(row[header.index("change (Hz)"):].startswith(f"{verdicts[0].change_hz:+.2f} "), row)
+        self.assertEqual((row[header.index("verdict"):], note[:4]), ("Do not rely [1]", "[1] "))
+        self.assertRegex(network.report().read_text(encoding="utf-8"), "We simulated these perturbations: silence 50")
+
+    def test_pickles_ids_that_load_without_the_package(self) -> None:
+        ids = self.open_network().recording.unit_ids
+        pickled = pickle.dumps(ids)
+        self.assertIs(type(pickle.loads(pickled)), type(ids))
+        with mock.patch.dict(sys.modules, {"entrain_client": None, "entrain_client.identifiers": None}):
+            self.assertIs(type(pickle.loads(pickled)), np.ndarray)
+            np.testing.assert_array_equal(pickle.loads(pickled), ids)
 
     def test_keeps_what_a_program_does_to_the_comparison(self) -> None:
         network = self.open_network()

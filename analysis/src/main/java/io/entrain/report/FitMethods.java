@@ -15,12 +15,16 @@ import io.entrain.input.EventPulses;
 import io.entrain.input.TimeCourse;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import io.entrain.verdict.ConnectivityCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,6 +77,7 @@ final class FitMethods {
             config.population().neurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
             "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
+        recording(),
         when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
         imaging.orElse(""),
         inputs(),
@@ -83,7 +88,8 @@ final class FitMethods {
                 + "of principal components of the training responses and of smooth noise"),
         "the target current of each " + when(pulses, "recorded ") + "neuron was computed from " + (isDenoised() ? "the denoised" : "the")
             + " peri-stimulus time histogram "
-            + "(PSTH) of its training trials" + when(calibrated, ", and corrected for the errors of pilot runs"),
+            + "(PSTH) of its training trials, in bins of " + parameter("learn_every")
+            + when(calibrated, ", and corrected for the errors of pilot runs"),
         coupled
             ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
             : withoutCouplings(),
@@ -106,6 +112,22 @@ final class FitMethods {
             "the regression gives most of such a fit, which predicts mean responses about as well as the PSTH that it learns, not better"),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
+  }
+
+  /** The size of the recording, which the estimated rates describe, too. */
+  private String recording() {
+    return ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(session -> {
+      int sessions = SessionPart.of(session).size();
+      long trials = Arrays.stream(session.trials().numbers("task")).filter(Double::isFinite).count();
+      long folds = heldOutFold() == 0 ? 0 : Arrays.stream(session.trials().numbers("fold")).filter(Double::isFinite).distinct().count();
+      return "the recording had " + trials + " trials in " + (sessions == 1 ? "one session" : sessions + " sessions")
+          + when(folds > 0, ", which were divided into " + folds + " folds");
+    }).orElse("");
+  }
+
+  /** Empty for comparisons of releases before 0.7.0, which did not store their bins. */
+  String scoredBins() {
+    return ResultInputs.binMsOfComparison(directory).map(binMs -> "the score was computed in bins of " + binMs + " ms").orElse("");
   }
 
   private static String variability(TimeCourse course, boolean imaged) {

@@ -13,13 +13,14 @@ final class MethodsParagraph {
   private MethodsParagraph() {}
 
   /** The paragraph for one fit, or for all fits of a cross-validation; empty if the methods of one are not known. */
-  static Optional<String> of(List<StoredNetwork> networks, boolean perturbed) {
+  static Optional<String> of(List<StoredNetwork> networks, List<String> perturbations) {
     List<FitMethods> fits = networks.stream().flatMap(network -> FitMethods.of(network).stream()).toList();
     if (fits.isEmpty() || fits.size() < networks.size()) {
       return Optional.empty();
     }
     List<String> clauses = merged(fits.stream().map(FitMethods::training).toList());
     clauses.add(scoring(fits));
+    clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.scoredBins())).toList()));
     if (fits.getFirst().heldOutFold() > 0) {
       clauses.add("held-out trials that are interleaved with training trials do not test for drift during a session");
     }
@@ -30,7 +31,8 @@ final class MethodsParagraph {
         "a connectivity check asked whether the weights predict the residuals of held-out single trials better than shuffled weights, "
             + "and than shared factors without connections");
     clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.check())).toList()));
-    if (perturbed) {
+    if (!perturbations.isEmpty()) {
+      clauses.add("we simulated these perturbations: " + perturbations.stream().distinct().collect(Collectors.joining("; ")));
       clauses.add("effects of perturbations are differences between pairs of simulated trials with the same noise");
       clauses.add("they are predictions of the model, and shared input from unrecorded neurons cannot be excluded");
     }

@@ -181,7 +181,8 @@ public final class ReportData {
             result -> json.withArrayProperty("perturbations")
                 .add(VerdictsSection.perturbation(directory.resolve(result.file()), units.get())));
     if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
-      MethodsParagraph.of(List.of(network), json.has("perturbations")).ifPresent(text -> json.put("methods", text));
+      List<String> names = json.path("perturbations").findValues("perturbation").stream().map(column -> column.path(0).asText()).toList();
+      MethodsParagraph.of(List.of(network), names).ifPresent(text -> json.put("methods", text));
     }
   }
 

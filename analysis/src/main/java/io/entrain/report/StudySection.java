@@ -72,7 +72,8 @@ record StudySection(Path directory, List<FoldScore> scores) {
     Path summary = directory.resolve("cross-validation.json");
     if (scores.size() == names.size() && Files.exists(summary)) {
       json.set("warnings", ReportData.read(summary).path("warnings"));
-      MethodsParagraph.of(scores.stream().map(score -> StoredNetwork.in(score.directory())).toList(), json.has("effects"))
+      MethodsParagraph
+          .of(scores.stream().map(score -> StoredNetwork.in(score.directory())).toList(), json.path("effects").findValuesAsText("title"))
           .ifPresent(text -> json.put("methods", text));
     }
   }
