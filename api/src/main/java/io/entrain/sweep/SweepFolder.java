@@ -137,6 +137,11 @@ public final class SweepFolder {
     return folder;
   }
 
+  /** Whether the settings of a network are valid only without the short lead-in that a fit has chosen. */
+  public boolean needsLongerLeadIn(Combination combination) {
+    return base.withLongerLeadIn(combination.given(OPTION)).isPresent();
+  }
+
   void create() {
     Directories.create(folder);
     AtomicFile.writeText(folder.resolve(COMMON), common.json());
@@ -148,7 +153,8 @@ public final class SweepFolder {
    * @throws ConfigException if a setting is invalid
    */
   SweptNetwork network(Combination combination) {
-    GivenSettings given = combination.given(OPTION);
+    GivenSettings swept = combination.given(OPTION);
+    GivenSettings given = base.withLongerLeadIn(swept).orElse(swept);
     Path target = folder.resolve(combination.name());
     return new SweptNetwork(combination, target, base.inCopy(given), () -> base.copyTo(target, given, HEADER, NeuronAttributes.FILE));
   }

@@ -96,8 +96,11 @@ public final class SweepJob implements SweepListener {
     if (!ownSources && EventPulses.areInputsOf(network.config())) {
       provenance = provenance.calibrated(InitJob.plannedCalibration(network.config()));
     }
-    InitOptions options = options(network.directory(), provenance, ownSources);
+    InitOptions options = options(network, provenance, ownSources);
     SweepFolder folder = SweepFolder.open(directory, provenance);
+    combinations.stream().filter(folder::needsLongerLeadIn).forEach(
+        each -> reporter
+            .warn(each.name() + ": needs a longer lead-in than the fit has chosen, so stim_off is about 1000 ms in this network"));
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
     SweepSteps steps = new SweepStages(
         reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network));
@@ -154,7 +157,8 @@ public final class SweepJob implements SweepListener {
   }
 
   /** Variants begin with the couplings of the original, as its calibration has left them. */
-  private InitOptions options(ExperimentDirectory original, Provenance provenance, boolean ownSources) {
+  private InitOptions options(StoredNetwork network, Provenance provenance, boolean ownSources) {
+    ExperimentDirectory original = network.directory();
     Path directory = original.path();
     InitSources sources = provenance.sources();
     if (sources == null) {
@@ -167,7 +171,7 @@ public final class SweepJob implements SweepListener {
       options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
     }
     Provenance.Refinement pilotRun = provenance.pilotRun();
-    if (pilotRun != null && (pilotRun.rounds() == null || provenance.predatesFrozenPilots())) {
+    if (pilotRun != null && (pilotRun.rounds() == null || (ownSources && network.provenance().predatesFrozenPilots()))) {
       reporter.warn(
           Warning.Kind.UNKNOWN_PROVENANCE,
           ("an earlier release fitted %s, and calibrated its targets by another method. New networks of the sweep learn slightly different "

@@ -70,6 +70,7 @@ class FitDesignIT {
     Path summary = network.resolve(ProvenanceFile.FIT_SUMMARY);
     Files.writeString(summary, Files.readString(summary).replace("weakened", "scaled"));
     assertThat(ReportJob.run(new ReportJob.Request(network, null, null), CONTEXT).file()).content(StandardCharsets.UTF_8)
+        .containsPattern("had \\d+ trials in one session, which were divided into \\d folds").contains("in bins of 50 ms")
         .contains("changed by these settings: " + ABLATION, "feedback loops were weakened", "-Dentrain.fit.design=" + ABLATION)
         .doesNotContain("errors of pilot runs");
   }
@@ -82,8 +83,18 @@ class FitDesignIT {
 
   @Test
   void shouldSweepWithTheDesignOfTheFit() {
-    SweepJob.run(new SweepJob.Request(network, List.of(SweptParameter.parse("seed = 7", "test")), 1, 2, null, true), CONTEXT);
+    SweepJob.Result result =
+        SweepJob.run(new SweepJob.Request(network, List.of(SweptParameter.parse("seed = 7", "test")), 1, 2, null, true), CONTEXT);
     assertSameNetwork(network.resolve("sweep/seed=7"));
+    assertThat(result.warnings()).noneMatch(warning -> warning.message().contains("earlier release"));
+  }
+
+  @Test
+  void shouldSweepAStimulusThatBeginsAfterTheShortLeadIn() {
+    List<SweptParameter> swept = List.of(SweptParameter.parse("seed = 7", "test"), SweptParameter.parse("stim_on = 900 ms", "test"));
+    SweepJob.Result result = SweepJob.run(new SweepJob.Request(network, swept, 1, 2, null, true), CONTEXT);
+    assertThat(StoredNetwork.in(result.networks().getFirst().directory()).config().time().stimOffMs()).isEqualTo(1000);
+    assertThat(result.warnings()).anyMatch(warning -> warning.message().contains("needs a longer lead-in"));
   }
 
   @Test

@@ -10,10 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The parameters of a data directory, as the basis of other networks that differ from it in a few settings. */
 public final class BaseParameters {
+  private static final String DEFAULT_LEAD_IN = "stim_off = \"learn_every*ceil(1000 ms/learn_every)\"";
+
   private final Config settings;
   private final Path directory;
 
@@ -53,6 +56,26 @@ public final class BaseParameters {
       InitialisedParameters reader = new InitialisedParameters(initial, AddedParameters.ALL, BaseParameters::missingSeed);
       return initial.differences(reader.read(given.over(settings, directory), directory).load(BaseParameters::missingSeed).parameters());
     }).orElse(List.of());
+  }
+
+  /** The settings with the default lead-in, if they need it, and if the short one is that of {@link ConfigTemplate#SETTLING}. */
+  public Optional<GivenSettings> withLongerLeadIn(GivenSettings given) {
+    GivenSettings longer = new GivenSettings(given.source(), Stream.concat(Stream.of(DEFAULT_LEAD_IN), given.lines().stream()).toList());
+    boolean generated = startsWith("stim_off", "learn_every*ceil(") && startsWith("stim_on", "max(");
+    return generated && !permits(given) && permits(longer) ? Optional.of(longer) : Optional.empty();
+  }
+
+  private boolean startsWith(String key, String expression) {
+    return settings.hasPath(key) && String.valueOf(settings.getAnyRef(key)).startsWith(expression);
+  }
+
+  private boolean permits(GivenSettings given) {
+    try {
+      with(given);
+      return true;
+    } catch (ConfigException _) {
+      return false;
+    }
   }
 
   private static Seed missingSeed() {
