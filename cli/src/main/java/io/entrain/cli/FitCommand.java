@@ -17,16 +17,13 @@ import picocli.CommandLine.Parameters;
     name = "fit",
     description = {
       "Train a network on a recording, and score it on held-out trials.",
-      "Does 'init', 'train', 'test' and 'compare' in one step, with parameters that follow from the recording. Training may end by early "
-          + "stopping, when simulations with frozen weights no longer improve."
+      "If it is interrupted, run the command again to continue."
     },
     exitCodeList = {ExitCode.OK_TEXT, ExitCode.FAILED_TEXT, ExitCode.BAD_INPUT_TEXT, ExitCode.INTERRUPTED_TEXT, ExitCode.ENDED_EARLY_TEXT},
     footer = {
       "  entrain convert session.nwb session.h5 --align cue --window -1s:2s --by side --folds 5",
       "  entrain fit my-data session.h5",
-      "  entrain fit my-data session.h5 --submit --wait",
-      "If it is interrupted, run the command again to continue. The directory records the recording and the options: those that you "
-          + "leave out keep their values, -n until the fit is complete. Once the network is trained, other values are refused."
+      "  entrain fit generated session.h5 --inputs pulses"
     })
 final class FitCommand extends BaseCommand {
   @Mixin
@@ -43,7 +40,10 @@ final class FitCommand extends BaseCommand {
   @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
   private SubmitOptions submission = new SubmitOptions();
 
-  @Parameters(paramLabel = "DIR", description = "Data directory to create, or one with your own parameter file entrain.conf.")
+  @Parameters(
+      paramLabel = "DIR",
+      description = "Data directory to create, or one with your own parameter file entrain.conf. It records the options: those that you "
+          + "leave out later keep their values, -n until the fit is complete. Once the network is trained, other values are refused.")
   private Path directory;
 
   @Parameters(paramLabel = "RECORDING", description = "Recorded activity, in a file that 'entrain convert' wrote.")
