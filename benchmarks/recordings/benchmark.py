@@ -1,7 +1,7 @@
 """Fits real recordings with the defaults, and compares the networks with simple models and with the committed table.
 
 Needs NumPy and h5py. Results stay in the folder, so that the same call continues; take a new folder for each version of Entrain.
-docs/explanation/real-recordings.md describes the data and the columns.
+docs/explanation/real-recordings.md describes the data, and docs/development/evaluation.md the columns.
 """
 
 import argparse
