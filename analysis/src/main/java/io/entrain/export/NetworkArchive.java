@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Writes a network as an archive of arrays for NumPy. docs/how-to/export.md lists the arrays. */
+/** Writes a network as an archive of arrays for NumPy. docs/reference/files.md lists the arrays. */
 final class NetworkArchive {
   static final String FILE = "network.npz";
 

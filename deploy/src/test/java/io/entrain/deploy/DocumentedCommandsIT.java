@@ -289,7 +289,9 @@ class DocumentedCommandsIT {
   @Test
   void shouldRunTheCommandsForClusters() throws IOException {
     Stream<MarkdownCode> sweep = blocks("docs/how-to/sweeps.md").filter(DocumentedCommandsIT::needsCluster);
-    check(QUICK_START, Stream.concat(blocks("docs/how-to/cluster.md", "docs/reference/control-api.md"), sweep).toList());
+    check(
+        QUICK_START,
+        Stream.concat(blocks("docs/how-to/cluster.md", "docs/how-to/operating.md", "docs/reference/control-api.md"), sweep).toList());
   }
 
   @Test

@@ -35,7 +35,7 @@ class DocumentedCommandsTest {
         Set.of(
             "README.md", "two-areas.md", "cluster.md", "control-api.md", "plugins.md", "sizes.md", "recordings.md", "connectomes.md",
             "analysis.md", "export.md", "sweeps.md", "perturbations.md", "sinusoids.md", "install.md", "fitting.md",
-            "cross-validation.md");
+            "cross-validation.md", "operating.md");
     for (Path document : documents()) {
       if (!tested.contains(document.getFileName().toString())) {
         assertThat(MarkdownCode.in(document)).as("%s", document).allMatch(block -> block.commands().isEmpty());

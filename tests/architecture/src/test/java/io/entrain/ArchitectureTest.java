@@ -38,7 +38,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 
-/** The allowed dependencies of all packages. Their order is that of the table in docs/explanation/architecture.md. */
+/** The allowed dependencies of all packages. Their order is that of the table in docs/development/code-tour.md. */
 @AnalyzeClasses(packages = "io.entrain", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   /** Packages of the module engine. */

@@ -23,6 +23,7 @@ class DocumentedNamesTest {
   private static final Path ROOT = Path.of("../..");
   private static final String FEATURES = "docs/development/features.md";
   private static final String ARCHITECTURE = "docs/explanation/architecture.md";
+  private static final String CODE_TOUR = "docs/development/code-tour.md";
   private static final List<String> MODULES =
       List.of("config", "hdf5", "engine", "formats", "training", "analysis", "api", "cluster", "gpu-worker", "cli");
   private static final Pattern PACKAGE = Pattern.compile("`(io\\.entrain[a-z.0-9]*)`");
@@ -50,13 +51,13 @@ class DocumentedNamesTest {
 
   /** All packages, in the order in which the table of packages first names them. */
   static List<String> packagesInOrder() throws IOException {
-    return names(Pattern.compile("(?m)^\\| " + PACKAGE + " \\|"), 1, ARCHITECTURE);
+    return names(Pattern.compile("(?m)^\\| " + PACKAGE + " \\|"), 1, CODE_TOUR);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"CONTRIBUTING.md", FEATURES, "docs/development/checks.md", "docs/development/releases.md", "docs/development/terms.md",
-        ARCHITECTURE})
+        ARCHITECTURE, CODE_TOUR})
   void shouldNameOnlyExistingClasses(String document) throws IOException {
     Set<String> classes =
         sources("src").stream().map(file -> file.getFileName().toString().replace(".java", "")).collect(Collectors.toSet());
