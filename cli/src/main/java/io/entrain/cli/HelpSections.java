@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -85,8 +86,9 @@ final class HelpSections {
     List<OptionSpec> options = help.commandSpec().options().stream().filter(option -> !option.hidden()).toList();
     Map<String, OptionSpec> byName = options.stream().collect(Collectors.toMap(OptionSpec::longestName, option -> option));
     List<String> listed = sections.stream().flatMap(section -> section.options().stream()).toList();
-    Map<Boolean, List<String>> others = byName.keySet().stream().filter(name -> !listed.contains(name)).sorted()
-        .collect(Collectors.partitioningBy(name -> isForCluster(byName.get(name))));
+    Map<Boolean, List<String>> others = options.stream().filter(option -> !listed.contains(option.longestName()))
+        .sorted(Comparator.comparing(OptionSpec::longestName))
+        .collect(Collectors.partitioningBy(HelpSections::isForCluster, Collectors.mapping(OptionSpec::longestName, Collectors.toList())));
     List<Section> all = new ArrayList<>(sections);
     all.add(new Section("On a cluster", others.getOrDefault(true, List.of())));
     all.add(new Section("Other options", others.getOrDefault(false, List.of())));
