@@ -36,22 +36,27 @@
     <integration-test.processes>2</integration-test.processes>
     <!-- Further options for these JVMs. -->
     <test.jvm-options/>
-    <!--
-      Tests compile the kernels as the commands do. They do without aligned objects, with which the JVM starts more slowly. The two sizes,
-      here and in .mvn/jvm.config, save full collections: without the optimising compiler, the code cache has only 48 MiB by default.
-    -->
+    <!-- The two sizes, here and in .mvn/jvm.config, save full collections. With the fast compiler, the code cache would have 48 MiB. -->
     <jvm.flags>
-      --enable-native-access=ALL-UNNAMED -XX:+UseParallelGC "@${maven.multiModuleProjectDirectory}/cli/compute.options"
-      -XX:ObjectAlignmentInBytes=8 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${test.jvm-options}
+      --enable-native-access=ALL-UNNAMED -XX:+UseParallelGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${test.jvm-options}
     </jvm.flags>
-    <!-- Unit tests end before the optimising compiler has paid for itself. Modules that test vector kernels need it, and set 4. -->
-    <unit-test.compiler-level>1</unit-test.compiler-level>
-    <!-- Integration tests get the same level if the slow ones are left out. -->
-    <integration-test.compiler-level>4</integration-test.compiler-level>
+    <!-- Compiles the kernels as the commands do, but without aligned objects, with which the JVM starts more slowly. -->
+    <optimising-compiler>"@${maven.multiModuleProjectDirectory}/cli/compute.options" -XX:ObjectAlignmentInBytes=8</optimising-compiler>
+    <!-- Kernels are then scalar, so the JVM need not compare each method with the directives for them. -->
+    <fast-compiler>
+      --add-modules=jdk.incubator.vector -XX:TieredStopAtLevel=1 -XX:MaxNewSize=64m
+      -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=8000 -XX:Tier3BackEdgeThreshold=10000
+    </fast-compiler>
+    <!-- Unit tests end before the optimising compiler has paid for itself. Modules that test vector kernels need it, and choose it. -->
+    <unit-test.compiler>${fast-compiler}</unit-test.compiler>
+    <!-- Integration tests get the same compiler if the slow ones are left out. -->
+    <integration-test.compiler>${optimising-compiler}</integration-test.compiler>
     <surefire.version>3.6.1</surefire.version>
     <!-- "-DskipTests" skips the long tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- Skips only those of api and the modules below it, which .ci/run runs beside the others. -->
+    <skipLibraryITs>${skipTests}</skipLibraryITs>
     <!-- A test that is chosen by name is in one of the modules that are built. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -321,7 +326,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.flags} -XX:TieredStopAtLevel=${integration-test.compiler-level}</argLine>
+            <argLine>${jvm.flags} ${integration-test.compiler}</argLine>
             <forkCount>${integration-test.processes}</forkCount>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           </configuration>
@@ -356,7 +361,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.flags} -XX:TieredStopAtLevel=${unit-test.compiler-level}</argLine>
+            <argLine>${jvm.flags} ${unit-test.compiler}</argLine>
             <forkCount>${unit-test.processes}</forkCount>
           </configuration>
         </plugin>
@@ -446,7 +451,7 @@
       <id>without-slow-tests</id>
       <properties>
         <excludedGroups>slow</excludedGroups>
-        <integration-test.compiler-level>${unit-test.compiler-level}</integration-test.compiler-level>
+        <integration-test.compiler>${unit-test.compiler}</integration-test.compiler>
       </properties>
     </profile>
     <!-- What the script "entrain" builds for itself: no tests, no checks, and a folder of its own, so that nothing else disturbs it. -->

@@ -10,6 +10,10 @@
   <name>Entrain analysis</name>
   <description>Converts recordings, compares them with networks, and perturbs, analyses, reports, imports and exports networks.</description>
 
+  <properties>
+    <skipITs>${skipLibraryITs}</skipITs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.entrain</groupId>

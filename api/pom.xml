@@ -12,9 +12,10 @@
 
   <properties>
     <!-- Integration tests here fit networks, which takes several times as long without the optimising compiler. -->
-    <integration-test.compiler-level>4</integration-test.compiler-level>
+    <integration-test.compiler>${optimising-compiler}</integration-test.compiler>
     <!-- Fits use all processors, so a second JVM would only compile their code again. -->
     <integration-test.processes>1</integration-test.processes>
+    <skipITs>${skipLibraryITs}</skipITs>
   </properties>
 
   <dependencies>

@@ -11,7 +11,7 @@
 
   <properties>
     <!-- Integration tests here fit networks, which takes several times as long without the optimising compiler. -->
-    <integration-test.compiler-level>4</integration-test.compiler-level>
+    <integration-test.compiler>${optimising-compiler}</integration-test.compiler>
   </properties>
 
   <dependencies>

@@ -94,6 +94,7 @@
                   <fileset dir="${project.build.directory}" includes="entrain-*.tar.gz"/>
                 </delete>
                 <exec executable="${java.home}/bin/java" failonerror="true">
+                  <arg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg value="src/main/assembly/StoreLibraries.java"/>
                   <arg value="${project.build.directory}/lib"/>
                   <arg pathref="maven.runtime.classpath"/>
@@ -117,6 +118,7 @@
               <toolchain>jdk</toolchain>
               <executable>${build.java}</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>src/main/assembly/LinkRuntime.java</argument>
                 <argument>${project.build.directory}/runtime</argument>
                 <argument>${maven.compiler.target}</argument>

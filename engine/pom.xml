@@ -13,7 +13,7 @@
   <properties>
     <precision.marker>// Template: the double-precision twin is generated from this file.</precision.marker>
     <precision.twins>${project.build.directory}/generated-sources/precision</precision.twins>
-    <unit-test.compiler-level>4</unit-test.compiler-level>
+    <unit-test.compiler>${optimising-compiler}</unit-test.compiler>
   </properties>
 
   <dependencies>

@@ -11,7 +11,7 @@
 
   <properties>
     <jcuda.version>12.6.0</jcuda.version>
-    <unit-test.compiler-level>4</unit-test.compiler-level>
+    <unit-test.compiler>${optimising-compiler}</unit-test.compiler>
   </properties>
 
   <dependencies>

@@ -11,7 +11,8 @@
   <description>The files of a data directory, and initialisation, training and tests of the network.</description>
 
   <properties>
-    <unit-test.compiler-level>4</unit-test.compiler-level>
+    <unit-test.compiler>${optimising-compiler}</unit-test.compiler>
+    <skipITs>${skipLibraryITs}</skipITs>
   </properties>
 
   <dependencies>

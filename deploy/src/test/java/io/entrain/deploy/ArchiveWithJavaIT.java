@@ -75,6 +75,7 @@ class ArchiveWithJavaIT {
       jars = files.map(Path::toString).filter(file -> file.endsWith(".jar")).toList();
     }
     List<String> jdeps = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "jdeps").toString()));
+    jdeps.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
     jdeps.addAll(List.of("-summary", "--recursive", "--ignore-missing-deps", "--multi-release", "25", "-cp", String.join(":", jars)));
     jars.stream().filter(jar -> jar.matches(".*/(entrain|akka)[^/]*")).forEach(jdeps::add);
     List<String> used =
