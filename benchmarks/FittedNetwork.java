@@ -18,7 +18,7 @@ import java.util.Locale;
  * Measures a trial of a fitted network on one thread, and a training loop on each given number of threads, after warming up. After any call
  * of ./entrain, run it with the JDK that Entrain uses, and on processors with AVX-512 also with -XX:UseAVX=3:
  *
- * <pre>java @cli/compute.options -XX:+UseParallelGC -cp 'cli/target/quick/lib/*' benchmarks/FittedNetwork.java DIR [THREADS...]</pre>
+ * <pre>java @cli/compute.options -XX:+UseParallelGC -cp cli/target/quick/entrain.jar benchmarks/FittedNetwork.java DIR [THREADS...]</pre>
  */
 final class FittedNetwork {
   private static final int TRIALS = 1600;
