@@ -2,6 +2,9 @@
 /* How good a fit is, and where it is poor: the population in held-out trials, the scores of its parts, and example neurons. */
 
 const MAX_BARS = 9;
+// Below this noise ceiling, less than a quarter of the variance is signal. The R² of one unit then divides by almost nothing.
+const MIN_CEILING = .5;
+const hasSignal = unit => Number(unit.ceiling) >= MIN_CEILING;
 const unitName = ({ neuron, id, area }) => (id ? `unit ${id}` : `neuron ${neuron}`) + (area ? ` (${area})` : "");
 
 /** The scores that lie furthest below their baselines. Each of `rows` has a name, and `network`, `error` and `baseline` in per cent. */
@@ -68,12 +71,12 @@ const FitOverview = ({ children }) => {
   const [task, setTask] = useState(null);
   const responses = data.test?.responses;
   const groups = [["area", data.areas], ["session", data.sessions]].filter(([, table]) => table?.name);
-  const units = () => scoredNeurons(responses).filter(each => each.psth_explained !== "")
+  const units = () => scoredNeurons(responses).filter(each => each.psth_explained !== "" && hasSignal(each))
     .map(each => ({ name: unitName(each), network: 100 * each.explained, baseline: 100 * each.psth_explained }));
   return html`<section id="overview"><div class="panels">
     ${responses && html`<${ResponseMap} title="Held-out trials" part="held_out" task=${task} /><${ResponseMap} title="Network" part="model" task=${task} />`}
     ${children}${groups.map(([kind, table]) => html`<${GroupBars} kind=${kind} table=${table} />`)}
-    ${responses && !children && !groups.length && html`<${ScoreBars} kind="unit" rows=${units()} baseline="PSTH baseline" />`}</div>
+    ${responses && !children && !groups.length && html`<${ScoreBars} kind="unit" rows=${units()} all=${scoredNeurons(responses).length} baseline="PSTH baseline" />`}</div>
     ${responses && html`<${MapLegend} task=${task} choose=${setTask} />`}
     ${!responses && data.test?.rates?.held_out && html`<p class="soft">For heat maps of the held-out trials, compare the network
       again: <code>entrain compare DIR RECORDING</code></p>`}</section>`;
@@ -87,8 +90,9 @@ const UnitResponse = ({ rank, unit, task }) => {
       { label: "network", x, y: ratesOf(unit.model[task], unit.highest), color: "model" }];
   }, [unit, task]);
   const share = cell => percent(cell === "" ? null : Number(cell));
+  const score = hasSignal(unit) ? `R² ${share(unit.explained)} (PSTH ${share(unit.psth_explained)})` : "too noisy for an R²";
   return html`<${Chart} key=${`${unit.neuron} ${task}`} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, 1.05 * unit.highest || 1]}
-    title=${`${withTask(`${rank}: ${unitName(unit)}`, task)}\nr = ${fixed(Number(unit.correlation), 2)}, R² ${share(unit.explained)} (PSTH ${share(unit.psth_explained)})`}
+    title=${`${withTask(`${rank}: ${unitName(unit)}`, task)}\nr = ${fixed(Number(unit.correlation), 2)}, ${score}`}
     marks=${eventTimes(task).map(time => time + startMs())} height=${190} />`;
 };
 
@@ -104,7 +108,8 @@ const Examples = () => {
   const units = chosen === "" ? [...examples].filter(([unit]) => unit) : [[responses.neurons[chosen], "Chosen"]];
   return html`<section id="examples"><h2>Example units</h2>
     <p class="soft caption">Good, median and poor are ranks of the held-out correlation r among ${counted(ranked.length, responses.reliable ? "reliable unit" : "unreliable unit")},
-      without the best and the worst tenth. The scores cover all conditions, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.</p>
+      without the best and the worst tenth. The scores cover all conditions${data.stimulations && " without a stimulation"}, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.
+      It is left out if the noise ceiling of the unit is below ${MIN_CEILING}.</p>
     <div class="bar"><${ConditionChoice} task=${task} choose=${setTask} />
       <label>Unit <select value=${chosen} onChange=${({ target }) => setChosen(target.value)}><option value="">the examples</option>
         ${[...responses.neurons.entries()].sort(([, a], [, b]) => a.neuron - b.neuron)

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens the reports of a cross-validation and of one of its fits in a browser. */
 @Tag("slow")
@@ -121,6 +123,18 @@ class StudyReportIT {
       assertThat(text(page, "examples")).contains("Good: unit <i>", "Median: unit <i>", "Poor: unit <i>");
       assertThat(page.count("img")).isZero();
       assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.49, too noisy for an R², (PSTH", "0.5, (PSTH, too noisy for an R²"})
+  void shouldScoreAnExampleUnitOnlyIfItHasEnoughSignal(String ceiling, String shown, String absent)
+      throws IOException, InterruptedException {
+    Path table = copyOfStudy("ceiling-" + ceiling).resolve("fold1-seed1/comparison.csv");
+    assertThat(table).content().containsPattern("^([^,]*,){8}ceiling,");
+    Files.writeString(table, Files.readString(table).replaceAll("(?m)^(\\d+,([^,]*,){7})[^,]*", "$1" + ceiling));
+    try (Browser page = report(table.getParent())) {
+      assertThat(text(page, "examples")).contains(shown).doesNotContain(absent);
     }
   }
 
