@@ -93,6 +93,7 @@ final class LearningCases {
       Map.entry("connectome", "ConnectomeExampleTest trains it"),
       Map.entry("java", "it has no parameter file"),
       Map.entry("known-network", "it is a teacher for a recording"),
+      Map.entry("neuropixels", "it only rewrites recordings"),
       Map.entry("maven", "it has no parameter file"),
       Map.entry("recording", "it has no parameter file"),
       Map.entry("two-areas", "it is the recording of the fits"));
