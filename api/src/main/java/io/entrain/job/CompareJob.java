@@ -75,6 +75,7 @@ public final class CompareJob {
   private static final double MAX_FANO_RATIO = 2;
 
   private static final int MAX_NAMES = 5;
+  private static final String SAVE_SPIKES = "a test with `spikes` all creates it";
 
   /** In the directory of a fit, this has a folder for each recording that other trials than the fit's own were compared with. */
   private static final String OTHER_RECORDINGS = "comparisons";
@@ -258,14 +259,14 @@ public final class CompareJob {
   }
 
   private Path spikesOfTestIn(Path folder) {
-    Path spikes = spikesIn(folder, "a test with `spikes` all creates it");
+    Path spikes = spikesIn(folder, SAVE_SPIKES);
     check(network.results().spikes(spikes));
     return spikes;
   }
 
   /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
   static Path spikesOfTest(StoredNetwork network, Reporter reporter) {
-    Path spikes = spikesIn(network.path(), "a test with `spikes` all creates it");
+    Path spikes = spikesIn(network.path(), SAVE_SPIKES);
     network.results().spikes().ifPresent(stored -> stored.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message)));
     return spikes;
   }
