@@ -31,7 +31,7 @@ public final class PerturbationTrials {
     responses = new Lazy<>(() -> stimulations.isEmpty() ? List.of() : StimulationResponse.of(trials.read(), stimulations));
   }
 
-  /** The verdict on a group; empty if it is not in this session, or if no trials decide it. */
+  /** The verdict on a group; empty if it was not recorded in the session, or if no trials decide it. */
   public Optional<EffectVerdict> judge(PerturbationResults results, GroupEffect group) {
     int[] own = inSession(group.neurons());
     if (own.length < Arrays.stream(group.neurons()).filter(neuron -> neuron < results.recordedNeurons()).count()) {

@@ -131,7 +131,7 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
     return mean;
   }
 
-  /** Copies the columns of this session into the table of the whole recording. Both are {@code [row * neurons + neuron]}. */
+  /** Copies the columns of this part into the table of the whole recording. Both are {@code [row * neurons + neuron]}. */
   public void copy(float[] own, float[] all) {
     int rows = own.length / neurons.length;
     int columns = all.length / rows;
