@@ -131,14 +131,9 @@ def _nwb_file(nwb: Any, file: Path) -> Path:
 
 def _save_units(units: Mapping[Any, Any], file: Path) -> Path:
     times = [np.asarray(getattr(spikes, "t", spikes), dtype=float) for spikes in units.values()]
-    named = not all(isinstance(unit, (int, np.integer)) for unit in units)
-    numbers = np.arange(len(units)) if named else np.array(list(units), dtype=np.int64)
     with h5py.File(file, "w") as target:
         target["spike_times"] = np.concatenate(times) if times else np.empty(0)
-        target["spike_clusters"] = np.repeat(numbers, [len(spikes) for spikes in times])
-        target["units/id"] = numbers
-        if named:
-            target["units/name"] = _column(units)
+        target["spike_clusters"] = np.repeat(_save_ids(list(units), target), [len(spikes) for spikes in times])
     return file
 
 
@@ -156,13 +151,24 @@ def _metadata(session: Any) -> Mapping[str, Any]:
 
 
 def _save_frame(frame: Any, file: Path) -> None:
-    """Saves binned activity of pynapple with the names that its own files have."""
+    """Saves binned activity of pynapple. Its ``count`` gives the centres of bins that begin with the time support."""
+    times = np.asarray(frame.t)
+    centres = len(times) > 1 and np.isclose(2 * (times[0] - frame.time_support.start[0]), times[1] - times[0], rtol=1e-3, atol=0)
     with h5py.File(file, "w") as target:
-        target["t"], target["d"] = np.asarray(frame.t), np.asarray(frame.d, dtype=float)
+        target["bin_centers" if centres else "t"], target["d"] = times, np.asarray(frame.d, dtype=float)
         target["start"], target["end"] = np.asarray(frame.time_support.start), np.asarray(frame.time_support.end)
-        target["type"] = _column(["TsdFrame"])
         if hasattr(frame, "columns"):
-            target["columns"] = _column(frame.columns)
+            _save_ids(list(frame.columns), target)
+
+
+def _save_ids(keys: Sequence[Any], target: Any) -> np.ndarray:
+    """Saves and returns the ids of units: their keys if these are different integers, and otherwise their indices, beside the keys."""
+    named = len(set(keys)) < len(keys) or not all(isinstance(key, (int, np.integer)) for key in keys)
+    numbers = np.arange(len(keys)) if named else np.array(keys, dtype=np.int64)
+    target["units/id"] = numbers
+    if named:
+        target["units/name"] = _column(keys)
+    return numbers
 
 
 def _describe_units(columns: Mapping[str, Any], file: Path) -> None:

@@ -99,6 +99,23 @@ class RecordingsTest(unittest.TestCase):
         self.assertEqual(np.flatnonzero(np.isnan(recording.trials.task)).tolist(), list(range(5, 15)))
         self.assertEqual(recording.neurons.area[0], "=M1")
 
+    def frame(self, columns: "list[Any]") -> types.SimpleNamespace:
+        """What ``count(0.02)`` of pynapple returns for the session, in a time support that begins at -0.007 s."""
+        edges = np.arange(50 * TRIALS + 1) * 0.02 - 0.007
+        counts = np.column_stack([np.histogram(times, edges)[0] for times in session().values()])
+        support = types.SimpleNamespace(start=edges[:1], end=edges[-1:])
+        return types.SimpleNamespace(t=edges[:-1] + 0.01, d=counts, columns=columns, time_support=support)
+
+    def test_takes_the_columns_of_a_frame_as_ids_or_names(self) -> None:
+        self.assertEqual(self.convert(self.frame(list(session())), values="counts").unit_ids.tolist(), list(session()))
+        named = self.convert(self.frame(list("abcdefghij")), values="counts")
+        self.assertEqual((named.unit_ids.tolist(), named.neurons.name.tolist()), (list(range(10)), list("abcdefghij")))
+
+    def test_takes_the_times_of_counts_as_the_centres_of_their_bins(self) -> None:
+        window = "13ms:413ms"
+        counted = self.convert(self.frame(list(session())), window, values="counts").rates_hz
+        np.testing.assert_allclose(counted, self.convert(session(), window).rates_hz, atol=1e-3)
+
     def test_reads_rows_of_unsorted_spike_times(self) -> None:
         times = np.random.default_rng(1).integers(0, 1000 * TRIALS, (10, 300)) / 1000
         expected = self.convert(np.sort(times)).rates_hz
