@@ -399,7 +399,7 @@ public final class CompareJob {
     String message = String.format(
         Locale.ROOT,
         "Trials of the network vary less than recorded ones: the Fano factor of their spike counts is %.2f instead of %.2f. Judge it by "
-            + "mean rates, not by their spread.",
+            + "mean rates, not by their spread. Both Fano factors are those of whole trials.",
         model, recorded);
     return model < MIN_FANO_RATIO * recorded ? Optional.of(new Warning(Warning.Kind.LOW_VARIABILITY, message)) : Optional.empty();
   }

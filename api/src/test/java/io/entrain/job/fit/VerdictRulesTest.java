@@ -142,7 +142,7 @@ class VerdictRulesTest {
   void shouldSayThatTrialsOfTheNetworkVaryTooLittle() {
     Comparison tooRegular = new Comparison(
         statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(0), all(1)), 0);
-    assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54");
+    assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54", "of whole trials");
     assertThat(CompareJob.variability(comparison(all(1), 1, 0))).isEmpty();
   }
 
