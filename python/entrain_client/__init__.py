@@ -25,7 +25,7 @@ from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
 
-__version__ = "0.7.0"
+__version__ = "0.8.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults",

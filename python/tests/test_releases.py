@@ -81,6 +81,17 @@ class ReleasesTest(unittest.TestCase):
         self.assertEqual(set(prediction.trajectories(2).component), {1, 2})
         self.assertEqual(network.perturb(2, silence=prediction.unit_ids[[4, 17]]).neurons.tolist(), [4, 17])
 
+    def test_8458bc76(self) -> None:
+        network = entrain.open(self.stored("jobs/8458bc76.zip") / "generated")
+        self.assertEqual(network.ablation.hidden_neurons, 96)
+        self.assertLess(network.ablation.without_recurrence, network.ablation.without_recorded_outputs)
+        recording = network.recording
+        self.assertEqual(len(recording.conditions), 2)
+        self.assertEqual(recording.counts(0.1).shape, (len(recording.used_trials().to_pandas()), 5, 12))
+        effect = network.perturb(2, silence="area == 'A'")
+        self.assertEqual(len(effect.neurons), 4 + 32)
+        self.assertEqual(len(effect.recovery_course), len(effect.edges_ms) - 1)
+
 
 if __name__ == "__main__":
     unittest.main()

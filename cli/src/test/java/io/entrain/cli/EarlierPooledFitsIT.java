@@ -1,6 +1,8 @@
 package io.entrain.cli;
 
 import static io.entrain.cli.CommandRun.succeed;
+import static io.entrain.cli.StoredTables.columns;
+import static io.entrain.cli.StoredTables.effects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.files.Directories;
@@ -34,16 +36,8 @@ class EarlierPooledFitsIT {
     fitted = stored.resolve("fitted");
   }
 
-  private static List<String> columns(Path file, int from, int to) throws IOException {
-    return Files.readAllLines(file).stream().map(row -> String.join(",", List.of(row.split(",", -1)).subList(from, to))).toList();
-  }
-
   private List<String> expected(String name) throws IOException {
     return Files.readAllLines(stored.resolve(name + ".expected"));
-  }
-
-  private static List<String> effects(Path fit) throws IOException {
-    return columns(fit.resolve(StoredResults.in(fit).verdicts().getFirst().file()), 1, 8);
   }
 
   @Test

@@ -44,7 +44,7 @@ class EarlierReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534", "8520b745", "98a61585"})
+  @ValueSource(strings = {"9c1aea20", "3b7f51d1", "b5276534", "8520b745", "98a61585", "8458bc76"})
   void shouldLearnAConvertedRecordingAndCompareWithIt(String release) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-recorded.zip"), directory);
     Path recording = directory.resolve("recording.h5");
@@ -57,7 +57,7 @@ class EarlierReleaseIT {
   /** The same network gives the same numbers under the same names. If a wrong result is corrected, change it in the file. */
   @ParameterizedTest
   @CsvSource({"9c1aea20, train", "9c1aea20, test", "3b7f51d1, train", "3b7f51d1, test", "b5276534, train", "b5276534, test",
-    "8520b745, train", "8520b745, test", "98a61585, train", "98a61585, test"})
+    "8520b745, train", "8520b745, test", "98a61585, train", "98a61585, test", "8458bc76, train", "8458bc76, test"})
   void shouldPrintTheSameResults(String release, String command) throws IOException {
     StoredRelease.unpack(StoredRelease.FOLDER.resolve(release + "-validated.zip"), directory);
     CommandRun run =

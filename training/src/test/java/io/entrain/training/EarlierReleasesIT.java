@@ -62,7 +62,7 @@ class EarlierReleasesIT {
 
   /** The explained variance of 9c1aea20 and later releases has the present definition, that of 8d5e3e20 another. */
   @ParameterizedTest
-  @CsvSource({"8d5e3e20, 4", "9c1aea20, 1", "3b7f51d1, 1", "b5276534, 1", "8520b745, 1", "98a61585, 1"})
+  @CsvSource({"8d5e3e20, 4", "9c1aea20, 1", "3b7f51d1, 1", "b5276534, 1", "8520b745, 1", "98a61585, 1", "8458bc76, 1"})
   void shouldCompareOnlyValidationsOfTheSameDefinition(String release, int firstComparable) throws IOException {
     unpack(STORED.resolve(release + "-validated.zip"));
     List<LoopSummary> before = LearningCurveFile.read(directory);
@@ -80,7 +80,8 @@ class EarlierReleasesIT {
   @ParameterizedTest
   @ValueSource(
       strings = {"8d5e3e20-plugins", "8d5e3e20-halved", "9c1aea20-plugins", "3b7f51d1-plugins", "3b7f51d1-halved",
-        "b5276534-plugins", "b5276534-halved", "8520b745-plugins", "8520b745-halved", "98a61585-plugins", "98a61585-halved"})
+        "b5276534-plugins", "b5276534-halved", "8520b745-plugins", "8520b745-halved", "98a61585-plugins", "98a61585-halved",
+        "8458bc76-plugins", "8458bc76-halved"})
   void shouldCompileAndCallPluginsInANewDirectory(String stored) throws IOException {
     unpack(STORED.resolve(stored + ".zip"));
     Path renewed = Files.createDirectory(directory.resolve("new"));
