@@ -2,8 +2,8 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
+import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.coupling.CouplingEstimator;
 import io.entrain.files.JsonFields;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording;
@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Says why a network will hardly learn a recording, before anybody trains one. */
@@ -37,12 +38,13 @@ public final class RecordingNotes {
    * Returns notes for the user, one line each; usually none.
    *
    * @param file the file to which {@code converted} was written
+   * @param whyNoCouplings returns a clause if a fit could not estimate couplings from such trials
    */
-  public static List<String> of(ConvertedRecording converted, Path file) {
+  public static List<String> of(ConvertedRecording converted, Path file, Function<SpikeTrains, Optional<String>> whyNoCouplings) {
     List<String> notes = new ArrayList<>();
     if (converted.activity().isPresent()) {
       List<SessionTrials> sessions = SessionTrials.of(file, ConvertedRecording.session(file).orElseThrow());
-      CouplingEstimator.whyTooCoarse(sessions.getFirst().read())
+      whyNoCouplings.apply(sessions.getFirst().read())
           .ifPresent(reason -> notes.add("a network can learn mean responses of this recording, but not predict perturbations: " + reason));
       double signal = VarianceShare.explainable(sessions, BIN_MS).value();
       if (signal < LEAST_SIGNAL && !differInMeanRate(converted, sessions.size(), signal)) {

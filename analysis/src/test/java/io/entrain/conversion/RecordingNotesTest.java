@@ -52,7 +52,7 @@ class RecordingNotesTest {
             ProgressListener.NONE);
     Path file = directory.resolve("session.h5");
     conversion.result().write(file);
-    return RecordingNotes.of(conversion.result(), file);
+    return RecordingNotes.of(conversion.result(), file, _ -> Optional.empty());
   }
 
   @Test
@@ -95,7 +95,7 @@ class RecordingNotesTest {
         new RecordingSource(Path.of("session"), "test", recording, List.of(), List.of()).convert("test", settings, ProgressListener.NONE);
     Path file = directory.resolve("session.h5");
     conversion.result().write(file);
-    assertThat(RecordingNotes.of(conversion.result(), file))
+    assertThat(RecordingNotes.of(conversion.result(), file, _ -> Optional.empty()))
         .anyMatch(note -> note.startsWith("the window ends with the shortest trial, after 2.00 s, but half of the trials last 5.00 s"));
   }
 

@@ -166,6 +166,6 @@ class RealSilenceTest {
     assertThat(conversion.trialsOfTask()).containsExactly(20, 20);
     Path file = files.folder().resolve("converted.h5");
     conversion.result().write(file);
-    assertThat(RecordingNotes.of(conversion.result(), file)).noneMatch(note -> note.contains("is signal"));
+    assertThat(RecordingNotes.of(conversion.result(), file, _ -> Optional.empty())).noneMatch(note -> note.contains("is signal"));
   }
 }

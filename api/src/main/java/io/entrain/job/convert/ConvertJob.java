@@ -10,6 +10,7 @@ import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.conversion.SessionPool;
 import io.entrain.conversion.StimulatedTrials;
+import io.entrain.coupling.CouplingEstimator;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.SpillFile;
 import io.entrain.job.JobContext;
@@ -126,7 +127,7 @@ public final class ConvertJob {
     if (target != null) {
       reporter.advanced("writing", 0, 1);
       conversion.result().write(target);
-      RecordingNotes.of(conversion.result(), target).forEach(note);
+      RecordingNotes.of(conversion.result(), target, CouplingEstimator::whyTooCoarse).forEach(note);
     }
     return new Result(format, conversion, Optional.ofNullable(target), reporter.warnings());
   }
