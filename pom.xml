@@ -14,6 +14,9 @@
     <module>engine</module>
     <module>formats</module>
     <module>training</module>
+    <module>evaluation</module>
+    <module>conversion</module>
+    <module>fit</module>
     <module>analysis</module>
     <module>api</module>
     <module>api/relocation</module>

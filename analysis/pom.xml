@@ -8,7 +8,7 @@
   </parent>
   <artifactId>entrain-analysis</artifactId>
   <name>Entrain analysis</name>
-  <description>Converts recordings, compares them with networks, and perturbs, analyses, reports, imports and exports networks.</description>
+  <description>Analyses, reports, imports and exports networks, and judges their predicted effects.</description>
 
   <properties>
     <skipITs>${skipLibraryITs}</skipITs>
@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.entrain</groupId>
-      <artifactId>entrain-training</artifactId>
+      <artifactId>entrain-fit</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

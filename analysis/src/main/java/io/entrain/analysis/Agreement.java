@@ -1,5 +1,6 @@
 package io.entrain.analysis;
 
+import io.entrain.perturbation.ChangedRates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.perturbation.ChangedRates;
 import io.entrain.perturbation.PerturbationResultsFile;
 import java.io.IOException;
 import java.nio.file.Files;

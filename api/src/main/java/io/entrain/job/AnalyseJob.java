@@ -1,12 +1,12 @@
 package io.entrain.job;
 
 import io.entrain.analysis.Agreement;
-import io.entrain.analysis.ChangedRates;
 import io.entrain.analysis.NetworkAnalyser;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.perturbation.ChangedRates;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;

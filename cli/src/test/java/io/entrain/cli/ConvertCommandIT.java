@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** From a recording to a trained network. */
 class ConvertCommandIT {
-  private static final Path RECORDINGS = Path.of("../analysis/src/test/resources/recordings");
+  private static final Path RECORDINGS = Path.of("../conversion/src/test/resources/recordings");
 
   /** Rate, correlations and digest of weights of the first network in {@link #shouldTrainAndValidateTheSameNetworkFromEachFormat}. */
   private static final AtomicReference<String> RESULTS = new AtomicReference<>("");

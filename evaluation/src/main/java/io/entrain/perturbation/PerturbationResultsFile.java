@@ -1,6 +1,5 @@
 package io.entrain.perturbation;
 
-import io.entrain.analysis.ChangedRates;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;

@@ -1,18 +1,26 @@
-package io.entrain.fit;
+package io.entrain.provenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.provenance.EarlierDesigns;
-import io.entrain.provenance.Provenance;
+import io.entrain.files.Json;
+import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.FitSpec;
+import io.entrain.fit.NetworkTraits;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TrainingScheduleTest {
+class EarlierDesignsTest {
   private static final ExperimentConfig TILED = ConfigLoader.parse("""
       seed = 1, K = 0, sig = 0.65, LX = 30
       feedforward_rates { plugin = io.entrain.input.EventResponses, args { events = go, go = 0 ms, responses = tiled } }
@@ -27,8 +35,16 @@ class TrainingScheduleTest {
         "entrain " + release, 1L, null, null, 1, FitSpec.DEFAULT.withLoops(limit), new Provenance.Refinement(0, planned, true, 1), null,
         null, null);
 
-    List<Stimulation> stimulations = stimulated ? List.of(FitDesignTest.LIGHT) : List.of();
+    List<Stimulation> stimulations = stimulated ? List.of(new Stimulation(1, 0, "light", 0, 100, new BitSet(), true)) : List.of();
     FitDesign design = EarlierDesigns.design(provenance, NetworkTraits.of(TILED, false, stimulations));
     assertThat(design.trainOptions(4, null).loops()).isEqualTo(lastLoop);
+  }
+
+  @Test
+  void shouldReadAStoredDesignAsItWasWritten() {
+    DesignOverrides overrides = DesignOverrides.parse("max_loop_gain=0.8");
+    StoredDesign stored =
+        new StoredDesign(FitDesign.of(NetworkTraits.generated(Inputs.CUES, true), overrides), overrides, Set.of(CouplingOutcome.WEAKENED));
+    assertThat(Json.read(Json.of(stored), StoredDesign.class)).isEqualTo(stored);
   }
 }

@@ -1,4 +1,4 @@
-package io.entrain.analysis;
+package io.entrain.perturbation;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;

@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.files.Json;
 import io.entrain.fit.FitDesign.Correction;
 import io.entrain.fit.RecordedNetwork.Inputs;
-import io.entrain.provenance.StoredDesign;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FitDesignTest {
-  static final Stimulation LIGHT = new Stimulation(1, 0, "light", 0, 100, new BitSet(), true);
+  private static final Stimulation LIGHT = new Stimulation(1, 0, "light", 0, 100, new BitSet(), true);
 
   private static FitDesign design(Inputs inputs, boolean coupled, String parameters, String overrides) {
     return FitDesign.of(NetworkTraits.of(config(inputs, parameters), coupled, List.of()), DesignOverrides.parse(overrides));
@@ -86,14 +83,6 @@ class FitDesignTest {
         NetworkTraits.of(config(Inputs.TILED, ""), true, List.of(LIGHT)));
     assertThat(networks)
         .anyMatch(network -> !FitDesign.of(network, DesignOverrides.parse(override)).equals(FitDesign.of(network, DesignOverrides.NONE)));
-  }
-
-  @Test
-  void shouldBeReadAsItWasStored() {
-    DesignOverrides overrides = DesignOverrides.parse("max_loop_gain=0.8");
-    StoredDesign stored =
-        new StoredDesign(FitDesign.of(NetworkTraits.generated(Inputs.CUES, true), overrides), overrides, Set.of(CouplingOutcome.WEAKENED));
-    assertThat(Json.read(Json.of(stored), StoredDesign.class)).isEqualTo(stored);
   }
 
   @ParameterizedTest
