@@ -19,8 +19,12 @@ import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.PulseParameters;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.CouplingFallback;
+import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
+import io.entrain.fit.calibration.SharedSteps;
+import io.entrain.fit.calibration.Step;
+import io.entrain.fit.pulses.PulseStart;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
@@ -183,9 +187,15 @@ public final class CalibrationStage {
   private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
     double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
     double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-    return new Calibration(
-        draft, design, afterMs, sigmas, variability, NeuronAttributes.read(draft(), draft.model().neurons()),
-        design.start().stimulations() ? learnedStimulations() : List.of());
+    List<LearnedStimulation> stimulations = design.start().stimulations() ? learnedStimulations() : List.of();
+    SharedSteps shared = new SharedSteps(Draft.of(draft, sigmas, afterMs), design, variability, stimulations);
+    if (EventPulses.areInputsOf(draft.config())) {
+      PulseStart start = new PulseStart(shared.draft(), NeuronAttributes.read(draft(), draft.model().neurons()));
+      return new Calibration(shared, List.of(shared.correctedTargets(), (network, _) -> start.addTo(network)), true);
+    }
+    List<Step> steps = List
+        .of(shared.recurrentWeights(), shared.tonicWeights(), shared.correctedTargets(), shared.trialCurrents(), shared.inputRegression());
+    return new Calibration(shared, steps, design.start().regression());
   }
 
   private List<LearnedStimulation> learnedStimulations() {

@@ -22,7 +22,7 @@ import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.rates.EstimatedRates;
-import io.entrain.fit.rates.RateTables;
+import io.entrain.fit.rates.GivenRates;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
@@ -206,7 +206,7 @@ public final class InitJob {
     Double bin = request.bin();
     return bin == null
         ? ConfigTemplate.DEFAULTS.text()
-        : parametersWithoutCouplings(RateTables.read(rates.orElseThrow(), 1000 * bin));
+        : parametersWithoutCouplings(GivenRates.read(rates.orElseThrow(), 1000 * bin));
   }
 
   private String parametersWithoutCouplings(RatesToLearn learned) {

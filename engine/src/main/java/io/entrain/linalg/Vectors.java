@@ -72,8 +72,23 @@ public final class Vectors {
     return quotients;
   }
 
+  /** The first {@code count} rows, one after the other. They must be equally long. */
+  public static double[] concatenate(double[][] rows, int count) {
+    int length = rows[0].length;
+    double[] all = new double[count * length];
+    for (int row = 0; row < count; row++) {
+      System.arraycopy(rows[row], 0, all, row * length, length);
+    }
+    return all;
+  }
+
+  /** The compensated (Kahan) sum, whose last bit can differ from the result of a plain loop. */
+  public static double sum(double[] values) {
+    return Arrays.stream(values).sum();
+  }
+
   public static double mean(double[] values) {
-    return Arrays.stream(values).sum() / values.length;
+    return sum(values) / values.length;
   }
 
   /** The mean squared deviation from the mean. */

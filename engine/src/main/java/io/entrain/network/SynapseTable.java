@@ -2,6 +2,7 @@ package io.entrain.network;
 
 import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
+import java.util.Arrays;
 
 /**
  * Synapses in compressed rows: row {@code i} has the synapses {@code offsets[i] .. offsets[i+1]-1}. There is one row per neuron of {@code
@@ -43,5 +44,12 @@ public record SynapseTable(NeuronRange rows, int[] offsets, int[] partners, Real
   /** The same synapses with other weights, which are rounded to the precision of the present ones. */
   public SynapseTable withWeights(double[] others) {
     return new SynapseTable(rows, offsets, partners, RealArray.copyOf(weights.precision(), others, others.length));
+  }
+
+  /** A copy of the weights, to be changed for {@link #withWeights}. */
+  public double[] copyOfWeights() {
+    double[] copy = new double[synapses()];
+    Arrays.setAll(copy, weights::get);
+    return copy;
   }
 }

@@ -4,7 +4,6 @@ import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.rates.RatesToLearn;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
 
 /**
  * Gives a network that learns a recording longer time steps than the default, where this is safe. Its neurons are driven by noise and by
@@ -24,8 +23,7 @@ public final class LongSteps {
    * @param directory where the file will be
    */
   public static String addTo(String parameters, RatesToLearn rates, GivenSettings given, Path directory) {
-    boolean fast =
-        rates.undisturbed().tablesHz().stream().anyMatch(table -> IntStream.range(0, table.length).anyMatch(i -> table[i] > HIGHEST_HZ));
+    boolean fast = rates.undisturbed().table().all().anyMatch(rateHz -> rateHz > HIGHEST_HZ);
     String longer = parameters + ConfigTemplate.STEPS.text();
     return !fast && RecordedNetwork.parse(longer, given, directory).isPresent() ? longer : parameters;
   }

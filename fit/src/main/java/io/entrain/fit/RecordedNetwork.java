@@ -11,6 +11,7 @@ import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
 import io.entrain.input.EventResponses;
@@ -28,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.function.DoubleUnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * Chooses the parameters of a network that learns a recording.
@@ -163,10 +162,9 @@ public final class RecordedNetwork {
       double cueDecayMs) {
     FitDesign design = FitDesign.of(NetworkTraits.generated(inputs, couplings.isPresent()), overrides);
     RatesToLearn rates = all.undisturbed();
-    List<float[]> ratesHz = rates.tablesHz();
     double maxDecayMs = inputs == Inputs.TILED && all.tasks() > rates.tasks() ? STIMULATED_DECAY_MS : LONGEST_MS;
     RecordedNetwork network = new RecordedNetwork(rates, design, couplings, excitatory, inputs == Inputs.CUES ? cueDecayMs : maxDecayMs);
-    String recurrent = network.recurrent(ratesHz) + window(network.timescaleMs);
+    String recurrent = network.recurrent() + window(network.timescaleMs);
     return inputs == Inputs.NONE
         ? recurrent
         : recurrent + new EventInputs(rates, inputs, network.decayMs).parameters(recurrent);
@@ -195,7 +193,7 @@ public final class RecordedNetwork {
     return Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
   }
 
-  private String recurrent(List<float[]> ratesHz) {
+  private String recurrent() {
     int neurons = rates.neurons();
     int fromExcitatory = Math.min(excitatory, maxInputs);
     int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
@@ -209,7 +207,8 @@ public final class RecordedNetwork {
     values.put("group", String.valueOf(neurons));
     values.put("decay", ms(decayMs));
     int inputs = Math.min(sources, fromExcitatory + fromInhibitory);
-    values.put("penalty", rounded(penaltyFactor * inputs * mean(ratesHz, rate -> power(rate, decayMs)), 1));
+    double meanPower = rates.table().all().map(rateHz -> power(rateHz, decayMs)).average().orElseThrow();
+    values.put("penalty", rounded(penaltyFactor * inputs * meanPower, 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
     values.put("external", rounded(externalInput(rates, config), 2));
@@ -223,23 +222,18 @@ public final class RecordedNetwork {
         : "";
   }
 
-  private static double mean(List<float[]> ratesHz, DoubleUnaryOperator function) {
-    return ratesHz.stream().flatMapToDouble(table -> IntStream.range(0, table.length).mapToDouble(i -> table[i])).map(function).average()
-        .orElseThrow();
-  }
-
   /** The input at which a neuron fires at its recorded mean rate, averaged over neurons: plastic synapses need not provide it. */
   static double externalInput(RatesToLearn rates, ExperimentConfig config) {
-    List<float[]> ratesHz = rates.tablesHz();
+    RateTable table = rates.table();
     int neurons = rates.neurons();
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
     double highest = 1000 / (config.dynamics().cell().lif().refracMs() + config.time().dtMs()) / 2;
     double sum = 0;
     for (int neuron = 0; neuron < neurons; neuron++) {
       double rate = 0;
-      for (float[] table : ratesHz) {
-        for (int i = neuron; i < table.length; i += neurons) {
-          rate += table[i] / ratesHz.size() / rates.rows();
+      for (int condition = 0; condition < table.conditions(); condition++) {
+        for (int bin = 0; bin < table.bins(); bin++) {
+          rate += table.hz(condition, bin, neuron) / table.conditions() / table.bins();
         }
       }
       sum += transfers[neuron].meanInput(Math.clamp(rate, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, highest));

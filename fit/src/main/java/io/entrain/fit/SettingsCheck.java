@@ -5,13 +5,12 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.rates.EstimatedRates;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
 import io.entrain.recording.TrialEvents;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,12 +102,8 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
     }
 
     @Override
-    public List<float[]> tablesHz() {
-      float[] table = new float[rows * neurons];
-      for (int row = 0; row < rows; row += fast ? 2 : 1) {
-        Arrays.fill(table, row * neurons, (row + 1) * neurons, RATE_HZ);
-      }
-      return Collections.nCopies(tasks, table);
+    public RateTable table() {
+      return RateTable.of(tasks, rows, neurons, (_, row, _) -> fast && row % 2 == 1 ? 0 : RATE_HZ);
     }
 
     @Override

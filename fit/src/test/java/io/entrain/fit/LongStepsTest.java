@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
-import io.entrain.fit.rates.RateTables;
+import io.entrain.fit.rates.GivenRates;
+import io.entrain.fit.rates.RateTable;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,7 @@ class LongStepsTest {
     float[] table = new float[50 * 10];
     Arrays.fill(table, 5);
     table[123] = peakHz;
-    RateTables rates = new RateTables(10, 50, rowMs, List.of(table));
+    GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), 10), rowMs);
     GivenSettings given = new GivenSettings("--set", List.of("seed = 2", setting));
     String parameters = LongSteps.addTo(RecordedNetwork.parameters(rates, Inputs.TILED), rates, given, Path.of(""));
     return ConfigLoader.parse(parameters + String.join("\n", given.lines()), Path.of("")).experiment().time().dtMs();

@@ -11,7 +11,8 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.Couplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.rates.EstimatedRates;
-import io.entrain.fit.rates.RateTables;
+import io.entrain.fit.rates.GivenRates;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.input.EventResponses;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.ConvertedRecording;
@@ -85,7 +86,7 @@ class RecordedNetworkTest {
   void shouldKeepCouplingsOnlyIfTiledInputsCanCarryTheResponses() {
     float[] table = new float[100 * 2];
     Arrays.fill(table, 5);
-    RateTables rates = new RateTables(2, 100, 20, List.of(table));
+    GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), 2), 20);
     Optional<SessionCouplings> couplings =
         Optional.of(couplings(1, -1));
     assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty(), LONG_TRAINING))
@@ -98,7 +99,7 @@ class RecordedNetworkTest {
     float[] table = new float[100 * 2];
     IntStream.range(0, table.length).forEach(i -> table[i] = (float) (10 + amplitudeHz * Math.sin(i / 20.0)));
     SessionCouplings couplings = couplings(1, -1);
-    RateTables rates = new RateTables(2, 100, 20, List.of(table));
+    GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), 2), 20);
     return "seed = 1\n"
         + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty(), LONG_TRAINING);
   }
@@ -118,7 +119,7 @@ class RecordedNetworkTest {
     float[] table = new float[50 * 2];
     Arrays.fill(table, 20, 22, 100);
     ExperimentConfig config =
-        config("seed = 1\n" + RecordedNetwork.parameters(new RateTables(2, 50, 10, Collections.nCopies(60, table)), Inputs.TILED));
+        config("seed = 1\n" + RecordedNetwork.parameters(new GivenRates(RateTable.ofStored(Collections.nCopies(60, table), 2), 10), Inputs.TILED));
     int tiles = config.population().feedForward() - 4;
     assertThat(tiles).isBetween(800, 1000);
     EventResponses responses = new EventResponses(config, config.generators().feedForwardRates());
@@ -138,7 +139,7 @@ class RecordedNetworkTest {
     float[] table = new float[2 * many];
     Arrays.fill(table, 5);
     SessionCouplings couplings = couplings(new int[many]);
-    RateTables rates = new RateTables(many, 2, 20, List.of(table));
+    GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), many), 20);
     String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty(), LONG_TRAINING);
     assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters), many)).hasValue(40);
   }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
-import io.entrain.fit.rates.RateTables;
+import io.entrain.fit.rates.GivenRates;
+import io.entrain.fit.rates.RateTable;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +29,7 @@ class ShortLeadInTest {
     float[] table = new float[50 * 10];
     Arrays.fill(table, 5);
     GivenSettings given = new GivenSettings("--set", List.of(settings));
-    String usual = RecordedNetwork.parameters(new RateTables(10, 50, rowMs, List.of(table)), inputs);
+    String usual = RecordedNetwork.parameters(new GivenRates(RateTable.ofStored(List.of(table), 10), rowMs), inputs);
 
     String parameters = ShortLeadIn.addTo(usual, given, Path.of(""), DesignOverrides.NONE);
 

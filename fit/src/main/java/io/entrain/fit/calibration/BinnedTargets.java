@@ -1,7 +1,9 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.comparison.SpikeTrains;
-import java.util.Arrays;
+import io.entrain.fit.rates.RateTable;
+import io.entrain.linalg.Vectors;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -18,28 +20,26 @@ final class BinnedTargets {
   private final int bins;
   private final double binMs;
 
-  /** {@code [task][neuron][bin]}; 0 stands for a missing target. */
+  /** {@code [condition][neuron][bin]}; 0 stands for a missing target. */
   private final double[][][] ratesHz;
 
-  /**
-   * @param targetHz the rates of each task, {@code [row * neurons + neuron]}
-   * @param afterMs their time after the centres of their rows
-   */
-  BinnedTargets(List<float[]> targetHz, int neurons, double rowMs, double afterMs) {
-    this.neurons = neurons;
-    int rows = targetHz.getFirst().length / neurons;
+  /** Interpolates the rates linearly, and averages them in each bin. {@code afterMs}: their time after the centres of their rows. */
+  BinnedTargets(RateTable targets, double rowMs, double afterMs) {
+    neurons = targets.neurons();
+    int rows = targets.bins();
     bins = (int) Math.max(MIN_BINS, Math.round(rows * rowMs / SCORE_BIN_MS));
     binMs = rows * rowMs / bins;
-    ratesHz = new double[targetHz.size()][neurons][bins];
+    ratesHz = new double[targets.conditions()][neurons][bins];
     for (int sample = 0; sample < bins * SAMPLES_PER_BIN; sample++) {
-      double row = Math.clamp(((sample + 0.5) * binMs / SAMPLES_PER_BIN - afterMs) / rowMs - 0.5, 0, rows - 1);
-      int before = (int) Math.floor(row) * neurons;
-      int after = (int) Math.ceil(row) * neurons;
-      double part = row % 1;
-      for (int task = 0; task < ratesHz.length; task++) {
-        float[] table = targetHz.get(task);
-        for (int i = 0; i < neurons; i++) {
-          ratesHz[task][i][sample / SAMPLES_PER_BIN] += ((1 - part) * table[before + i] + part * table[after + i]) / SAMPLES_PER_BIN;
+      double timeMs = (sample + 0.5) * binMs / SAMPLES_PER_BIN;
+      double row = Math.clamp((timeMs - afterMs) / rowMs - 0.5, 0, rows - 1);
+      int before = (int) Math.floor(row);
+      int after = (int) Math.ceil(row);
+      double fraction = row % 1;
+      for (int condition = 0; condition < ratesHz.length; condition++) {
+        for (int neuron = 0; neuron < neurons; neuron++) {
+          double rateHz = (1 - fraction) * targets.hz(condition, before, neuron) + fraction * targets.hz(condition, after, neuron);
+          ratesHz[condition][neuron][sample / SAMPLES_PER_BIN] += rateHz / SAMPLES_PER_BIN;
         }
       }
     }
@@ -47,23 +47,42 @@ final class BinnedTargets {
 
   /** The sum of the mean rates of all neurons. */
   double totalHz() {
-    return Arrays.stream(ratesHz).flatMap(Arrays::stream).flatMapToDouble(Arrays::stream).sum() / ratesHz.length / bins;
+    DoubleSummaryStatistics rates = new DoubleSummaryStatistics();
+    for (double[][] condition : ratesHz) {
+      for (double rateHz : Vectors.concatenate(condition, neurons)) {
+        rates.accept(rateHz);
+      }
+    }
+    return rates.getSum() / ratesHz.length / bins;
   }
 
-  /** The variance over time, which is what the score refers to: averaged over tasks, and summed over neurons. */
+  /** The variance over time, which is what the score refers to: averaged over conditions, and summed over neurons. */
   double varianceOverTime() {
-    return Arrays.stream(ratesHz).flatMap(Arrays::stream).mapToDouble(series -> variance(series, MIN_MODULATION)).sum() / ratesHz.length;
+    DoubleSummaryStatistics variances = new DoubleSummaryStatistics();
+    for (double[][] condition : ratesHz) {
+      for (double[] timeCourse : condition) {
+        variances.accept(variance(timeCourse, MIN_MODULATION));
+      }
+    }
+    return variances.getSum() / ratesHz.length;
   }
 
-  /** The variance over time and tasks, summed over neurons, with an added modulation by this fraction of each mean rate. */
+  /** The variance over time and conditions, summed over neurons, with an added modulation by this fraction of each mean rate. */
   double totalVariance(double modulation) {
-    return IntStream.range(0, neurons)
-        .mapToDouble(i -> variance(Arrays.stream(ratesHz).flatMapToDouble(task -> Arrays.stream(task[i])).toArray(), modulation)).sum();
+    double[] variances = new double[neurons];
+    double[][] timeCourses = new double[ratesHz.length][];
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      for (int condition = 0; condition < ratesHz.length; condition++) {
+        timeCourses[condition] = ratesHz[condition][neuron];
+      }
+      variances[neuron] = variance(Vectors.concatenate(timeCourses, timeCourses.length), modulation);
+    }
+    return Vectors.sum(variances);
   }
 
-  private static double variance(double[] series, double modulation) {
-    double mean = Arrays.stream(series).sum() / series.length;
-    return Arrays.stream(series).map(rate -> (rate - mean) * (rate - mean)).sum() / series.length + modulation * modulation * mean * mean;
+  private static double variance(double[] timeCourse, double modulation) {
+    double meanHz = Vectors.mean(timeCourse);
+    return Vectors.variance(timeCourse) + modulation * modulation * meanHz * meanHz;
   }
 
   /** The mean squared error of each neuron in simulated trials. Their noise cancels in the product of the errors of two halves of them. */

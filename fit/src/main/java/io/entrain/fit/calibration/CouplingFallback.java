@@ -29,12 +29,12 @@ public record CouplingFallback(CouplingOutcome.Listener outcomes) {
   private static final int MAX_NAMES = 10;
 
   /** Which couplings are removed. */
-  enum Extent {
+  public enum Extent {
     NONE, AMONG, ONTO, ALL
   }
 
   /** The couplings that are removed: among or onto these neurons, or none or all. */
-  record Removal(Extent extent, BitSet neurons) {
+  public record Removal(Extent extent, BitSet neurons) {
     static final Removal NONE = new Removal(Extent.NONE, new BitSet());
 
     private boolean removes(int from, int to) {

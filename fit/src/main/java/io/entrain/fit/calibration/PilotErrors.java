@@ -3,26 +3,29 @@ package io.entrain.fit.calibration;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.fit.rates.ResponseEstimate;
 import io.entrain.fit.rates.StimulatedRates;
 import io.entrain.fit.variability.VariabilityErrors;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.Vectors;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * How the trials of a pilot run differ from the rates to be learned. Tasks with a stimulation count only in {@code excessHz}.
+ * How the trials of a pilot run differ from the rates to be learned. Tasks with a stimulation count only in {@code excess}.
  *
- * @param excessHz by how much the rates of the network exceed those to be learned, for each task, {@code [row * neurons + neuron]}
+ * @param excess by how much the rates of the network exceed those to be learned
  * @param missed the squared error of each neuron, as a fraction of the variance of the responses of all neurons. The differences
  *        between tasks count as responses here, and weak responses count as larger ones
  * @param scoreLoss the squared error of all neurons, as a fraction of the variance over time: about what it costs in the score
@@ -32,7 +35,7 @@ import java.util.stream.IntStream;
  * @param variability the errors of the variability; empty if it is not fitted
  */
 public record PilotErrors(
-    List<float[]> excessHz, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds,
+    RateTable excess, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds,
     Optional<VariabilityErrors> variability) {
   /** Responses below this fraction of the mean rate are too small to judge couplings by. */
   private static final double MIN_MODULATION = 0.2;
@@ -44,54 +47,55 @@ public record PilotErrors(
   private static final double MAX_SHRINKAGE = 2;
 
   /** The errors of a network without trial currents. */
-  public PilotErrors(List<float[]> excessHz, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds) {
-    this(excessHz, missed, scoreLoss, modelHz, wantedHz, seconds, Optional.empty());
+  public PilotErrors(RateTable excess, double[] missed, double scoreLoss, double[] modelHz, double[] wantedHz, double seconds) {
+    this(excess, missed, scoreLoss, modelHz, wantedHz, seconds, Optional.empty());
   }
 
   PilotErrors with(VariabilityErrors errors) {
-    return new PilotErrors(excessHz, missed, scoreLoss, modelHz, wantedHz, seconds, Optional.of(errors));
+    return new PilotErrors(excess, missed, scoreLoss, modelHz, wantedHz, seconds, Optional.of(errors));
   }
 
   /**
    * Measures the errors.
    *
-   * @param targetHz the rates to be learned, for each task; 0 stands for a missing target
+   * @param targets the rates to be learned; 0 stands for a missing target
    * @param stimulations those of the last tasks
    * @param afterMs time of the rates to be learned after the centres of their rows
    */
-  static PilotErrors of(SpikeTrains spikes, List<float[]> targetHz, List<Stimulation> stimulations, double rowMs, double afterMs) {
-    int neurons = spikes.neurons();
-    int undisturbed = targetHz.size() - stimulations.size();
-    List<float[]> responsesHz = targetHz.subList(0, undisturbed);
-    SpikeTrains trials = spikes.select(trial -> trial.task() < undisturbed);
-    List<float[]> excessHz = new ArrayList<>(ResponseEstimate.excess(trials, responsesHz, rowMs, afterMs));
-    for (Stimulation each : stimulations) {
-      float[] own = StimulatedRates.excessHz(spikes, each, targetHz.get(each.task()), rowMs);
-      System.arraycopy(excessHz.get(each.undisturbed()), 0, own, 0, neurons * each.firstRow(rowMs, own.length / neurons));
-      excessHz.add(own);
+  static PilotErrors of(SpikeTrains spikes, RateTable targets, List<Stimulation> stimulations, double binMs, double afterMs) {
+    RateTable control = targets.firstConditions(targets.conditions() - stimulations.size());
+    SpikeTrains controlTrials = spikes.select(trial -> trial.task() < control.conditions());
+    RateTable controlExcess = ResponseEstimate.excess(controlTrials, control, binMs, afterMs);
+    List<RateTable> excess = new ArrayList<>(List.of(controlExcess));
+    for (Stimulation stimulation : stimulations) {
+      RateTable before = controlExcess.condition(stimulation.undisturbed());
+      RateTable fromOnset = StimulatedRates.excess(spikes, stimulation, targets.condition(stimulation.task()), binMs);
+      int onset = stimulation.firstRow(binMs, targets.bins());
+      excess.add(before.withValues((_, bin, neuron) -> (bin < onset ? before : fromOnset).hz(0, bin, neuron)));
     }
-    double[] modelHz = new double[neurons];
-    double[] wantedHz = new double[neurons];
-    for (int neuron = 0; neuron < neurons; neuron++) {
-      double[] wanted = ofNeuron(responsesHz, neuron, neurons);
-      double[] excess = ofNeuron(excessHz.subList(0, undisturbed), neuron, neurons);
-      wantedHz[neuron] = Arrays.stream(wanted).sum() / wanted.length;
-      modelHz[neuron] = IntStream.range(0, wanted.length).mapToDouble(i -> wanted[i] > 0 ? wanted[i] + excess[i] : 0).sum() / wanted.length;
+    double[] modelHz = new double[targets.neurons()];
+    double[] wantedHz = new double[targets.neurons()];
+    for (int neuron = 0; neuron < targets.neurons(); neuron++) {
+      double[] wanted = control.timeCourse(neuron);
+      double[] error = controlExcess.timeCourse(neuron);
+      double[] simulated = new double[wanted.length];
+      Arrays.setAll(simulated, sample -> wanted[sample] > 0 ? wanted[sample] + error[sample] : 0);
+      wantedHz[neuron] = Vectors.mean(wanted);
+      modelHz[neuron] = Vectors.mean(simulated);
     }
-    BinnedTargets targets = new BinnedTargets(responsesHz, neurons, rowMs, afterMs);
-    double[] squares = targets.squaredErrors(trials);
-    double variance = targets.totalVariance(MIN_MODULATION);
-    return new PilotErrors(
-        excessHz, Arrays.stream(squares).map(error -> error / variance).toArray(),
-        Arrays.stream(squares).sum() / targets.varianceOverTime(),
-        modelHz, wantedHz, trials.trials().size() * spikes.periodMs() / 1000);
+    BinnedTargets binned = new BinnedTargets(control, binMs, afterMs);
+    double[] squaredErrors = binned.squaredErrors(controlTrials);
+    double[] missed = Vectors.divided(squaredErrors, binned.totalVariance(MIN_MODULATION));
+    double scoreLoss = Vectors.sum(squaredErrors) / binned.varianceOverTime();
+    double seconds = controlTrials.trials().size() * spikes.periodMs() / 1000;
+    return new PilotErrors(RateTable.concatenate(excess), missed, scoreLoss, modelHz, wantedHz, seconds);
   }
 
   /** Stores the errors of a network with these parameters. */
   public void write(Path file, String parametersDigest) {
     Hdf5Writer writer = new Hdf5Writer(FileHeader.current(parametersDigest));
     variability.ifPresent(errors -> errors.addTo(writer));
-    writer.array("excess_hz", excessHz.toArray(float[][]::new)).doubles("missed", missed)
+    writer.array("excess_hz", excess.stored().toArray(float[][]::new)).doubles("missed", missed)
         .doubles("model_hz", modelHz).doubles("wanted_hz", wantedHz).attribute("/", "seconds", seconds)
         .attribute("/", "score_loss", scoreLoss).write(file);
   }
@@ -99,16 +103,17 @@ public record PilotErrors(
   /** Inverse of {@link #write}. */
   public static PilotErrors read(Path path, String parametersDigest) {
     try (Hdf5File file = ExperimentFiles.open(path, parametersDigest)) {
+      double[] missed = file.doubles("missed");
+      RateTable excess = RateTable.ofStored(List.of(file.array(float[][].class, "excess_hz", file.shape("excess_hz"))), missed.length);
       return new PilotErrors(
-          List.of(file.array(float[][].class, "excess_hz", file.shape("excess_hz"))), file.doubles("missed"),
-          file.number("/", "score_loss"), file.doubles("model_hz"), file.doubles("wanted_hz"), file.number("/", "seconds"),
+          excess, missed, file.number("/", "score_loss"), file.doubles("model_hz"), file.doubles("wanted_hz"), file.number("/", "seconds"),
           VariabilityErrors.read(file));
     }
   }
 
   /** The fraction of the variance of the responses that the network misses. */
   public double unexplained() {
-    return Arrays.stream(missed).sum();
+    return Vectors.sum(missed);
   }
 
   /** A new set of the neurons whose mean rate is far off. */
@@ -139,20 +144,20 @@ public record PilotErrors(
   }
 
   private void shrink(int[] group, double[] biases) {
-    double wanted = Arrays.stream(group).mapToDouble(i -> wantedHz[i]).sum();
-    double mean = Arrays.stream(group).mapToDouble(i -> modelHz[i]).sum() / wanted - 1;
-    double squares = Arrays.stream(group).mapToDouble(i -> wantedHz[i] * (measuredBias(i) - mean) * (measuredBias(i) - mean)).sum();
-    double variance = Math.max(0, squares - (group.length - 1) / seconds) / wanted;
+    double totalHz = Vectors.sum(Vectors.select(wantedHz, group));
+    double groupBias = Vectors.sum(Vectors.select(modelHz, group)) / totalHz - 1;
+    DoubleSummaryStatistics weightedSquares = new DoubleSummaryStatistics();
     for (int neuron : group) {
-      double noise = 1 / (wantedHz[neuron] * seconds);
-      double limit = MAX_SHRINKAGE * Math.sqrt(noise * Math.max(1, 1 + measuredBias(neuron)));
-      biases[neuron] = measuredBias(neuron) + Math.clamp((mean - measuredBias(neuron)) * noise / (noise + variance), -limit, limit);
+      double deviation = measuredBias(neuron) - groupBias;
+      weightedSquares.accept(wantedHz[neuron] * deviation * deviation);
     }
-  }
-
-  private static double[] ofNeuron(List<float[]> tables, int neuron, int neurons) {
-    return tables.stream()
-        .flatMapToDouble(table -> IntStream.range(0, table.length / neurons).mapToDouble(row -> table[row * neurons + neuron]))
-        .toArray();
+    double priorVariance = Math.max(0, weightedSquares.getSum() - (group.length - 1) / seconds) / totalHz;
+    for (int neuron : group) {
+      double measured = measuredBias(neuron);
+      double noiseVariance = 1 / (wantedHz[neuron] * seconds);
+      double shift = (groupBias - measured) * noiseVariance / (noiseVariance + priorVariance);
+      double maxShift = MAX_SHRINKAGE * Math.sqrt(noiseVariance * Math.max(1, 1 + measured));
+      biases[neuron] = measured + Math.clamp(shift, -maxShift, maxShift);
+    }
   }
 }

@@ -2,10 +2,12 @@ package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TaskTables;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.CholeskyInverse;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
+import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.simulation.NetworkModel;
@@ -18,6 +20,10 @@ import java.util.stream.IntStream;
  * Sets the initial weights from feed-forward neurons by ridge regression. If all neurons fired at the rates to be learned, the mean of each
  * spike trace would be known, and with it the current that these weights must add. Training would find the same weights only after many
  * loops, in which the fluctuations of single trials average out. Tasks with a stimulation are left to training.
+ *
+ * <pre>w += (R'R + lambda I)^-1 R' (target - recurrent current - R w)</pre>
+ *
+ * <p>R has the mean spike traces of the feed-forward neurons, with a row for each bin of each condition.
  */
 final class RegressionStart {
   /** The least ridge penalty, as a fraction of the mean of r'r, where r are the spike traces of the feed-forward neurons. */
@@ -45,9 +51,8 @@ final class RegressionStart {
     }
   }
 
-  private final int rows;
-  /** Of each row of the targets, task after task. */
-  private final List<Sample> samples;
+  /** The rows of R, by condition and bin. */
+  private final List<List<Sample>> samples;
   private final RecurrentCurrents recurrentCurrents;
   /** The inverse of the matrix of the normal equations. */
   private final double[][] inverse;
@@ -55,23 +60,23 @@ final class RegressionStart {
   /**
    * Prepares the regression for all networks that differ from the draft in their targets and weights only.
    *
-   * @param targetHz the rates to be learned in each task, {@code [row * neurons + neuron]}
+   * @param control the rates to be learned in the conditions without a stimulation
    * @param afterMs their time after the centres of their rows
    */
-  RegressionStart(Experiment draft, List<float[]> targetHz, double afterMs) {
+  RegressionStart(Experiment draft, RateTable control, double afterMs) {
     List<TaskTables> tasks = draft.undisturbed().tasks();
     NetworkModel model = draft.model();
-    rows = model.time().targetRows();
-    samples = Parallel.map(tasks, task -> samples(draft, task)).stream().flatMap(List::stream).toList();
-    recurrentCurrents = new RecurrentCurrents(model, targetHz.subList(0, tasks.size()), afterMs);
-    inverse = invertNormalMatrix(samples, model.feedForward(), model.learning().penlamFF() / EQUIVALENT_LOOPS);
+    samples = Parallel.map(tasks, task -> samples(draft, task));
+    recurrentCurrents = new RecurrentCurrents(model, control, afterMs);
+    List<Sample> all = samples.stream().flatMap(List::stream).toList();
+    inverse = invertNormalMatrix(all, model.feedForward(), model.learning().penlamFF() / EQUIVALENT_LOOPS);
   }
 
   private static List<Sample> samples(Experiment draft, TaskTables task) {
     List<Sample> samples = new ArrayList<>();
     for (double[] traces : draft.expectedInputTraces(task)) {
       int[] inputs = IntStream.range(0, traces.length).filter(input -> traces[input] > MIN_TRACE).toArray();
-      samples.add(new Sample(inputs, Arrays.stream(inputs).mapToDouble(input -> traces[input]).toArray()));
+      samples.add(new Sample(inputs, Vectors.select(traces, inputs)));
     }
     return samples;
   }
@@ -97,7 +102,7 @@ final class RegressionStart {
   /** Adds what is lacking to the feed-forward weights of a network. With couplings, {@code inputPenalty} then protects them. */
   Experiment addTo(Experiment network, double inputPenalty) {
     SynapseTable plastic = network.model().plasticSynapses();
-    double[] weights = IntStream.range(0, plastic.synapses()).mapToDouble(plastic.weights()::get).toArray();
+    double[] weights = plastic.copyOfWeights();
     Parallel.forEach(network.model().neurons(), neuron -> {
       if (network.isTrained(neuron)) {
         System.arraycopy(solve(network, neuron, weights), 0, weights, plastic.begin(neuron), inverse.length);
@@ -112,12 +117,16 @@ final class RegressionStart {
   private double[] solve(Experiment network, int neuron, double[] weights) {
     SynapseTable plastic = network.model().plasticSynapses();
     int firstRecurrent = plastic.begin(neuron) + inverse.length;
-    double[] recurrent = recurrentCurrents.onto(neuron, plastic);
+    double[][] recurrent = recurrentCurrents.onto(neuron, plastic);
     double[] solution = Arrays.copyOfRange(weights, plastic.begin(neuron), firstRecurrent);
     double[] products = new double[solution.length];
-    for (int i = 0; i < recurrent.length; i++) {
-      double lacking = network.tasks().get(i / rows).targets().get(i % rows, neuron) - recurrent[i] - samples.get(i).dot(solution);
-      samples.get(i).addTo(products, lacking);
+    for (int condition = 0; condition < recurrent.length; condition++) {
+      NeuronTable targets = network.tasks().get(condition).targets();
+      for (int bin = 0; bin < recurrent[condition].length; bin++) {
+        Sample sample = samples.get(condition).get(bin);
+        double residual = targets.get(bin, neuron) - recurrent[condition][bin] - sample.dot(solution);
+        sample.addTo(products, residual);
+      }
     }
     for (int input = 0; input < products.length; input++) {
       Vectors.addScaled(solution, inverse[input], products[input]);

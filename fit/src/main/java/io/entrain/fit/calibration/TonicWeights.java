@@ -1,39 +1,39 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.TaskTables;
+import io.entrain.fit.rates.RateTable;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Sets the initial weights from tonic inputs, so that an untrained network already rests at the rates with which its trials begin. Without
  * them, couplings can drive the first loops to ten times these rates, and recursive least squares never forgets a loop.
+ *
+ * <pre>w_tonic += (target(0) - sum_j w_j r_j(0)) / sum_tonic r</pre>
  */
 final class TonicWeights {
   private TonicWeights() {}
 
-  /** {@code targetHz}: the rates to be learned in each task, {@code [row * neurons + neuron]}. Without tonic inputs, nothing changes. */
-  static Experiment addTo(Experiment network, List<float[]> targetHz) {
+  /** {@code control}: the rates to be learned in the conditions without a stimulation. Without tonic inputs, nothing changes. */
+  static Experiment addTo(Experiment network, RateTable control) {
     SynapseTable plastic = network.model().plasticSynapses();
     int neurons = network.model().neurons();
-    List<TaskTables> tasks = network.undisturbed().tasks();
-    List<float[]> responsesHz = targetHz.subList(0, tasks.size());
     double[] tracesPerMs = new double[neurons + network.model().feedForward()];
-    Arrays.setAll(
-        tracesPerMs,
-        i -> (i < neurons ? responsesHz.stream().mapToDouble(rates -> rates[i]).average().orElseThrow() : tonicHz(network, i - neurons))
-            / 1000);
-    double tonicPerMs = Arrays.stream(tracesPerMs).skip(neurons).sum();
+    for (int source = 0; source < tracesPerMs.length; source++) {
+      tracesPerMs[source] = (source < neurons ? initialHz(control, source) : tonicHz(network, source - neurons)) / 1000;
+    }
+    double tonicPerMs = Vectors.sum(Arrays.copyOfRange(tracesPerMs, neurons, tracesPerMs.length));
     if (tonicPerMs == 0) {
       return network;
     }
-    double[] weights = IntStream.range(0, plastic.synapses()).mapToDouble(plastic.weights()::get).toArray();
+    double[] weights = plastic.copyOfWeights();
     int[] sources = plastic.partners();
     Parallel.forEach(neurons, neuron -> {
-      double lacking = tasks.stream().mapToDouble(task -> task.targets().get(0, neuron)).average().orElseThrow();
+      double[] firstTargets = new double[control.conditions()];
+      Arrays.setAll(firstTargets, condition -> network.tasks().get(condition).targets().get(0, neuron));
+      double lacking = Vectors.mean(firstTargets);
       for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
         lacking -= weights[synapse] * tracesPerMs[sources[synapse]];
       }
@@ -53,5 +53,12 @@ final class TonicWeights {
         && network.tasks().stream().flatMap(task -> Arrays.stream(task.feedForwardRates().rows()))
             .allMatch(row -> row.get(input) == firstHz);
     return tonic ? firstHz : 0;
+  }
+
+  /** The rate of a neuron in the first bin, averaged over conditions. */
+  private static double initialHz(RateTable rates, int neuron) {
+    double[] firstHz = new double[rates.conditions()];
+    Arrays.setAll(firstHz, condition -> rates.hz(condition, 0, neuron));
+    return Vectors.mean(firstHz);
   }
 }

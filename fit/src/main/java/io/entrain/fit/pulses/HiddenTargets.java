@@ -2,8 +2,9 @@ package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.Experiment;
 import io.entrain.experiment.HiddenNeurons;
+import io.entrain.fit.calibration.Draft;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.Vectors;
@@ -12,8 +13,9 @@ import io.entrain.parallel.Parallel;
 import io.entrain.random.RandomStream;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.ToDoubleBiFunction;
 
 /**
  * Makes up the target currents of hidden neurons from the rates that the recorded ones learn.
@@ -23,6 +25,11 @@ import java.util.stream.IntStream;
  * conditions at which the recorded rates are alike, as the hints of full-FORCE do (DePasquale et al., 2018). Until a pulse has told the
  * condition, all conditions have the same targets. A stimulation changes their rates and their selectivity as it changes those of
  * their {@link StimulatedArea}.
+ *
+ * <pre>input = offset + amplitude (sqrt(1 - f) mixture + sqrt(f) noise)</pre>
+ *
+ * <p>The mixture and the noise have a variance of 1, f is the fraction of noise, and the offset sets the mean rate. The first two axes of
+ * all arrays are {@code [condition][bin]}.
  */
 final class HiddenTargets {
   private static final double MEAN_RATE_HZ = 15;
@@ -40,125 +47,185 @@ final class HiddenTargets {
   private static final int KERNEL_WIDTHS = 3;
   private static final int OFFSET_ITERATIONS = 6;
 
-  private final Experiment draft;
-  private final int rows;
+  private final Draft draft;
+  private final List<Stimulation> stimulations;
   private final int conditions;
-  private final double rowMs;
-  private final double rowsPerTau;
-  /** How much of the pulse that tells the condition has passed, {@code [condition * rows + row]}. */
-  private final double[] told;
+  /** The number of conditions without a stimulation. */
+  private final int controls;
+  private final int bins;
+  private final double binsPerTau;
+  /** The fraction that has passed of the pulse which signals a control condition. */
+  private final double[][] signalled;
   private final RandomStream random;
 
-  HiddenTargets(Experiment draft) {
+  HiddenTargets(Draft draft) {
     this.draft = draft;
-    ExperimentConfig config = draft.config();
-    rows = config.time().targetRows();
-    conditions = draft.undisturbed().tasks().size();
-    rowMs = config.time().learnEveryMs();
-    rowsPerTau = draft.model().constants().synapses().tauPlasMs()[0] / rowMs;
+    ExperimentConfig config = draft.network().config();
+    stimulations = draft.network().stimulations();
+    conditions = draft.rates().conditions();
+    controls = draft.controlRates().conditions();
+    bins = draft.rates().bins();
+    binsPerTau = draft.network().model().constants().synapses().tauPlasMs()[0] / draft.binMs();
     EventPulses pulses = new EventPulses(config, config.generators().feedForwardRates());
-    told = IntStream.range(0, conditions * rows).mapToDouble(i -> pulses.toldFraction(i / rows, (i % rows + 1) * rowMs)).toArray();
+    signalled = new double[controls][bins];
+    for (int condition = 0; condition < controls; condition++) {
+      for (int bin = 0; bin < bins; bin++) {
+        signalled[condition][bin] = pulses.toldFraction(condition, (bin + 1) * draft.binMs());
+      }
+    }
     random = RandomStream.of(config.seed(), "hidden-targets");
   }
 
-  /**
-   * Returns the total input of each hidden neuron, {@code [task * rows + row]}.
-   *
-   * @param ratesHz those of the recorded neurons in each task, {@code [row * neurons + neuron]}
-   */
-  List<double[]> currents(List<float[]> ratesHz, AttributeTable neurons, RicciardiTransfer[] transfers) {
-    int first = HiddenNeurons.first(draft.config());
-    double[][] currents = new double[neurons.rows() - first][];
+  /** Returns the total input of each hidden neuron. {@code neurons}: the table of all neurons, with their areas. */
+  List<double[][]> inputs(AttributeTable neurons) {
+    int first = HiddenNeurons.first(draft.network().config());
+    double[][][] inputs = new double[neurons.rows() - first][][];
     for (int[] area : neurons.groups(TestResults.AREA).values()) {
       int[] hidden = Arrays.stream(area).filter(neuron -> neuron >= first).toArray();
       if (hidden.length > 0) {
-        int[] units = Arrays.copyOf(area, area.length - hidden.length);
-        double[][] states = states(LatentFactors.of(ratesHz, conditions, rows, units));
-        StimulatedArea stimulated = StimulatedArea.of(ratesHz, draft.stimulations(), rows, units);
-        Parallel.forEach(hidden.length, i -> currents[hidden[i] - first] = current(hidden[i], states, stimulated, transfers[hidden[i]]));
+        RateTable recorded = draft.rates().ofNeurons(Arrays.copyOf(area, area.length - hidden.length));
+        double[][][] states = states(delayEmbedding(LatentFactors.of(recorded, controls)));
+        normalise(states);
+        StimulatedArea stimulated = StimulatedArea.of(recorded, stimulations);
+        Parallel.forEach(hidden.length, i -> inputs[hidden[i] - first] = input(hidden[i], states, stimulated));
       }
     }
-    return List.of(currents);
+    return List.of(inputs);
   }
 
-  /** The states of an area. They have about the same length, so that the hidden neurons are as active at rest as in a response. */
-  private double[][] states(double[][] factors) {
-    double[][] embedded = IntStream.range(0, factors.length).mapToObj(i -> delayEmbedding(factors, i)).toArray(double[][]::new);
-    double[][] means = new double[rows][embedded[0].length];
-    IntStream.range(0, told.length).forEach(i -> Vectors.addScaled(means[i % rows], embedded[i], 1.0 / conditions));
-    double[][] states = new double[embedded.length][embedded[0].length];
-    for (int i = 0; i < states.length; i++) {
-      double own = i < told.length ? told[i] : stimulatedFraction(i);
-      Vectors.addScaled(states[i], embedded[i], own);
-      Vectors.addScaled(states[i], i < told.length ? means[i % rows] : states[undisturbed(i)], 1 - own);
+  private double[][][] delayEmbedding(double[][][] factors) {
+    double[][][] embedded = new double[conditions][bins][];
+    double[][] atLags = new double[LAGS.length][];
+    for (int condition = 0; condition < conditions; condition++) {
+      for (int bin = 0; bin < bins; bin++) {
+        for (int lag = 0; lag < LAGS.length; lag++) {
+          atLags[lag] = factors[condition][Math.clamp(Math.round(bin + LAGS[lag] * binsPerTau), 0, bins - 1)];
+        }
+        embedded[condition][bin] = Vectors.concatenate(atLags, LAGS.length);
+      }
     }
-    double minPower = MIN_POWER * Arrays.stream(states, 0, told.length).mapToDouble(state -> Vectors.dot(state, state)).sum() / told.length;
-    for (double[] state : states) {
-      double length = Math.sqrt(Vectors.dot(state, state) + minPower);
-      Arrays.setAll(state, k -> length > 0 ? state[k] / length : 0);
+    return embedded;
+  }
+
+  /**
+   * The states of an area. A control condition leaves the mean of all while its pulse passes. A stimulated one leaves its control within a
+   * synaptic time constant after the onset.
+   */
+  private double[][][] states(double[][][] embedded) {
+    double[][][] states = new double[conditions][bins][];
+    for (int bin = 0; bin < bins; bin++) {
+      double[] mean = new double[embedded[0][bin].length];
+      for (int condition = 0; condition < controls; condition++) {
+        Vectors.addScaled(mean, embedded[condition][bin], 1.0 / controls);
+      }
+      for (int condition = 0; condition < controls; condition++) {
+        states[condition][bin] = interpolate(mean, embedded[condition][bin], signalled[condition][bin]);
+      }
+      for (Stimulation stimulation : stimulations) {
+        double spread = Math.clamp((bin + 1 - stimulation.fromMs() / draft.binMs()) / binsPerTau, 0, 1);
+        states[stimulation.task()][bin] = interpolate(states[stimulation.undisturbed()][bin], embedded[stimulation.task()][bin], spread);
+      }
     }
     return states;
   }
 
-  private double[] delayEmbedding(double[][] factors, int index) {
-    int row = index % rows;
-    return Arrays.stream(LAGS)
-        .flatMap(lag -> Arrays.stream(factors[index - row + Math.clamp(Math.round(row + lag * rowsPerTau), 0, rows - 1)]))
-        .toArray();
+  private static double[] interpolate(double[] from, double[] to, double fraction) {
+    double[] between = new double[from.length];
+    Vectors.addScaled(between, to, fraction);
+    Vectors.addScaled(between, from, 1 - fraction);
+    return between;
   }
 
-  /** A stimulation cannot act before it begins, and takes a synaptic time constant to spread. */
-  private double stimulatedFraction(int index) {
-    double fromMs = draft.tasks().get(index / rows).stimulation().orElseThrow().fromMs();
-    return Math.clamp((index % rows + 1 - fromMs / rowMs) / rowsPerTau, 0, 1);
-  }
-
-  /** The index of the same row in the same condition without a stimulation. */
-  private int undisturbed(int index) {
-    return draft.tasks().get(index / rows).stimulation().map(each -> each.undisturbed() * rows + index % rows).orElse(index);
-  }
-
-  private double[] current(int neuron, double[][] states, StimulatedArea area, RicciardiTransfer transfer) {
-    double[] loadings = random.normals(neuron, 0, states[0].length);
-    double[] mixed = Arrays.stream(states).mapToDouble(state -> Vectors.dot(state, loadings)).toArray();
-    double variance = Vectors.variance(Arrays.copyOf(mixed, told.length));
-    double scale = variance > 0 ? Math.sqrt((1 - NOISE_FRACTION) / variance) : 0;
-    double[] noise = noise(neuron, area.selectivities());
-    double[] current = new double[mixed.length];
-    Arrays.setAll(current, i -> AMPLITUDE * (scale * mixed[i] + Math.sqrt(NOISE_FRACTION) * noise[i]));
-    double mean = Vectors.mean(Arrays.copyOf(current, told.length));
-    Arrays.setAll(current, i -> current[i] - mean);
-    for (int iteration = 0; iteration < OFFSET_ITERATIONS; iteration++) {
-      double rateHz = Arrays.stream(current, 0, told.length).map(transfer::rate).sum() / told.length;
-      double offset = transfer.meanInput(MEAN_RATE_HZ) - transfer.meanInput(rateHz);
-      Arrays.setAll(current, i -> current[i] + offset);
-    }
-    for (Stimulation each : draft.stimulations().stream().filter(own -> own.stimulates(neuron)).toList()) {
-      for (int i = each.task() * rows + each.firstRow(rowMs, rows); i < each.task() * rows + each.endRow(rowMs, rows); i++) {
-        double rateHz = area.gains()[i] * transfer.rate(current[i]);
-        current[i] = transfer.meanInput(Math.clamp(rateHz, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, transfer.rate(MAX_CURRENT)));
+  /** Gives the states about the same length, so that the hidden neurons are as active at rest as in a response. */
+  private void normalise(double[][][] states) {
+    double[] powers = ofControls(table((condition, bin) -> Vectors.dot(states[condition][bin], states[condition][bin])));
+    double minPower = MIN_POWER * Vectors.sum(powers) / powers.length;
+    for (double[][] trajectory : states) {
+      for (double[] state : trajectory) {
+        double length = Math.sqrt(Vectors.dot(state, state) + minPower);
+        Arrays.setAll(state, k -> length > 0 ? state[k] / length : 0);
       }
     }
-    return current;
   }
 
-  /** Smooth noise with a variance of 1, which becomes independent between conditions while they are told. */
-  private double[] noise(int neuron, double[] selectivities) {
-    double width = NOISE_WIDTH * rowsPerTau;
+  private double[][] input(int neuron, double[][][] states, StimulatedArea area) {
+    double[] loadings = random.normals(neuron, 0, states[0][0].length);
+    double[][] mixture = table((condition, bin) -> Vectors.dot(states[condition][bin], loadings));
+    double variance = Vectors.variance(ofControls(mixture));
+    double mixtureScale = variance > 0 ? Math.sqrt((1 - NOISE_FRACTION) / variance) : 0;
+    double[][] noise = noise(neuron, area.selectivities());
+    double noiseScale = Math.sqrt(NOISE_FRACTION);
+    double[][] input =
+        table((condition, bin) -> AMPLITUDE * (mixtureScale * mixture[condition][bin] + noiseScale * noise[condition][bin]));
+    RicciardiTransfer cell = draft.cells()[neuron];
+    setMeanRate(input, cell);
+    for (Stimulation stimulation : stimulations) {
+      if (stimulation.stimulates(neuron)) {
+        double[] stimulated = input[stimulation.task()];
+        for (int bin = stimulation.firstRow(draft.binMs(), bins); bin < stimulation.endRow(draft.binMs(), bins); bin++) {
+          double rateHz = area.gains()[stimulation.task()][bin] * cell.rate(stimulated[bin]);
+          stimulated[bin] = cell.meanInput(Math.clamp(rateHz, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, cell.rate(MAX_CURRENT)));
+        }
+      }
+    }
+    return input;
+  }
+
+  /** Finds the offset of an input by fixed-point iteration. */
+  private void setMeanRate(double[][] input, RicciardiTransfer cell) {
+    shift(input, -Vectors.mean(ofControls(input)));
+    for (int iteration = 0; iteration < OFFSET_ITERATIONS; iteration++) {
+      DoubleSummaryStatistics ratesHz = new DoubleSummaryStatistics();
+      for (double value : ofControls(input)) {
+        ratesHz.accept(cell.rate(value));
+      }
+      shift(input, cell.meanInput(MEAN_RATE_HZ) - cell.meanInput(ratesHz.getAverage()));
+    }
+  }
+
+  private static void shift(double[][] input, double offset) {
+    for (double[] timeCourse : input) {
+      Arrays.setAll(timeCourse, bin -> timeCourse[bin] + offset);
+    }
+  }
+
+  /** Smooth noise with a variance of 1, which becomes independent between conditions while their pulses pass. */
+  private double[][] noise(int neuron, double[][] selectivities) {
+    double width = NOISE_WIDTH * binsPerTau;
     int margin = (int) (KERNEL_WIDTHS * width);
-    double[] kernel = IntStream.rangeClosed(-margin, margin).mapToDouble(i -> StrictMath.exp(-0.5 * i * i / (width * width))).toArray();
-    double norm = Math.sqrt(Vectors.dot(kernel, kernel));
-    List<double[]> white = IntStream.rangeClosed(0, conditions).mapToObj(i -> random.normals(neuron, 1 + i, rows + kernel.length)).toList();
-    double[] noise = new double[selectivities.length];
-    for (int i = 0; i < noise.length; i++) {
-      double[] shared = white.getFirst();
-      double[] own = white.get(1 + undisturbed(i) / rows);
-      double known = told[undisturbed(i)] * selectivities[i];
-      double untold = Math.sqrt(1 - known * known);
-      for (int k = 0; k < kernel.length; k++) {
-        noise[i] += kernel[k] / norm * (untold * shared[i % rows + k] + known * own[i % rows + k]);
+    double[] gaussian = new double[2 * margin + 1];
+    for (int lag = -margin; lag <= margin; lag++) {
+      gaussian[margin + lag] = StrictMath.exp(-0.5 * lag * lag / (width * width));
+    }
+    double[] kernel = Vectors.divided(gaussian, Math.sqrt(Vectors.dot(gaussian, gaussian)));
+    double[] shared = random.normals(neuron, 1, bins + kernel.length);
+    double[][] noise = new double[conditions][bins];
+    for (int condition = 0; condition < conditions; condition++) {
+      int control = Stimulation.in(stimulations, condition).map(Stimulation::undisturbed).orElse(condition);
+      double[] specific = random.normals(neuron, 2 + control, shared.length);
+      for (int bin = 0; bin < bins; bin++) {
+        double specificWeight = signalled[control][bin] * selectivities[condition][bin];
+        double sharedWeight = Math.sqrt(1 - specificWeight * specificWeight);
+        for (int k = 0; k < kernel.length; k++) {
+          noise[condition][bin] += kernel[k] * (sharedWeight * shared[bin + k] + specificWeight * specific[bin + k]);
+        }
       }
     }
     return noise;
+  }
+
+  private double[][] table(ToDoubleBiFunction<Integer, Integer> ofConditionAndBin) {
+    double[][] values = new double[conditions][bins];
+    for (int condition = 0; condition < conditions; condition++) {
+      for (int bin = 0; bin < bins; bin++) {
+        values[condition][bin] = ofConditionAndBin.applyAsDouble(condition, bin);
+      }
+    }
+    return values;
+  }
+
+  /** The values in all bins of the conditions without a stimulation. */
+  private double[] ofControls(double[][] values) {
+    return Vectors.concatenate(values, controls);
   }
 }

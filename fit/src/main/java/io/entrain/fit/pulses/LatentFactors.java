@@ -1,9 +1,9 @@
 package io.entrain.fit.pulses;
 
+import io.entrain.fit.rates.RateTable;
 import io.entrain.fit.rates.TruncatedSvd;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
-import java.util.List;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
 
@@ -19,25 +19,32 @@ final class LatentFactors {
   private LatentFactors() {}
 
   /**
-   * Returns the factors, {@code [task * rows + row][factor]}. Only the tasks without a stimulation determine the components.
-   *
-   * @param ratesHz those of each task, {@code [row * neurons + neuron]}
-   * @param units the neurons of the area
+   * Returns the factors, {@code [condition][bin][factor]}: the projections on the components, divided by the square roots of their singular
+   * values. Only the conditions without a stimulation determine the components.
    */
-  static double[][] of(List<float[]> ratesHz, int undisturbedTasks, int rows, int[] units) {
-    int neurons = ratesHz.getFirst().length / rows;
-    int samples = undisturbedTasks * rows;
-    double[][] roots = new double[ratesHz.size() * rows][];
-    Arrays.setAll(
-        roots,
-        i -> Arrays.stream(units).mapToDouble(unit -> Math.sqrt(ratesHz.get(i / rows)[i % rows * neurons + unit] + OFFSET_HZ)).toArray());
-    double[] means = new double[units.length];
-    Arrays.stream(roots, 0, samples).forEach(row -> Vectors.addScaled(means, row, 1.0 / samples));
-    Arrays.stream(roots).forEach(row -> Vectors.addScaled(row, means, -1));
-    TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(Arrays.copyOf(roots, samples)), MAX_FACTORS);
-    DMatrixRMaj factors = CommonOps_DDRM.multTransB(new DMatrixRMaj(roots), components.loadings(), null);
-    CommonOps_DDRM
-        .multCols(factors, Arrays.stream(components.powers()).map(power -> power > 0 ? 1 / Math.sqrt(Math.sqrt(power)) : 0).toArray());
-    return factors.get2DData();
+  static double[][][] of(RateTable area, int controlConditions) {
+    int bins = area.bins();
+    double[][] roots = area.toMatrix();
+    for (double[] sample : roots) {
+      Arrays.setAll(sample, unit -> Math.sqrt(sample[unit] + OFFSET_HZ));
+    }
+    double[][] controlRoots = Arrays.copyOf(roots, controlConditions * bins);
+    double[] means = new double[area.neurons()];
+    for (double[] sample : controlRoots) {
+      Vectors.addScaled(means, sample, 1.0 / controlRoots.length);
+    }
+    for (double[] sample : roots) {
+      Vectors.addScaled(sample, means, -1);
+    }
+    TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(controlRoots), MAX_FACTORS);
+    double[] powers = components.powers();
+    double[] whitening = new double[powers.length];
+    Arrays.setAll(whitening, factor -> powers[factor] > 0 ? 1 / Math.sqrt(Math.sqrt(powers[factor])) : 0);
+    DMatrixRMaj projections = CommonOps_DDRM.multTransB(new DMatrixRMaj(roots), components.loadings(), null);
+    CommonOps_DDRM.multCols(projections, whitening);
+    double[][] samples = projections.get2DData();
+    double[][][] factors = new double[area.conditions()][][];
+    Arrays.setAll(factors, condition -> Arrays.copyOfRange(samples, condition * bins, (condition + 1) * bins));
+    return factors;
   }
 }

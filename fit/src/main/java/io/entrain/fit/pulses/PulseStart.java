@@ -1,29 +1,29 @@
 package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.config.Precision;
-import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.HiddenNeurons;
-import io.entrain.experiment.TaskTables;
 import io.entrain.fit.RidgeRegression;
+import io.entrain.fit.calibration.Draft;
+import io.entrain.fit.calibration.TargetFormula;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronRange;
-import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.Stimulation;
 import io.entrain.simulation.NetworkModel;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -32,6 +32,10 @@ import java.util.stream.IntStream;
  * <p>If all neurons followed their targets, the mean of each spike trace would be known. A ridge regression of the targets on these means
  * gives weights with which the recorded activity is a solution of the dynamics; training then makes it a stable one. The weights among
  * hidden neurons are shrunk towards a strong uniform inhibition, which the tonic input cancels, and which keeps their total rate in place.
+ *
+ * <pre>w = argmin |R w - target|^2 + sum_j lambda_j (w_j - prior_j)^2</pre>
+ *
+ * <p>R has the mean spike traces of the presynaptic neurons, with a row for each sample. The prior of recorded neurons is 0.
  */
 public final class PulseStart {
   /** The current of the uniform inhibition at the mean rate of the hidden neurons, in units of the threshold. */
@@ -48,18 +52,21 @@ public final class PulseStart {
   /** The rate of a neuron follows its current this much later. */
   private static final double RESPONSE_DELAY_MS = 2;
 
-  private final Experiment draft;
+  private final Draft draft;
+  private final NetworkModel model;
   private final int firstHidden;
-  private final int rows;
+  private final int bins;
   private final double tauMs;
-  private final double[] external;
-  private final List<double[]> hiddenCurrents;
+  /** The total input of each hidden neuron, {@code [condition][bin]}. */
+  private final List<double[][]> hiddenInputs;
   /** The presynaptic neurons of every neuron: the inputs, of which the last is tonic, some or all recorded neurons, and the hidden ones. */
   private final int[] sources;
-  /** The rows of the regression, as {@code task * rows + row}. */
-  private final int[] samples;
-  /** For each set of tasks in which a neuron is stimulated, the regression without the rows in which its synapses have no effect. */
+  private final List<Sample> samples;
+  /** For each set of stimulations of a neuron, the regression without the samples in which its synapses have no effect. */
   private final Map<List<Stimulation>, Solver> solvers = new HashMap<>();
+
+  /** A row of the regression. */
+  private record Sample(int condition, int bin) {}
 
   /** A regression, and what it leaves of the uniform inhibition. */
   private record Solver(UnaryOperator<double[]> regression, double[] inhibition) {}
@@ -68,133 +75,176 @@ public final class PulseStart {
    * Prepares the start of all networks that differ from the draft in the targets of their recorded neurons only.
    *
    * @param draft a network whose hidden neurons have neither targets nor synapses
-   * @param targetHz the rates to be learned in each task, {@code [row * neurons + neuron]}
    */
-  public PulseStart(Experiment draft, List<float[]> targetHz, AttributeTable neurons, RicciardiTransfer[] transfers) {
+  public PulseStart(Draft draft, AttributeTable neurons) {
     this.draft = draft;
-    NetworkModel model = draft.model();
-    firstHidden = HiddenNeurons.first(draft.config());
-    rows = model.time().targetRows();
+    model = draft.network().model();
+    firstHidden = HiddenNeurons.first(draft.network().config());
+    bins = draft.rates().bins();
     tauMs = model.constants().synapses().tauPlasMs()[0];
-    external = model.constants().synapses().externalInput();
-    hiddenCurrents = new HiddenTargets(draft).currents(targetHz, neurons, transfers);
-    List<TaskTables> tasks = draft.tasks();
-    int[] learned =
-        IntStream.range(0, tasks.size()).filter(task -> tasks.get(task).stimulation().map(Stimulation::learned).orElse(true)).toArray();
-    int[] recurrent =
-        IntStream.concat(strongest(Arrays.stream(learned).mapToObj(targetHz::get).toList()), IntStream.range(firstHidden, model.neurons()))
-            .toArray();
-    sources = IntStream.concat(IntStream.range(model.neurons(), model.neurons() + model.feedForward()), Arrays.stream(recurrent)).toArray();
-    int all = tasks.size() * rows;
-    int[] distinct = Arrays.stream(learned).flatMap(task -> {
-      int first = tasks.get(task).stimulation().map(each -> each.firstRow(model.time().learnEveryMs(), rows)).orElse(0);
-      return IntStream.range(task * rows + first, (task + 1) * rows);
-    }).toArray();
-    int stride = Math.ceilDiv(distinct.length, MAX_SAMPLES);
-    samples = Arrays.stream(distinct).filter(i -> i % rows % stride == 0).toArray();
-    List<double[]> ofInputs = tasks.stream().flatMap(task -> draft.expectedInputTraces(task).stream()).toList();
-    List<double[]> ofNeurons = Parallel.map(recurrent.length, i -> meanTrace(recurrent[i], transfers[recurrent[i]], all));
-    double[][] traces = Arrays.stream(samples)
-        .mapToObj(i -> DoubleStream.concat(Arrays.stream(ofInputs.get(i)), ofNeurons.stream().mapToDouble(trace -> trace[i])).toArray())
-        .toArray(double[][]::new);
-    double[] means = new double[sources.length];
-    Arrays.stream(traces).forEach(row -> Vectors.addScaled(means, row, 1.0 / traces.length));
-    double[] penalties = new double[sources.length];
-    Arrays.setAll(penalties, i -> samples.length * (i < model.feedForward() ? INPUT_RIDGE : RIDGE * (means[i] + MIN_RATE) / (2 * tauMs)));
-    RidgeRegression regression = new RidgeRegression(traces, penalties);
-    IntStream.range(0, model.neurons()).mapToObj(this::stimulationsOf).distinct().forEach(own -> {
-      UnaryOperator<double[]> ofOtherRows = regression.without(samplesDuring(own));
-      solvers.put(own, new Solver(ofOtherRows, inhibition(traces, means, ofOtherRows)));
-    });
+    hiddenInputs = new HiddenTargets(draft).inputs(neurons);
+    sources = sources();
+    samples = samples();
+
+    double[][] traces = designMatrix();
+    double[] meanTraces = new double[sources.length];
+    for (double[] row : traces) {
+      Vectors.addScaled(meanTraces, row, 1.0 / traces.length);
+    }
+    RidgeRegression regression = new RidgeRegression(traces, penalties(meanTraces));
+    for (int neuron = 0; neuron < model.neurons(); neuron++) {
+      solvers.computeIfAbsent(stimulationsOf(neuron), stimulations -> {
+        UnaryOperator<double[]> ofOtherSamples = regression.without(samplesDuring(stimulations));
+        return new Solver(ofOtherSamples, inhibition(traces, meanTraces, ofOtherSamples));
+      });
+    }
   }
 
-  private List<Stimulation> stimulationsOf(int neuron) {
-    return draft.stimulations().stream().filter(each -> each.learned() && each.stimulates(neuron)).toList();
+  private Optional<Stimulation> stimulationIn(int condition) {
+    return draft.network().tasks().get(condition).stimulation();
   }
 
-  private int[] samplesDuring(List<Stimulation> stimulations) {
-    double rowMs = draft.config().time().learnEveryMs();
-    return IntStream.range(0, samples.length)
-        .filter(
-            i -> Stimulation.in(stimulations, samples[i] / rows).filter(each -> samples[i] % rows < each.endRow(rowMs, rows)).isPresent())
-        .toArray();
+  private List<Integer> learnedConditions() {
+    return IntStream.range(0, draft.rates().conditions())
+        .filter(condition -> stimulationIn(condition).map(Stimulation::learned).orElse(true)).boxed().toList();
+  }
+
+  private int[] sources() {
+    IntStream inputs = IntStream.range(model.neurons(), model.neurons() + model.feedForward());
+    IntStream hidden = IntStream.range(firstHidden, model.neurons());
+    return IntStream.concat(inputs, IntStream.concat(mostModulatedUnits(), hidden)).toArray();
   }
 
   /** The {@code Lexc} recorded neurons whose responses stand out most from the noise of their spikes, in ascending order. */
-  private IntStream strongest(List<float[]> ratesHz) {
-    int neurons = draft.model().neurons();
-    List<Double> strengths = Parallel.map(firstHidden, neuron -> {
-      double[] hz =
-          IntStream.range(0, ratesHz.size() * rows).mapToDouble(i -> ratesHz.get(i / rows)[i % rows * neurons + neuron]).toArray();
-      return Vectors.variance(hz) / (Vectors.mean(hz) + 1000 * MIN_RATE);
+  private IntStream mostModulatedUnits() {
+    RateTable learned = RateTable.concatenate(learnedConditions().stream().map(draft.rates()::condition).toList());
+    List<Double> signalToNoise = Parallel.map(firstHidden, neuron -> {
+      double[] ratesHz = learned.timeCourse(neuron);
+      return Vectors.variance(ratesHz) / (Vectors.mean(ratesHz) + 1000 * MIN_RATE);
     });
-    return IntStream.range(0, firstHidden).boxed().sorted(Comparator.comparing(strengths::get).reversed())
-        .limit(draft.config().generators().plasticWiring().integer("Lexc")).mapToInt(Integer::intValue).sorted();
+    return IntStream.range(0, firstHidden).boxed().sorted(Comparator.comparing(signalToNoise::get).reversed())
+        .limit(draft.network().config().generators().plasticWiring().integer("Lexc")).mapToInt(Integer::intValue).sorted();
   }
 
-  /** The mean spike trace at the end of each row, 1/ms. The current rises from 0 before the first row, and is linear between rows. */
-  private double[] meanTrace(int neuron, RicciardiTransfer transfer, int length) {
-    TimeConfig time = draft.config().time();
-    double[] traces = new double[length];
-    for (int i = 0; i < length; i++) {
-      boolean first = i % rows == 0;
-      double from = external[neuron] + target(draft, neuron, first ? i : i - 1);
-      double before = first ? filter(0, external[neuron], from, time.stimOffMs(), transfer) : traces[i - 1];
-      traces[i] = filter(before, from, external[neuron] + target(draft, neuron, i), time.learnEveryMs(), transfer);
+  /** The bins of the learned conditions. Those before a stimulation would only repeat its control condition. */
+  private List<Sample> samples() {
+    List<Sample> distinct = new ArrayList<>();
+    for (int condition : learnedConditions()) {
+      int first = stimulationIn(condition).map(stimulation -> stimulation.firstRow(draft.binMs(), bins)).orElse(0);
+      for (int bin = first; bin < bins; bin++) {
+        distinct.add(new Sample(condition, bin));
+      }
+    }
+    int stride = Math.ceilDiv(distinct.size(), MAX_SAMPLES);
+    distinct.removeIf(sample -> sample.bin % stride != 0);
+    return distinct;
+  }
+
+  /** The matrix R, {@code [sample][source]}. */
+  private double[][] designMatrix() {
+    int inputs = model.feedForward();
+    List<List<double[]>> inputTraces = Parallel.map(draft.network().tasks(), draft.network()::expectedInputTraces);
+    List<double[][]> neuronTraces = Parallel.map(sources.length - inputs, i -> meanTrace(sources[inputs + i]));
+    double[][] matrix = new double[samples.size()][];
+    for (int row = 0; row < matrix.length; row++) {
+      Sample sample = samples.get(row);
+      matrix[row] = Arrays.copyOf(inputTraces.get(sample.condition).get(sample.bin), sources.length);
+      for (int i = 0; i < neuronTraces.size(); i++) {
+        matrix[row][inputs + i] = neuronTraces.get(i)[sample.condition][sample.bin];
+      }
+    }
+    return matrix;
+  }
+
+  /** The penalties lambda. Poisson spikes give a trace with the mean r the variance r / (2 tau), by Campbell's theorem. */
+  private double[] penalties(double[] meanTraces) {
+    double[] penalties = new double[sources.length];
+    for (int i = 0; i < penalties.length; i++) {
+      double perSample = i < model.feedForward() ? INPUT_RIDGE : RIDGE * (meanTraces[i] + MIN_RATE) / (2 * tauMs);
+      penalties[i] = samples.size() * perSample;
+    }
+    return penalties;
+  }
+
+  private List<Stimulation> stimulationsOf(int neuron) {
+    return draft.network().stimulations().stream().filter(stimulation -> stimulation.learned() && stimulation.stimulates(neuron)).toList();
+  }
+
+  private int[] samplesDuring(List<Stimulation> stimulations) {
+    int[] endBins = new int[draft.rates().conditions()];
+    for (Stimulation stimulation : stimulations) {
+      endBins[stimulation.task()] = stimulation.endRow(draft.binMs(), bins);
+    }
+    return IntStream.range(0, samples.size()).filter(row -> samples.get(row).bin < endBins[samples.get(row).condition]).toArray();
+  }
+
+  /** The mean spike trace at the end of each bin, 1/ms. The current rises from 0 before the first bin, and is linear between bins. */
+  private double[][] meanTrace(int neuron) {
+    RicciardiTransfer cell = draft.cells()[neuron];
+    double external = draft.externalInput(neuron);
+    double[][] traces = new double[draft.rates().conditions()][bins];
+    for (int condition = 0; condition < traces.length; condition++) {
+      double input = external + target(draft.network(), condition, 0, neuron);
+      double trace = filter(0, external, input, model.time().stimOffMs(), cell);
+      for (int bin = 0; bin < bins; bin++) {
+        double nextInput = external + target(draft.network(), condition, bin, neuron);
+        trace = filter(trace, input, nextInput, draft.binMs(), cell);
+        traces[condition][bin] = trace;
+        input = nextInput;
+      }
     }
     return traces;
   }
 
-  private double filter(double initial, double fromCurrent, double toCurrent, double durationMs, RicciardiTransfer transfer) {
-    double kept = StrictMath.exp(-durationMs / SUBSTEPS / tauMs);
-    double trace = initial;
+  /** Integrates tau dr/dt = -r + rate(input) while the input changes linearly. */
+  private double filter(double initialTrace, double fromInput, double toInput, double durationMs, RicciardiTransfer cell) {
+    double decay = StrictMath.exp(-durationMs / SUBSTEPS / tauMs);
+    double trace = initialTrace;
     for (int step = 0; step < SUBSTEPS; step++) {
-      trace = kept * trace + (1 - kept)
-          * transfer.rate(fromCurrent + (toCurrent - fromCurrent) * ((step + 0.5) / SUBSTEPS - RESPONSE_DELAY_MS / durationMs)) / 1000;
+      double elapsed = (step + 0.5) / SUBSTEPS - RESPONSE_DELAY_MS / durationMs;
+      double rateHz = cell.rate(fromInput + (toInput - fromInput) * elapsed);
+      trace = decay * trace + (1 - decay) * rateHz / 1000;
     }
     return trace;
   }
 
-  private double[] inhibition(double[][] traces, double[] means, UnaryOperator<double[]> regression) {
-    int tonic = draft.model().feedForward() - 1;
-    int first = sources.length - hiddenCurrents.size();
+  /** The term that the prior adds to the solution: the prior minus the regression of its own current. */
+  private double[] inhibition(double[][] traces, double[] meanTraces, UnaryOperator<double[]> regression) {
+    int tonic = model.feedForward() - 1;
+    int first = sources.length - hiddenInputs.size();
+    double totalHiddenTrace = Vectors.sum(Arrays.copyOfRange(meanTraces, first, sources.length));
     double[] prior = new double[sources.length];
-    Arrays.fill(prior, first, prior.length, -INHIBITION / Arrays.stream(means, first, means.length).sum());
-    prior[tonic] = INHIBITION / means[tonic];
-    Vectors.addScaled(prior, regression.apply(Arrays.stream(traces).mapToDouble(row -> Vectors.dot(row, prior)).toArray()), -1);
+    Arrays.fill(prior, first, prior.length, -INHIBITION / totalHiddenTrace);
+    prior[tonic] = INHIBITION / meanTraces[tonic];
+    double[] currentOfPrior = Vectors.dots(traces, traces.length, prior);
+    Vectors.addScaled(prior, regression.apply(currentOfPrior), -1);
     return prior;
   }
 
-  /** {@code index}: {@code task * rows + row}. */
-  private double target(Experiment network, int neuron, int index) {
+  private double target(Experiment network, int condition, int bin, int neuron) {
     return neuron < firstHidden
-        ? network.tasks().get(index / rows).targets().get(index % rows, neuron)
-        : hiddenCurrents.get(neuron - firstHidden)[index] - external[neuron];
+        ? network.tasks().get(condition).targets().get(bin, neuron)
+        : hiddenInputs.get(neuron - firstHidden)[condition][bin] - draft.externalInput(neuron);
   }
 
   /** Completes the draft, or a network with corrected targets. */
   public Experiment addTo(Experiment network) {
-    int neurons = network.model().neurons();
-    NeuronRange all = new NeuronRange(0, neurons);
-    Precision precision = network.config().numerics().state();
-    int[] offsets = IntStream.rangeClosed(0, neurons).map(neuron -> Math.multiplyExact(neuron, sources.length)).toArray();
-    SynapseTable plastic = new SynapseTable(all, offsets, new int[offsets[neurons]], RealArray.allocate(precision, offsets[neurons]));
+    int neurons = model.neurons();
+    int[] offsets = new int[neurons + 1];
+    Arrays.setAll(offsets, neuron -> Math.multiplyExact(neuron, sources.length));
+    RealArray allWeights = RealArray.allocate(network.config().numerics().state(), offsets[neurons]);
+    SynapseTable plastic = new SynapseTable(new NeuronRange(0, neurons), offsets, new int[offsets[neurons]], allWeights);
     Parallel.forEach(neurons, neuron -> {
       Solver solver = Objects.requireNonNull(solvers.get(stimulationsOf(neuron)));
-      double[] weights = solver.regression.apply(Arrays.stream(samples).mapToDouble(i -> target(network, neuron, i)).toArray());
+      double[] targets = new double[samples.size()];
+      Arrays.setAll(targets, row -> target(network, samples.get(row).condition, samples.get(row).bin, neuron));
+      double[] weights = solver.regression.apply(targets);
       System.arraycopy(sources, 0, plastic.partners(), offsets[neuron], sources.length);
       for (int i = 0; i < weights.length; i++) {
-        plastic.weights().set(offsets[neuron] + i, weights[i] + (neuron < firstHidden ? 0 : solver.inhibition[i]));
+        allWeights.set(offsets[neuron] + i, weights[i] + (neuron < firstHidden ? 0 : solver.inhibition[i]));
       }
     });
-    List<TaskTables> tasks = Parallel.map(network.tasks().size(), task -> {
-      RealArray[] targets = IntStream.range(task * rows, (task + 1) * rows)
-          .mapToObj(
-              i -> RealArray
-                  .copyOf(precision, IntStream.range(0, neurons).mapToDouble(neuron -> target(network, neuron, i)).toArray(), neurons))
-          .toArray(RealArray[]::new);
-      return network.tasks().get(task).withTargets(new NeuronTable(all, targets));
-    });
-    return new Experiment(network.config(), network.model(), tasks).withPlasticSynapses(plastic);
+    TargetFormula ofAllNeurons = (condition, bin, neuron) -> target(network, condition, bin, neuron);
+    return ofAllNeurons.applyTo(network).withPlasticSynapses(plastic);
   }
 }

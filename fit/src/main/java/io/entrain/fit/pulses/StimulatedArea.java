@@ -1,48 +1,63 @@
 package io.entrain.fit.pulses;
 
+import io.entrain.fit.rates.RateTable;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /**
  * What stimulations do to the recorded neurons of an area as a whole. Its hidden neurons are to do the same.
  *
- * @param gains the total rate, relative to that without the stimulation, {@code [task * rows + row]}
+ * @param gains the total rate, relative to that without the stimulation, {@code [condition][bin]}
  * @param selectivities the fraction of the usual difference between conditions that is left, in the same order
  */
-record StimulatedArea(double[] gains, double[] selectivities) {
+record StimulatedArea(double[][] gains, double[][] selectivities) {
   /** A squared difference between conditions that is below about this fraction of its mean is too small to tell what is left of it. */
   private static final double MIN_POWER = 0.05;
 
-  /** {@code ratesHz}: those of each task, {@code [row * neurons + neuron]}. {@code units}: the recorded neurons of the area. */
-  static StimulatedArea of(List<float[]> ratesHz, List<Stimulation> stimulations, int rows, int[] units) {
-    int neurons = ratesHz.getFirst().length / rows;
-    IntFunction<double[]> rates = i -> Arrays.stream(units).mapToDouble(unit -> ratesHz.get(i / rows)[i % rows * neurons + unit]).toArray();
-    double[] gains = new double[ratesHz.size() * rows];
-    Arrays.fill(gains, 1);
-    double[] selectivities = gains.clone();
-    for (Stimulation each : stimulations) {
-      List<Stimulation> conditions = stimulations.stream().filter(other -> other.name().equals(each.name())).toList();
-      double[] powers = new double[rows];
-      double[] products = new double[rows];
-      for (int row = 0; row < rows; row++) {
-        double[] usual = rates.apply(each.undisturbed() * rows + row);
-        double[] changed = rates.apply(each.task() * rows + row);
-        gains[each.task() * rows + row] = Vectors.mean(changed) / Vectors.mean(usual);
-        for (Stimulation other : conditions) {
-          Vectors.addScaled(usual, rates.apply(other.undisturbed() * rows + row), -1.0 / conditions.size());
-          Vectors.addScaled(changed, rates.apply(other.task() * rows + row), -1.0 / conditions.size());
-        }
-        powers[row] = Vectors.dot(usual, usual);
-        products[row] = Vectors.dot(usual, changed);
-      }
-      double minPower = MIN_POWER * Vectors.mean(powers) + Double.MIN_NORMAL;
-      for (int row = 0; row < rows; row++) {
-        selectivities[each.task() * rows + row] = Math.clamp((products[row] + minPower) / (powers[row] + minPower), 0, 1);
-      }
+  /** {@code area}: the rates of its recorded neurons. */
+  static StimulatedArea of(RateTable area, List<Stimulation> stimulations) {
+    double[] unchanged = new double[area.bins()];
+    Arrays.fill(unchanged, 1);
+    double[][] gains = new double[area.conditions()][];
+    Arrays.fill(gains, unchanged);
+    double[][] selectivities = gains.clone();
+    for (Stimulation stimulation : stimulations) {
+      List<Stimulation> inAllConditions = stimulations.stream().filter(other -> other.name().equals(stimulation.name())).toList();
+      gains[stimulation.task()] = gain(area, stimulation);
+      selectivities[stimulation.task()] = selectivity(area, stimulation, inAllConditions);
     }
     return new StimulatedArea(gains, selectivities);
+  }
+
+  private static double[] gain(RateTable area, Stimulation stimulation) {
+    double[] gain = new double[area.bins()];
+    for (int bin = 0; bin < gain.length; bin++) {
+      double stimulatedHz = Vectors.mean(area.populationVector(stimulation.task(), bin));
+      double controlHz = Vectors.mean(area.populationVector(stimulation.undisturbed(), bin));
+      gain[bin] = stimulatedHz / controlHz;
+    }
+    return gain;
+  }
+
+  /** Returns c's / c'c in each bin, where c and s are the control and the stimulated rates minus their means over the conditions. */
+  private static double[] selectivity(RateTable area, Stimulation stimulation, List<Stimulation> inAllConditions) {
+    double[] powers = new double[area.bins()];
+    double[] overlaps = new double[area.bins()];
+    for (int bin = 0; bin < powers.length; bin++) {
+      double[] control = area.populationVector(stimulation.undisturbed(), bin);
+      double[] stimulated = area.populationVector(stimulation.task(), bin);
+      for (Stimulation other : inAllConditions) {
+        Vectors.addScaled(control, area.populationVector(other.undisturbed(), bin), -1.0 / inAllConditions.size());
+        Vectors.addScaled(stimulated, area.populationVector(other.task(), bin), -1.0 / inAllConditions.size());
+      }
+      powers[bin] = Vectors.dot(control, control);
+      overlaps[bin] = Vectors.dot(control, stimulated);
+    }
+    double minPower = MIN_POWER * Vectors.mean(powers) + Double.MIN_NORMAL;
+    double[] selectivity = new double[powers.length];
+    Arrays.setAll(selectivity, bin -> Math.clamp((overlaps[bin] + minPower) / (powers[bin] + minPower), 0, 1));
+    return selectivity;
   }
 }

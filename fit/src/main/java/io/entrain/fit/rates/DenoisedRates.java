@@ -41,8 +41,7 @@ final class DenoisedRates {
   private synchronized Denoiser.Result denoised() {
     if (denoised == null) {
       SpikeTrains trials = reader.get();
-      denoised = Denoiser.denoise(
-          trials, rows, rowMs, some -> ResponseEstimate.inRows(new ResponseEstimate(some, rows, rowMs).rates(0), trials.neurons()));
+      denoised = Denoiser.denoise(trials, rows, rowMs, some -> new ResponseEstimate(some, rows, rowMs).rates(0).toMatrix());
     }
     return denoised;
   }

@@ -23,7 +23,6 @@ import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialEvents.Event;
 import io.entrain.recording.TrialRates;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +59,7 @@ public final class EstimatedRates implements RatesToLearn {
   /** Their trials to be learned; none if there are too few for an estimate. All variants of this object share them. */
   private final List<PseudoPopulation> populations;
 
-  private @Nullable List<float[]> tablesHz;
+  private @Nullable RateTable table;
 
   private final SessionEvents events;
 
@@ -93,22 +91,22 @@ public final class EstimatedRates implements RatesToLearn {
         .findFirst();
   }
 
-  private Optional<List<float[]>> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {
+  private Optional<RateTable> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {
     if (populations.isEmpty()) {
       return Optional.empty();
     }
-    List<List<float[]>> own = SessionPart.map(
+    List<RateTable> own = SessionPart.map(
         populations,
         each -> StimulatedRates
             .appendTo(estimate.apply(each.denoised(session)), () -> each.trials(tasks()), each.part().alone(session), afterMs));
-    return Optional.of(IntStream.range(0, tasks()).mapToObj(task -> {
-      float[] table = new float[rows() * neurons()];
-      for (int i = 0; i < own.size(); i++) {
-        SessionPart part = populations.get(i).part();
-        part.copy(part.ratesOrImputed(session, task, own.get(i)::get), table);
+    RateTable all = RateTable.zeros(tasks(), rows(), neurons());
+    for (int i = 0; i < populations.size(); i++) {
+      SessionPart part = populations.get(i).part();
+      for (int task = 0; task < tasks(); task++) {
+        part.copy(part.ratesOrImputed(session, task, own.get(i).stored()::get), all.stored().get(task));
       }
-      return table;
-    }).toList());
+    }
+    return Optional.of(all);
   }
 
   /** The same without the trials in which neurons were stimulated. */
@@ -158,7 +156,7 @@ public final class EstimatedRates implements RatesToLearn {
 
   private boolean needsShorterRows() {
     return undisturbed().ratesHz(DenoisedRates::filtered, 0)
-        .filter(tables -> new RateTables(neurons(), rows(), rowMs(), tables).timescaleMs() < LEAST_ROWS * rowMs())
+        .filter(tables -> new GivenRates(tables, rowMs()).timescaleMs() < LEAST_ROWS * rowMs())
         .isPresent();
   }
 
@@ -298,11 +296,11 @@ public final class EstimatedRates implements RatesToLearn {
   }
 
   @Override
-  public synchronized List<float[]> tablesHz() {
-    if (tablesHz == null) {
-      tablesHz = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> ConvertedRecording.rates(recording));
+  public synchronized RateTable table() {
+    if (table == null) {
+      table = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> RateTable.ofStored(ConvertedRecording.rates(recording), neurons()));
     }
-    return tablesHz;
+    return table;
   }
 
   @Override
@@ -331,30 +329,12 @@ public final class EstimatedRates implements RatesToLearn {
         time -> EarlyDifference.existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(each.trials(tasks()), time))));
   }
 
-  /** The rates that figures show. */
-  private List<float[]> shownHz() {
-    return TrialRates.of(recording, session).map(tables -> tables.stream().map(EstimatedRates::single).toList())
-        .orElseGet(() -> ConvertedRecording.rates(recording).stream().map(this::inRows).toList());
-  }
-
-  /** A table of the recording, in which each row is repeated as often as it has rows here. */
-  private float[] inRows(float[] table) {
-    int neurons = session.neurons().rows();
-    int rows = session.timing().rows();
-    int recorded = table.length / neurons;
-    float[] result = new float[rows * neurons];
-    for (int row = 0; row < rows; row++) {
-      System.arraycopy(table, row * recorded / rows * neurons, result, row * neurons, neurons);
-    }
-    return result;
-  }
-
-  public static float[] single(double[] values) {
-    float[] result = new float[values.length];
-    for (int i = 0; i < result.length; i++) {
-      result[i] = (float) values[i];
-    }
-    return result;
+  /** The rates that figures show. Without spikes, each bin of the recording is repeated as often as it has rows here. */
+  private RateTable shown() {
+    return TrialRates.of(recording, session).map(tables -> RateTable.ofStoredDoubles(tables, neurons())).orElseGet(() -> {
+      RateTable recorded = RateTable.ofStored(ConvertedRecording.rates(recording), neurons());
+      return RateTable.of(tasks(), rows(), neurons(), (task, row, neuron) -> recorded.hz(task, row * recorded.bins() / rows(), neuron));
+    });
   }
 
   /**
@@ -366,9 +346,9 @@ public final class EstimatedRates implements RatesToLearn {
   public boolean write(Path target) {
     ratesHz(DenoisedRates::responses, afterMs()).ifPresent(
         ratesHz -> new ConvertedRecording(
-            session.neurons(), session.trials(), session.tasks(), session.timing(), shownHz(), List.of(),
+            session.neurons(), session.trials(), session.tasks(), session.timing(), shown().stored(), List.of(),
             Optional.empty(), session.stimulations(), provenance())
-            .write(target, ratesHz));
+            .write(target, ratesHz.stored()));
     return !populations.isEmpty();
   }
 
@@ -377,12 +357,12 @@ public final class EstimatedRates implements RatesToLearn {
    * those of the Wiener filter alone.
    */
   public boolean isStoredIn(Path file) {
-    Object[] stored = ConvertedRecording.rates(file).stream().limit(session.undisturbedTasks()).toArray();
+    RateTable stored = RateTable.ofStored(ConvertedRecording.rates(file).stream().limit(session.undisturbedTasks()).toList(), neurons());
     return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses)
         .flatMap(
             estimate -> Stream.of(DELAY_OF_EARLIER_RELEASES_MS, RESPONSE_DELAY_MS)
                 .flatMap(delayMs -> ratesHz(estimate, rowMs() / 2 + delayMs).stream()))
-        .anyMatch(ratesHz -> Arrays.deepEquals(ratesHz.subList(0, session.undisturbedTasks()).toArray(), stored));
+        .anyMatch(ratesHz -> ratesHz.firstConditions(session.undisturbedTasks()).hasSameRates(stored));
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */

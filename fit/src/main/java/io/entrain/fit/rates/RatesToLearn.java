@@ -20,8 +20,7 @@ public interface RatesToLearn {
   /** Time between two rows, ms. */
   double rowMs();
 
-  /** Rates in Hz, a table for each task, {@code [row * neurons + neuron]}. */
-  List<float[]> tablesHz();
+  RateTable table();
 
   /** The events in the trials, in order of time; empty if none is known. */
   List<Event> events();
@@ -34,19 +33,21 @@ public interface RatesToLearn {
    * its period divided by 2 pi. Infinite if the rates are constant.
    */
   default double timescaleMs() {
-    int neurons = neurons();
+    RateTable table = table();
+    int bins = table.bins();
     double variance = 0;
     double slope = 0;
-    for (float[] table : tablesHz()) {
-      for (int neuron = 0; neuron < neurons; neuron++) {
-        double mean = 0;
-        for (int i = neuron; i < table.length; i += neurons) {
-          mean += table[i] / rows();
+    for (int condition = 0; condition < table.conditions(); condition++) {
+      for (int neuron = 0; neuron < table.neurons(); neuron++) {
+        double meanHz = 0;
+        for (int bin = 0; bin < bins; bin++) {
+          meanHz += table.hz(condition, bin, neuron) / bins;
         }
-        for (int i = neuron; i < table.length; i += neurons) {
-          variance += (table[i] - mean) * (table[i] - mean);
-          double step = i < neurons ? 0 : table[i] - table[i - neurons];
-          slope += step * step;
+        for (int bin = 0; bin < bins; bin++) {
+          float rateHz = table.hz(condition, bin, neuron);
+          variance += (rateHz - meanHz) * (rateHz - meanHz);
+          double stepHz = bin == 0 ? 0 : rateHz - table.hz(condition, bin - 1, neuron);
+          slope += stepHz * stepHz;
         }
       }
     }

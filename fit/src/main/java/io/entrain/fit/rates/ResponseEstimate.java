@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the firing rates behind recorded spikes by a Wiener filter: each frequency of the mean response is multiplied by the share of
@@ -37,7 +38,7 @@ public final class ResponseEstimate {
    * @param spikes trials of all tasks; at least two of each
    */
   ResponseEstimate(SpikeTrains spikes, int rows, double binMs) {
-    this(spikes, rows, binMs, List.of(), 0, true);
+    this(spikes, rows, binMs, null, 0, true);
   }
 
   /**
@@ -45,7 +46,7 @@ public final class ResponseEstimate {
    *
    * @param reduced whether the result is reduced where it could be chance
    */
-  private ResponseEstimate(SpikeTrains spikes, int rows, double binMs, List<float[]> expectedHz, double afterMs, boolean reduced) {
+  private ResponseEstimate(SpikeTrains spikes, int rows, double binMs, @Nullable RateTable expectedHz, double afterMs, boolean reduced) {
     neurons = spikes.neurons();
     this.rows = rows;
     this.binMs = binMs;
@@ -53,7 +54,7 @@ public final class ResponseEstimate {
     double[][] cosines = cosines(0);
     List<Spectrum> tasks = Parallel.map(spikes.tasks(), task -> {
       Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == task).toList(), cosines);
-      return expectedHz.isEmpty() ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.get(task), cosines));
+      return expectedHz == null ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.condition(task), cosines));
     });
     responses = reduced ? filtered(tasks) : tasks.stream().map(Spectrum::mean).toList();
   }
@@ -72,29 +73,22 @@ public final class ResponseEstimate {
   /**
    * Estimates by how much the rates behind spikes exceed the expected ones.
    *
-   * @param expectedHz rates of each task, Hz, {@code [row * neurons + neuron]}
-   * @param afterMs time of each of these rates after the centre of its row
-   * @return differences in the same order
+   * @param afterMs time of each expected rate after the centre of its row
    */
-  public static List<float[]> excess(SpikeTrains spikes, List<float[]> expectedHz, double binMs, double afterMs) {
-    int rows = expectedHz.getFirst().length / spikes.neurons();
-    ResponseEstimate estimate = new ResponseEstimate(spikes, rows, binMs, expectedHz, afterMs, true);
-    double[][] cosines = estimate.cosines(0);
-    return estimate.responses.stream().map(coefficients -> estimate.ratesHz(coefficients, cosines)).toList();
+  public static RateTable excess(SpikeTrains spikes, RateTable expected, double binMs, double afterMs) {
+    return new ResponseEstimate(spikes, expected.bins(), binMs, expected, afterMs, true).changes(0);
   }
 
   /** By how much the PSTH of each task exceeds the expected rates, at the centres of the rows. */
-  static List<float[]> unfilteredExcess(SpikeTrains spikes, List<float[]> expectedHz, double binMs) {
-    return new ResponseEstimate(spikes, expectedHz.getFirst().length / spikes.neurons(), binMs, expectedHz, 0, false).changes(0);
+  static RateTable unfilteredExcess(SpikeTrains spikes, RateTable expected, double binMs) {
+    return new ResponseEstimate(spikes, expected.bins(), binMs, expected, 0, false).changes(0);
   }
 
   /** Coefficients of the difference between a response and the expected rates. */
-  private double[][] difference(double[][] response, double afterMs, float[] expectedHz, double[][] cosines) {
-    float[] differences = ratesHz(response, cosines(afterMs));
-    for (int i = 0; i < differences.length; i++) {
-      differences[i] -= expectedHz[i];
-    }
-    return coefficients(inRows(List.of(differences), neurons), cosines);
+  private double[][] difference(double[][] response, double afterMs, RateTable expected, double[][] cosines) {
+    RateTable measured = ratesHz(response, cosines(afterMs));
+    RateTable difference = measured.withValues((_, bin, neuron) -> measured.hz(0, bin, neuron) - expected.hz(0, bin, neuron));
+    return coefficients(difference.toMatrix(), cosines);
   }
 
   private double[][] coefficients(double[][] ratesHz, double[][] cosines) {
@@ -109,19 +103,6 @@ public final class ResponseEstimate {
     return coefficients;
   }
 
-  /** The tables of all tasks as one, {@code [task * rows + row][neuron]}. */
-  static double[][] inRows(List<float[]> tables, int neurons) {
-    int rows = tables.getFirst().length / neurons;
-    double[][] result = new double[tables.size() * rows][neurons];
-    for (int row = 0; row < result.length; row++) {
-      float[] table = tables.get(row / rows);
-      for (int i = 0; i < neurons; i++) {
-        result[row][i] = table[row % rows * neurons + i];
-      }
-    }
-    return result;
-  }
-
   /** Cosine of each frequency at a time after the centre of each row, {@code [row][frequency]}; orthonormal at the centres. */
   private double[][] cosines(double afterMs) {
     double[][] cosines = new double[rows][frequencies];
@@ -133,28 +114,20 @@ public final class ResponseEstimate {
     return cosines;
   }
 
-  /**
-   * The rates of each task, Hz, {@code [row * neurons + neuron]}.
-   *
-   * @param afterMs time of each rate after the centre of its row
-   */
-  List<float[]> rates(double afterMs) {
-    List<float[]> rates = changes(afterMs);
-    rates.forEach(ResponseEstimate::limit);
-    return rates;
+  /** The rates at a time {@code afterMs} after the centre of each row. */
+  RateTable rates(double afterMs) {
+    return limited(changes(afterMs));
   }
 
-  /** Sets rates that are too low to the lowest one that has a mean input. */
-  static void limit(float[] ratesHz) {
-    for (int i = 0; i < ratesHz.length; i++) {
-      ratesHz[i] = Math.max(LEAST_HZ, ratesHz[i]);
-    }
+  /** Raises rates that are too low to the lowest one that has a mean input. */
+  static RateTable limited(RateTable rates) {
+    return rates.withValues((condition, bin, neuron) -> Math.max(LEAST_HZ, rates.hz(condition, bin, neuron)));
   }
 
   /** As {@link #rates}, but not limited to values that a rate can have. */
-  List<float[]> changes(double afterMs) {
+  RateTable changes(double afterMs) {
     double[][] cosines = cosines(afterMs);
-    return responses.stream().map(coefficients -> ratesHz(coefficients, cosines)).toList();
+    return RateTable.concatenate(responses.stream().map(coefficients -> ratesHz(coefficients, cosines)).toList());
   }
 
   /**
@@ -226,8 +199,8 @@ public final class ResponseEstimate {
     return terms.getSum();
   }
 
-  private float[] ratesHz(double[][] coefficients, double[][] cosines) {
-    float[] rates = new float[rows * neurons];
+  private RateTable ratesHz(double[][] coefficients, double[][] cosines) {
+    RateTable rates = RateTable.zeros(1, rows, neurons);
     double[] sums = new double[neurons];
     for (int row = 0; row < rows; row++) {
       Arrays.fill(sums, 0);
@@ -235,7 +208,7 @@ public final class ResponseEstimate {
         Vectors.addScaled(sums, coefficients[f], cosines[row][f]);
       }
       for (int i = 0; i < neurons; i++) {
-        rates[row * neurons + i] = (float) (1000 * sums[i] / binMs);
+        rates.set(0, row, i, 1000 * sums[i] / binMs);
       }
     }
     return rates;

@@ -29,25 +29,26 @@ public final class ResponseSharpness {
 
   private final int neurons;
   private final double rowMs;
-  private final List<float[]> tablesHz;
+  private final RateTable responses;
   private final double variance;
 
   public ResponseSharpness(RatesToLearn rates) {
     neurons = rates.neurons();
     rowMs = rates.rowMs();
-    tablesHz = rates.tablesHz();
-    double[] means = new double[neurons];
-    for (float[] table : tablesHz) {
-      for (int i = 0; i < table.length; i++) {
-        means[i % neurons] += (double) table[i] * neurons / table.length / tablesHz.size();
+    responses = rates.table();
+    double[][] samplesHz = responses.toMatrix();
+    double[] meansHz = new double[neurons];
+    for (double[] ratesHz : samplesHz) {
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        meansHz[neuron] += ratesHz[neuron] / responses.bins() / responses.conditions();
       }
     }
     double sum = 0;
     double squares = 0;
-    for (float[] table : tablesHz) {
-      for (int i = 0; i < table.length; i++) {
-        sum += (table[i] - means[i % neurons]) * (table[i] - means[i % neurons]);
-        squares += (double) table[i] * table[i];
+    for (double[] ratesHz : samplesHz) {
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        sum += (ratesHz[neuron] - meansHz[neuron]) * (ratesHz[neuron] - meansHz[neuron]);
+        squares += ratesHz[neuron] * ratesHz[neuron];
       }
     }
     variance = sum > ROUNDING * squares ? sum : 0;
@@ -78,10 +79,10 @@ public final class ResponseSharpness {
   /** The part of the variance that smoothing takes from each row, added over neurons and tasks. */
   double[] losses(double widthMs) {
     double[] kernel = kernel(widthMs);
-    double[] losses = new double[tablesHz.getFirst().length / neurons];
+    double[] losses = new double[responses.bins()];
     double[] smooth = new double[neurons];
-    for (float[] ofTask : tablesHz) {
-      double[][] table = ResponseEstimate.inRows(List.of(ofTask), neurons);
+    for (int condition = 0; condition < responses.conditions(); condition++) {
+      double[][] table = responses.condition(condition).toMatrix();
       for (int row = 0; row < losses.length; row++) {
         Arrays.fill(smooth, 0);
         for (int shift = 1 - kernel.length; shift < kernel.length; shift++) {

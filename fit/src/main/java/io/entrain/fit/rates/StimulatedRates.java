@@ -2,7 +2,6 @@ package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.linalg.Vectors;
-import io.entrain.parallel.Lazy;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
@@ -25,24 +24,24 @@ public final class StimulatedRates {
   private StimulatedRates() {}
 
   /**
-   * Returns by how much the rates exceed the expected ones, {@code [row * neurons + neuron]}. It is 0 before the stimulation.
+   * Returns by how much the rates in the trials of a stimulation exceed the expected ones. It is 0 before the stimulation.
    *
    * @param trials those of all tasks
+   * @param expected a table with one condition, like the result
    */
-  public static float[] excessHz(SpikeTrains trials, Stimulation stimulation, float[] expectedHz, double rowMs) {
-    int neurons = trials.neurons();
-    SpikeTrains own = trials.select(trial -> trial.task() == stimulation.task()).withTasks(_ -> 0);
-    double[][] raw = ResponseEstimate.inRows(ResponseEstimate.unfilteredExcess(own, List.of(expectedHz), rowMs), neurons);
-    int first = stimulation.firstRow(rowMs, raw.length);
-    int end = stimulation.endRow(rowMs, raw.length);
-    double[][] during = Arrays.copyOfRange(raw, first, end);
-    double[][] after = Arrays.copyOfRange(raw, end, raw.length);
-    float[] excessHz = new float[expectedHz.length];
-    for (int row = first; row < raw.length; row++) {
-      double[] values = row < end ? smoothed(during, row - first, WIDTH_MS / rowMs) : smoothed(after, row - end, WIDTH_MS / rowMs);
-      System.arraycopy(EstimatedRates.single(values), 0, excessHz, row * neurons, neurons);
+  public static RateTable excess(SpikeTrains trials, Stimulation stimulation, RateTable expected, double binMs) {
+    SpikeTrains stimulated = trials.select(trial -> trial.task() == stimulation.task()).withTasks(_ -> 0);
+    double[][] rawHz = ResponseEstimate.unfilteredExcess(stimulated, expected, binMs).toMatrix();
+    int bins = expected.bins();
+    int first = stimulation.firstRow(binMs, bins);
+    int end = stimulation.endRow(binMs, bins);
+    double[][] during = Arrays.copyOfRange(rawHz, first, end);
+    double[][] after = Arrays.copyOfRange(rawHz, end, bins);
+    double[][] smoothedHz = new double[bins][expected.neurons()];
+    for (int bin = first; bin < bins; bin++) {
+      smoothedHz[bin] = bin < end ? smoothed(during, bin - first, WIDTH_MS / binMs) : smoothed(after, bin - end, WIDTH_MS / binMs);
     }
-    return excessHz;
+    return expected.withValues((_, bin, neuron) -> smoothedHz[bin][neuron]);
   }
 
   /** The kernel is reflected at the ends of a phase, so that the mean of each phase stays as it is. */
@@ -59,23 +58,25 @@ public final class StimulatedRates {
   }
 
   /**
-   * The rates of all tasks of a session, {@code [row * neurons + neuron]}.
+   * The rates of all tasks of a session.
    *
    * @param reader returns the trials of all tasks, at least two of each; it is called only if there are stimulations
    * @param afterMs time of each rate after the centre of its row
    */
-  static List<float[]> appendTo(ResponseEstimate undisturbed, Supplier<SpikeTrains> reader, Session session, double afterMs) {
-    List<float[]> rates = new ArrayList<>(undisturbed.rates(afterMs));
-    Lazy<SpikeTrains> trials = new Lazy<>(reader);
-    Lazy<List<float[]>> atCentres = new Lazy<>(() -> undisturbed.rates(0));
-    for (Stimulation each : session.stimulations()) {
-      float[] own = excessHz(trials.get(), each, atCentres.get().get(each.undisturbed()), 1000 * session.timing().binWidthS());
-      for (int i = 0; i < own.length; i++) {
-        own[i] += rates.get(each.undisturbed())[i];
-      }
-      ResponseEstimate.limit(own);
-      rates.add(own);
+  static RateTable appendTo(ResponseEstimate undisturbed, Supplier<SpikeTrains> reader, Session session, double afterMs) {
+    RateTable control = undisturbed.rates(afterMs);
+    if (session.stimulations().isEmpty()) {
+      return control;
     }
-    return rates;
+    SpikeTrains trials = reader.get();
+    RateTable atCentres = undisturbed.rates(0);
+    List<RateTable> all = new ArrayList<>(List.of(control));
+    for (Stimulation stimulation : session.stimulations()) {
+      int condition = stimulation.undisturbed();
+      RateTable effect = excess(trials, stimulation, atCentres.condition(condition), 1000 * session.timing().binWidthS());
+      RateTable sum = effect.withValues((_, bin, neuron) -> effect.hz(0, bin, neuron) + control.hz(condition, bin, neuron));
+      all.add(ResponseEstimate.limited(sum));
+    }
+    return RateTable.concatenate(all);
   }
 }

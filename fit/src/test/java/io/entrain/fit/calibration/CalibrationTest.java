@@ -2,6 +2,7 @@ package io.entrain.fit.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.fit.rates.RateTable;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,12 +11,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CalibrationTest {
+  private static final RateTable NO_EXCESS = RateTable.zeros(1, 1, 1);
+
   /** Two rows of two neurons; only the first neuron has a bias. */
   @Test
   void shouldDoubleOnlyTheBiasOfEachNeuronForTheHalfStep() {
-    assertThat(
-        Calibration.withWholeBias(new float[] {3, 1, 1, -1}, new float[] {10, 30, 30, 30}, new double[] {0.1, 0}, i -> 0.1 * (1 - i)))
-        .containsExactly(4, 1, 4, -1);
+    RateTable excess = RateTable.ofStored(List.of(new float[] {3, 1, 1, -1}), 2);
+    RateTable wanted = RateTable.ofStored(List.of(new float[] {10, 30, 30, 30}), 2);
+    assertThat(TargetCorrection.withWholeBias(excess, wanted, new double[] {0.1, 0}, i -> 0.1 * (1 - i)).all())
+        .containsExactly(4.0, 1.0, 4.0, -1.0);
   }
 
   /** Each case has the losses of all pilot runs that are worthwhile: until the loss is small, hardly falls, or four were made. */
@@ -24,7 +28,7 @@ class CalibrationTest {
   void shouldRepeatPilotRunsWhileALargeLossFalls(String losses) {
     List<Double> expected = Stream.of(losses.split(" ")).map(Double::valueOf).toList();
     double[] none = {};
-    assertThat(Calibration.corrections(1, earlier -> new PilotErrors(List.of(), none, expected.get(earlier.size()), none, none, 1)))
+    assertThat(Calibration.corrections(1, earlier -> new PilotErrors(NO_EXCESS, none, expected.get(earlier.size()), none, none, 1)))
         .map(PilotErrors::scoreLoss).isEqualTo(expected);
   }
 
@@ -34,7 +38,7 @@ class CalibrationTest {
     List<Double> measured = Stream.of(losses.split(" ")).map(Double::valueOf).toList();
     double[] none = {};
     List<PilotErrors> errors =
-        Calibration.corrections(2, earlier -> new PilotErrors(List.of(), none, measured.get(earlier.size()), none, none, 1));
+        Calibration.corrections(2, earlier -> new PilotErrors(NO_EXCESS, none, measured.get(earlier.size()), none, none, 1));
     assertThat(errors).hasSameSizeAs(measured);
     assertThat(Calibration.applied(errors)).isEqualTo(errors.subList(0, applied));
   }

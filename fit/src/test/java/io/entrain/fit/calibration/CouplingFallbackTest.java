@@ -7,6 +7,7 @@ import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.calibration.CouplingFallback.Choice;
 import io.entrain.fit.calibration.CouplingFallback.Extent;
 import io.entrain.fit.calibration.CouplingFallback.Removal;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
@@ -20,13 +21,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CouplingFallbackTest {
+  private static final RateTable NO_EXCESS = RateTable.zeros(1, 1, 1);
+
   private final List<String> warnings = new ArrayList<>();
   private final List<CouplingOutcome> outcomes = new ArrayList<>();
 
   /** Of four neurons, the second has most of the error, and the fourth fires ten times too much. */
   private static PilotErrors errors(double unexplained) {
     return new PilotErrors(
-        List.of(), new double[] {0.1 * unexplained, 0.9 * unexplained, 0, 0}, unexplained, new double[] {5, 50, 5, 2},
+        NO_EXCESS, new double[] {0.1 * unexplained, 0.9 * unexplained, 0, 0}, unexplained, new double[] {5, 50, 5, 2},
         new double[] {5, 60, 5, 0.2}, 100);
   }
 

@@ -8,13 +8,12 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
+import io.entrain.fit.rates.RateTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.ExpectedTraces;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,10 +31,9 @@ class RegressionStartTest {
         """).init();
     Experiment draft = Experiment.read(ExperimentDirectory.open(directory));
     TimeConfig time = draft.config().time();
-    float[] ratesHz = new float[time.targetRows() * NEURONS];
-    Arrays.fill(ratesHz, 20);
+    RateTable rates = RateTable.of(1, time.targetRows(), NEURONS, (_, _, _) -> 20);
 
-    SynapseTable synapses = new RegressionStart(draft, List.of(ratesHz), 10).addTo(draft, 1).model().plasticSynapses();
+    SynapseTable synapses = new RegressionStart(draft, rates, 10).addTo(draft, 1).model().plasticSynapses();
 
     TaskTables task = draft.tasks().getFirst();
     RandomTrialInputs trial = new RandomTrialInputs(draft.config(), draft.model().constants(), "test", 0, task);

@@ -80,7 +80,7 @@ class EstimatedRatesTest {
 
   /** Two neurons in ten rows, each with this number of bins. Both fire mainly in one bin. */
   private float[] burst(int parts) {
-    float[] ratesHz = EstimatedRates.single(random.doubles(20L * parts, 0, 10).toArray());
+    float[] ratesHz = RateTable.ofStoredDoubles(List.of(random.doubles(20L * parts, 0, 10).toArray()), 2).stored().getFirst();
     Arrays.fill(ratesHz, 10 * parts, 10 * parts + 2, 200);
     return ratesHz;
   }

@@ -104,7 +104,7 @@ class PartlyObservedTest {
 
   @Test
   void shouldLearnTheRatesOfTheObservedTrials() {
-    float[] ratesHz = EstimatedRates.of(new RecordingFile(pooled), 1).tablesHz().getFirst();
+    float[] ratesHz = EstimatedRates.of(new RecordingFile(pooled), 1).table().stored().getFirst();
 
     for (int neuron = 0; neuron < NEURONS; neuron++) {
       int own = neuron;
@@ -115,7 +115,7 @@ class PartlyObservedTest {
 
   @Test
   void shouldLearnTheEndOfTheWindowFromTheTrialsThatLastSoLong() {
-    float[] ratesHz = new ResponseEstimate(cutShort(SpikeTrains.read(complete)), 50, 20).rates(0).getFirst();
+    float[] ratesHz = new ResponseEstimate(cutShort(SpikeTrains.read(complete)), 50, 20).rates(0).stored().getFirst();
 
     assertThat(IntStream.range(45, 50).mapToDouble(row -> ratesHz[row * NEURONS]).average().orElseThrow())
         .isCloseTo(2 * RATE_HZ, within(4.0));

@@ -86,7 +86,7 @@ class ResponseEstimateTest {
   @Test
   void shouldBeCloserToTheTruthThanAnyFixedSmoothing() {
     SpikeTrains spikes = spikes(20);
-    double error = error(new ResponseEstimate(spikes, ROWS, BIN_MS).rates(0));
+    double error = error(new ResponseEstimate(spikes, ROWS, BIN_MS).rates(0).stored());
     for (double sdMs : new double[] {10, 30, 50, 100, 200}) {
       assertThat(error).as("smoothing of %s ms", sdMs).isLessThan(0.9 * error(smoothed(spikes, sdMs)));
     }
@@ -94,8 +94,8 @@ class ResponseEstimateTest {
 
   @Test
   void shouldKeepMoreOfTheResponseWithMoreTrials() {
-    assertThat(error(new ResponseEstimate(spikes(200), ROWS, BIN_MS).rates(0)))
-        .isLessThan(0.3 * error(new ResponseEstimate(spikes(10), ROWS, BIN_MS).rates(0)));
+    assertThat(error(new ResponseEstimate(spikes(200), ROWS, BIN_MS).rates(0).stored()))
+        .isLessThan(0.3 * error(new ResponseEstimate(spikes(10), ROWS, BIN_MS).rates(0).stored()));
   }
 
   @Test
@@ -105,7 +105,7 @@ class ResponseEstimateTest {
       double[] times = random.doubles(400, 0, ROWS * BIN_MS).sorted().toArray();
       return new Trial(i % 2, 0, times, random.ints(times.length, 0, NEURONS).toArray());
     });
-    List<float[]> rates = new ResponseEstimate(new SpikeTrains(NEURONS, ROWS * BIN_MS, List.of(trials)), ROWS, BIN_MS).rates(0);
+    List<float[]> rates = new ResponseEstimate(new SpikeTrains(NEURONS, ROWS * BIN_MS, List.of(trials)), ROWS, BIN_MS).rates(0).stored();
     for (float[] table : rates) {
       for (float rate : table) {
         assertThat(rate).isBetween(6f, 14f);
@@ -118,7 +118,7 @@ class ResponseEstimateTest {
   void shouldFindWhereNeuronsFireMoreThanExpected() {
     float[] expected = new float[ROWS * NEURONS];
     Arrays.fill(expected, 5);
-    List<float[]> excess = ResponseEstimate.excess(spikes(200), List.of(expected, expected), BIN_MS, 0);
+    List<float[]> excess = ResponseEstimate.excess(spikes(200), RateTable.ofStored(List.of(expected, expected), NEURONS), BIN_MS, 0).stored();
     List<float[]> rates = excess.stream().map(table -> {
       float[] sum = table.clone();
       for (int i = 0; i < sum.length; i++) {
@@ -133,8 +133,8 @@ class ResponseEstimateTest {
   @Test
   void shouldKnowTheRatesBetweenTheCentresOfRows() {
     ResponseEstimate estimate = new ResponseEstimate(spikes(100), ROWS, BIN_MS);
-    float[] later = estimate.rates(BIN_MS).getFirst();
-    float[] now = estimate.rates(0).getFirst();
+    float[] later = estimate.rates(BIN_MS).stored().getFirst();
+    float[] now = estimate.rates(0).stored().getFirst();
     for (int i = 0; i < (ROWS - 1) * NEURONS; i++) {
       assertThat(later[i]).isCloseTo(now[i + NEURONS], within(1e-3f));
     }

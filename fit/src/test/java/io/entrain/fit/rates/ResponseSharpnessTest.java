@@ -20,7 +20,7 @@ class ResponseSharpnessTest {
       double late = (i / 2 + 0.5) * 10 - 1000;
       rates[i] = (float) (5 + 40 * Math.exp(-late * late / widthMs / widthMs / 2));
     }
-    return new ResponseSharpness(new RateTables(2, 200, 10, List.of(rates)));
+    return new ResponseSharpness(new GivenRates(RateTable.ofStored(List.of(rates), 2), 10));
   }
 
   @Test

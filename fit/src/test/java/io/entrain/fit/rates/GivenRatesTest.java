@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RateTablesTest {
+class GivenRatesTest {
   private static final int ROWS = 50;
   private static final int NEURONS = 30;
 
@@ -46,11 +46,11 @@ class RateTablesTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldFindTheTimeAxis(boolean timeFirst) {
-    RateTables rates = RateTables.read(source(timeFirst), 20);
+    GivenRates rates = GivenRates.read(source(timeFirst), 20);
     assertThat(rates.tasks()).isEqualTo(2);
     assertThat(rates.rows()).isEqualTo(ROWS);
     assertThat(rates.neurons()).isEqualTo(NEURONS);
-    assertThat(rates.tablesHz().get(1)[7 * NEURONS + 3]).isEqualTo((float) rate(7, 3));
+    assertThat(rates.table().hz(1, 7, 3)).isEqualTo((float) rate(7, 3));
   }
 
   @Test
@@ -59,14 +59,14 @@ class RateTablesTest {
     TargetSource some =
         new TargetSource(
             all.activity(), all.files(), all.dataset(), all.timeAxis(), Optional.of(new Rows(10, 29)), all.neuronMap());
-    RateTables rates = RateTables.read(some, 20);
+    GivenRates rates = GivenRates.read(some, 20);
     assertThat(rates.rows()).isEqualTo(20);
-    assertThat(rates.tablesHz().getFirst()[3]).isEqualTo((float) rate(10, 3));
+    assertThat(rates.table().hz(0, 0, 3)).isEqualTo((float) rate(10, 3));
   }
 
   @Test
   void shouldGiveParametersForANetworkThatKnowsTheTimeAndTheTask() {
-    String parameters = RecordedNetwork.parameters(RateTables.read(source(true), 20), Inputs.TILED);
+    String parameters = RecordedNetwork.parameters(GivenRates.read(source(true), 20), Inputs.TILED);
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + parameters, Path.of("")).experiment();
     assertThat(config.population().neurons()).isEqualTo(NEURONS);
     assertThat(config.time().trainDurationMs()).isEqualTo(1000);

@@ -5,25 +5,34 @@ import io.entrain.recording.RecordedTables;
 import io.entrain.recording.TableSize;
 import io.entrain.recording.TargetSource;
 import io.entrain.recording.TrialEvents.Event;
-import java.util.Arrays;
 import java.util.List;
 
 /** Mean rates of which nothing else is known: neither trials nor events. */
-public record RateTables(int neurons, int rows, double rowMs, List<float[]> tablesHz) implements RatesToLearn {
+public record GivenRates(RateTable table, double rowMs) implements RatesToLearn {
   /**
    * Reads all tables. Each column belongs to a neuron.
    *
    * @param rowMs time between two rows, which files do not say
    */
-  public static RateTables read(TargetSource source, double rowMs) {
+  public static GivenRates read(TargetSource source, double rowMs) {
     TableSize size = TableSize.of(source);
     RecordedTables tables = RecordedTableReader.read(source.along(size.timeAxis()), size.rows(), size.columns());
-    return new RateTables(tables.columns(), tables.rows(), rowMs, Arrays.stream(tables.tables()).map(EstimatedRates::single).toList());
+    return new GivenRates(RateTable.ofStoredDoubles(List.of(tables.tables()), tables.columns()), rowMs);
   }
 
   @Override
   public int tasks() {
-    return tablesHz.size();
+    return table.conditions();
+  }
+
+  @Override
+  public int rows() {
+    return table.bins();
+  }
+
+  @Override
+  public int neurons() {
+    return table.neurons();
   }
 
   @Override

@@ -1,0 +1,44 @@
+package io.entrain.fit.calibration;
+
+import io.entrain.experiment.Experiment;
+import io.entrain.experiment.TargetPlan;
+import io.entrain.fit.rates.RateTable;
+import io.entrain.input.RicciardiTransfer;
+
+/**
+ * A network before its calibration, whose targets come from Ricciardi's formula, and the rates that these targets stand for.
+ *
+ * @param cells the transfer function of each neuron
+ * @param rates the rates to be learned; 0 where a neuron has no target
+ * @param afterMs the time of these rates after the centres of their bins
+ */
+public record Draft(Experiment network, RicciardiTransfer[] cells, RateTable rates, double afterMs) {
+  /** {@code sigmas}: the strengths of the noise with which the formula has given the targets. */
+  public static Draft of(Experiment network, double[] sigmas, double afterMs) {
+    RicciardiTransfer[] cells = TargetPlan.transfers(network.config(), sigmas);
+    double[] external = network.model().constants().synapses().externalInput();
+    RateTable rates = RateTable.of(network.tasks().size(), network.config().time().targetRows(), cells.length, (condition, bin, neuron) -> {
+      double target = network.tasks().get(condition).targets().get(bin, neuron);
+      return Double.isNaN(target) ? 0 : cells[neuron].rate(target + external[neuron]);
+    });
+    return new Draft(network, cells, rates, afterMs);
+  }
+
+  /** The rates to be learned in the conditions without a stimulation. */
+  public RateTable controlRates() {
+    return rates.firstConditions(network.undisturbed().tasks().size());
+  }
+
+  public double binMs() {
+    return network.config().time().learnEveryMs();
+  }
+
+  public double externalInput(int neuron) {
+    return network.model().constants().synapses().externalInput()[neuron];
+  }
+
+  /** The total input that a neuron needs for its rate: its target and its external input. */
+  public double neededInput(int condition, int bin, int neuron) {
+    return network.tasks().get(condition).targets().get(bin, neuron) + externalInput(neuron);
+  }
+}

@@ -1,0 +1,100 @@
+package io.entrain.fit.calibration;
+
+import io.entrain.experiment.Experiment;
+import io.entrain.fit.FitDesign;
+import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.fit.variability.VariabilityFit;
+import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Lazy;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The {@link Step}s that several methods of a fit have in common, for one draft. A step that the design does not ask for changes nothing.
+ * What all networks of a calibration need is computed once. Not thread-safe.
+ */
+public final class SharedSteps {
+  private final Draft draft;
+  private final FitDesign design;
+  private final Optional<RecordedVariability> variability;
+  private final Lazy<RegressionStart> regression;
+  private final Lazy<StimulationWeights> stimulationWeights;
+  private final IdentityHashMap<PilotErrors, TargetCorrection> corrections = new IdentityHashMap<>();
+
+  /** {@code variability}: what trial currents are to reproduce; empty if the network gets none. */
+  public SharedSteps(Draft draft, FitDesign design, Optional<RecordedVariability> variability, List<LearnedStimulation> stimulations) {
+    this.draft = draft;
+    this.design = design;
+    this.variability = variability;
+    regression = new Lazy<>(() -> new RegressionStart(draft.network(), draft.controlRates(), draft.afterMs()));
+    stimulationWeights = new Lazy<>(() -> new StimulationWeights(draft, stimulations));
+  }
+
+  public Draft draft() {
+    return draft;
+  }
+
+  FitDesign design() {
+    return design;
+  }
+
+  Optional<RecordedVariability> variability() {
+    return variability;
+  }
+
+  /** Sets the recurrent weights to the couplings that are kept, with the {@link StimulationWeights}. */
+  public Step recurrentWeights() {
+    return (network, feedback) -> network.withPlasticSynapses(recurrentSynapses(feedback));
+  }
+
+  private SynapseTable recurrentSynapses(Step.Feedback feedback) {
+    SynapseTable couplings = feedback.removal().applyTo(draft.network().model().plasticSynapses());
+    List<PilotErrors> ofFrozenRuns = hasFrozenPilots() ? feedback.errors() : List.of();
+    return design.start().stimulations() ? stimulationWeights.get().addTo(couplings, ofFrozenRuns) : couplings;
+  }
+
+  private boolean hasFrozenPilots() {
+    return design.pilot().loopsPerTask() == 0;
+  }
+
+  /** Adds {@link TonicWeights}. A balanced network needs none, and one with {@link #trialCurrents} gets them in that step. */
+  public Step tonicWeights() {
+    boolean needed = variability.isEmpty() && design.pilot().correction() != FitDesign.Correction.TWO_ROUNDS;
+    return (network, _) -> needed ? TonicWeights.addTo(network, draft.controlRates()) : network;
+  }
+
+  /** Applies the {@link TargetCorrection} of each pilot run so far. */
+  public Step correctedTargets() {
+    return (network, feedback) -> {
+      Experiment corrected = network;
+      for (int run = 0; run < feedback.errors().size(); run++) {
+        Step.Feedback before = new Step.Feedback(feedback.removal(), feedback.errors().subList(0, run));
+        corrected = corrections.computeIfAbsent(feedback.errors().get(run), errors -> correction(errors, before)).applyTo(corrected);
+      }
+      return corrected;
+    };
+  }
+
+  private TargetCorrection correction(PilotErrors errors, Step.Feedback before) {
+    return hasFrozenPilots() ? TargetCorrection.ofFrozen(draft, errors, recurrentSynapses(before)) : TargetCorrection.of(draft, errors);
+  }
+
+  /** Adds the currents of a {@link VariabilityFit}, which lowers the targets, and then the tonic weights for these targets. */
+  public Step trialCurrents() {
+    return (network, feedback) -> {
+      if (variability.isEmpty()) {
+        return network;
+      }
+      SynapseTable plastic = network.model().plasticSynapses();
+      VariabilityFit fit = new VariabilityFit(variability.get(), draft.cells(), plastic, design.retainedFraction());
+      feedback.errors().forEach(errors -> errors.variability().ifPresent(fit::correct));
+      return TonicWeights.addTo(fit.addTo(network), draft.controlRates());
+    };
+  }
+
+  /** Sets the input weights by a {@link RegressionStart}. */
+  public Step inputRegression() {
+    return (network, _) -> design.start().regression() ? regression.get().addTo(network, design.penalties().input()) : network;
+  }
+}
