@@ -24,6 +24,7 @@ import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
 import io.entrain.fit.calibration.SharedSteps;
 import io.entrain.fit.calibration.Step;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.pulses.PulseStart;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
@@ -201,7 +202,7 @@ public final class CalibrationStage {
   private List<LearnedStimulation> learnedStimulations() {
     Provenance provenance = storedDraft.provenance();
     RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
-    return LearnedStimulation.of(rates.session(), Objects.requireNonNullElse(provenance.heldOutFold(), 0));
+    return LearnedStimulation.of(TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of()));
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {

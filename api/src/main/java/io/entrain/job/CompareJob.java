@@ -31,6 +31,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.Estimates;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.EventPulses;
@@ -39,6 +40,7 @@ import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.ExpectedRates;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice;
@@ -150,7 +152,8 @@ public final class CompareJob {
 
   public static Result run(Request request, JobContext context) {
     RecordingFile recording = new RecordingFile(request.recording());
-    return run(request, StoredNetwork.in(request.directory()), recording, fold -> new Estimates(recording, fold), context);
+    IntFunction<Estimates> estimates = fold -> new Estimates(TrainingSet.of(recording, fold, List.of()));
+    return run(request, StoredNetwork.in(request.directory()), recording, estimates, context);
   }
 
   /** Runs as a step of a job that has opened the files of the request. {@code estimates}: those for a held-out fold. */
@@ -183,10 +186,10 @@ public final class CompareJob {
     boolean unverified = fold > 0 && !heldOut;
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     int controlTasks = allModel.tasks() - stimulations.size();
-    Estimates estimates = ofFold.apply(fold);
+    Lazy<Estimates> estimates = new Lazy<>(() -> ofFold.apply(fold)); // only a converted recording has them
     Optional<EstimatedRates> denoised = recording.sessionIfConverted()
         .filter(session -> fold > 0 && session.undisturbedTasks() >= Math.min(controlTasks, session.tasks().size()))
-        .map(_ -> estimates.rates().resolved());
+        .map(_ -> estimates.get().rates().resolved());
     Optional<String> denoising = denoised.flatMap(rates -> rates.denoise(reporter));
     ComparedSessions compared = new ComparedSessions(allModel, sessions, reporter);
     List<ComparedResponses> responses = compared.map((part, simulated, trials) -> {

@@ -11,6 +11,7 @@ import io.entrain.fit.CouplingStart;
 import io.entrain.fit.Estimates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedCouplings;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.GroupEffect;
@@ -133,8 +134,8 @@ final class EffectReview {
     }
     Provenance provenance = network.provenance();
     FitSpec spec = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT);
-    Estimates estimates = new Estimates(recording.orElseThrow(), Objects.requireNonNullElse(provenance.heldOutFold(), 0));
-    return new RecordedCouplings(estimates, true, spec.excitatory(), spec.predict(), reporter, CouplingOutcome.Listener.NONE)
+    TrainingSet training = TrainingSet.of(recording.orElseThrow(), Objects.requireNonNullElse(provenance.heldOutFold(), 0), spec.predict());
+    return new RecordedCouplings(new Estimates(training), true, spec.excitatory(), reporter, CouplingOutcome.Listener.NONE)
         .weakenedLoops(network.config(), StoredDesign.of(network).design());
   }
 

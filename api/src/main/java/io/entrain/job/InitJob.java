@@ -21,6 +21,7 @@ import io.entrain.fit.NetworkTraits;
 import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.GivenRates;
 import io.entrain.fit.rates.RatesToLearn;
@@ -94,11 +95,11 @@ public final class InitJob {
     options = SourceResolver.resolve(sources);
     recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
-    estimates = recording.filter(_ -> !sources.embed()).map(file -> new Estimates(file, sources.heldOutFold().orElse(0)));
+    estimates = recording.filter(_ -> !sources.embed()).map(file -> new Estimates(TrainingSet.of(file, sources.heldOutFold().orElse(0), List.of())));
     boolean wholeRecording =
         sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
     couplings = estimates.filter(_ -> wholeRecording && request.inputs() != Inputs.PULSES)
-        .map(known -> new RecordedCouplings(known, true, sources.excitatory(), List.of(), reporter, this::warn));
+        .map(known -> new RecordedCouplings(known, true, sources.excitatory(), reporter, this::warn));
   }
 
   public static Result run(Request request, JobContext context) {

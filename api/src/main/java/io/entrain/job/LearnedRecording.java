@@ -6,6 +6,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.conversion.RecordingIdentity;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.EstimatedRatesFile;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
@@ -159,7 +161,7 @@ public final class LearnedRecording {
         "finding the held-out fold",
         () -> IntStream.concat(IntStream.rangeClosed(1, folds(session.get())), IntStream.of(0))
             .filter(
-                fold -> EstimatedRates.of(recording, fold).withRowsOf(binMs).filter(rates -> rates.isStoredIn(estimated.get())).isPresent())
+                fold -> EstimatedRates.of(TrainingSet.of(recording, fold, List.of())).withRowsOf(binMs).filter(rates -> EstimatedRatesFile.contains(estimated.get(), rates)).isPresent())
             .findFirst());
   }
 

@@ -13,18 +13,17 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.fit.Estimates;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.input.EventPulses;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.network.SynapseTable;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.SessionPart;
-import io.entrain.recording.Stimulation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
  * @param poorFit as in {@link CheckpointScore}, with which it is kept
  */
 record SingleTrialCheck(
-    StoredNetwork stored, Estimates estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs, boolean poorFit) {
+    StoredNetwork stored, Supplier<Estimates> estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs, boolean poorFit) {
   /** Of a larger study, so many sessions at equal distances are checked. */
   private static final int MAX_SESSIONS = 20;
 
@@ -71,31 +70,32 @@ record SingleTrialCheck(
               ? "it has a single trial; to hold out a part, list segments of equal length as `trials`, and convert with `folds`"
               : "no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
-    Set<Integer> stimulated =
-        estimates.recording().session().stimulations().stream().map(Stimulation::task).collect(Collectors.toSet());
+    List<TrainingTrials> training = estimates.get().training().sessions();
     int count = Math.min(sessions.size(), MAX_SESSIONS);
-    List<SessionTrials> sample = IntStream.range(0, count).mapToObj(i -> sessions.get(i * sessions.size() / count)).toList();
-    List<String> reasons = SessionPart.map(sample, session -> couplings(session, stimulated)).stream()
+    List<Integer> sample = IntStream.range(0, count).mapToObj(i -> i * sessions.size() / count).toList();
+    List<String> reasons = SessionPart.map(sample, session -> couplings(training.get(session))).stream()
         .flatMap(estimate -> estimate instanceof NotDetermined(String reason) ? Stream.of(reason) : Stream.empty()).toList();
     return 2 * reasons.size() > count
         ? known.withReason((count == 1 ? "" : "in " + reasons.size() + " of " + count + " checked sessions, ") + reasons.getFirst())
-        : addScore(known, sample, stimulated);
+        : addScore(known, sample, training);
   }
 
-  private CouplingEstimate couplings(SessionTrials session, Set<Integer> stimulated) {
-    return estimates.couplings(session, new int[session.part().neurons().length], stimulated, List.of(), OptionalDouble.empty());
+  private CouplingEstimate couplings(TrainingTrials session) {
+    return estimates.get().couplings(session, new int[session.part().neurons().length], List.of(), OptionalDouble.empty());
   }
 
-  private Identifiability addScore(Identifiability known, List<SessionTrials> sample, Set<Integer> stimulated) {
+  private Identifiability addScore(Identifiability known, List<Integer> sample, List<TrainingTrials> training) {
+    int controls = estimates.get().training().description().undisturbedTasks();
     try {
       ExperimentDirectory opened = stored.directory();
       Experiment experiment = Experiment.read(opened);
       LearnedReader.Restored network =
           new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop()));
       SynapseTable plastic = network.synapses(experiment);
-      List<SingleTrialScore> scores = SessionPart.map(sample, session -> {
-        HeldOutTrials heldOut = new HeldOutTrials(session.read().select(trial -> !stimulated.contains(trial.task())), heldOutFold);
-        return couplings(session, stimulated).ifDetermined().filter(_ -> heldOut.exist())
+      List<SingleTrialScore> scores = SessionPart.map(sample, index -> {
+        SessionTrials session = sessions.get(index);
+        HeldOutTrials heldOut = new HeldOutTrials(session.read().select(trial -> trial.task() < controls), heldOutFold);
+        return couplings(training.get(index)).ifDetermined().filter(_ -> heldOut.exist())
             .map(found -> heldOut.score(found, SynapticWeights.of(experiment.model(), plastic, session.part().neurons())));
       }).stream().flatMap(Optional::stream).toList();
       return scores.isEmpty()

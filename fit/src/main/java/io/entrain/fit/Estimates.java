@@ -1,10 +1,9 @@
 package io.entrain.fit;
 
-import io.entrain.comparison.SessionTrials;
-import io.entrain.comparison.SpikeTrains;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimator;
+import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.parallel.Lazy;
@@ -14,41 +13,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Estimates from the trials of a converted recording outside of one fold. They do not depend on the seed, so each is computed once for all
- * networks and stages that ask for it. Thread-safe.
+ * The estimates from a training set. They do not depend on the seed, so each is computed once for all networks and stages that ask for it.
+ * Thread-safe.
  */
 public final class Estimates {
-  private final RecordingFile recording;
-  private final int heldOutFold;
+  private final TrainingSet training;
   private final Lazy<EstimatedRates> rates;
-  private final Lazy<Optional<RecordedVariability>> variability = new Lazy<>(this::measureVariability);
+  private final Lazy<Optional<RecordedVariability>> variability;
   private final Map<List<Object>, Lazy<CouplingEstimate>> couplings = new ConcurrentHashMap<>();
 
-  /** {@code heldOutFold}: from 1; 0: none. */
-  public Estimates(RecordingFile recording, int heldOutFold) {
-    this.recording = recording;
-    this.heldOutFold = heldOutFold;
-    rates = new Lazy<>(() -> EstimatedRates.of(recording, heldOutFold));
+  public Estimates(TrainingSet training) {
+    this.training = training;
+    rates = new Lazy<>(() -> EstimatedRates.of(training));
+    variability = new Lazy<>(() -> RecordedVariability.of(training.sessions()));
   }
 
-  public RecordingFile recording() {
-    return recording;
+  public TrainingSet training() {
+    return training;
   }
 
   /** How the trials without stimulation vary; empty if there are too few single trials. */
   public Optional<RecordedVariability> variability() {
     return variability.get();
-  }
-
-  private Optional<RecordedVariability> measureVariability() {
-    int undisturbed = recording.session().undisturbedTasks();
-    return recording.hasTrials()
-        ? RecordedVariability.of(rates().sessions(), trial -> trial.fold() != heldOutFold - 1 && trial.task() < undisturbed)
-        : Optional.empty();
   }
 
   /** The rates in the rows of the recording. */
@@ -60,15 +49,12 @@ public final class Estimates {
    * The couplings between the neurons of a session.
    *
    * @param signs the known sign of each of its neurons; 0: none
-   * @param predicted the tasks that are left out
-   * @param stimulations those of the other tasks
+   * @param stimulations the learned ones whose trials are used, besides the control trials
    * @param tauMs the time constant; empty: the best one
    */
-  public CouplingEstimate couplings(
-      SessionTrials session, int[] signs, Set<Integer> predicted, List<Stimulation> stimulations, OptionalDouble tauMs) {
-    return couplings.computeIfAbsent(List.of(session.part().name(), IntBuffer.wrap(signs), predicted, tauMs), _ -> new Lazy<>(() -> {
-      SpikeTrains trials = session.read().select(trial -> trial.fold() != heldOutFold - 1 && !predicted.contains(trial.task()));
-      return CouplingEstimator.estimate(trials, signs, stimulations, tauMs);
-    })).get();
+  public CouplingEstimate couplings(TrainingTrials session, int[] signs, List<Stimulation> stimulations, OptionalDouble tauMs) {
+    return couplings.computeIfAbsent(
+        List.of(session.part().name(), IntBuffer.wrap(signs), stimulations, tauMs),
+        _ -> new Lazy<>(() -> CouplingEstimator.estimate(session.readControlsAnd(stimulations), signs, stimulations, tauMs))).get();
   }
 }

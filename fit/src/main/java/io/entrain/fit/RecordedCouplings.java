@@ -1,7 +1,6 @@
 package io.entrain.fit;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.coupling.CouplingEstimate;
@@ -11,6 +10,7 @@ import io.entrain.coupling.WeakenedLoops;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
@@ -24,17 +24,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +44,6 @@ public final class RecordedCouplings {
   private final int[] signs;
   /** The stimulations that are included in training. */
   private final List<Stimulation> stimulations;
-  private final Set<Integer> predicted;
   private final int tasks;
   private final ProgressListener listener;
   private final CouplingOutcome.Listener outcomes;
@@ -62,20 +58,17 @@ public final class RecordedCouplings {
   /**
    * @param estimated whether couplings are estimated at all
    * @param excitatory condition on the excitatory neurons; null: the recording decides
-   * @param predicted names of stimulations that are not used
    */
   public RecordedCouplings(
-      Estimates estimates, boolean estimated, @Nullable String excitatory, List<String> predicted, ProgressListener listener,
+      Estimates estimates, boolean estimated, @Nullable String excitatory, ProgressListener listener,
       CouplingOutcome.Listener outcomes) {
     this.estimates = estimates;
     this.estimated = estimated;
     this.excitatory = excitatory;
     this.listener = listener;
     this.outcomes = outcomes;
-    ConvertedRecording.Session session = estimates.recording().session();
-    stimulations = session.stimulations().stream().filter(each -> !predicted.contains(each.name())).toList();
-    this.predicted =
-        session.stimulations().stream().filter(each -> predicted.contains(each.name())).map(Stimulation::task).collect(Collectors.toSet());
+    ConvertedRecording.Session session = estimates.training().description();
+    stimulations = estimates.training().learnedStimulations();
     tasks = session.undisturbedTasks();
     neurons = session.neurons();
     simultaneous = SessionPart.of(session).stream().mapToInt(part -> part.neurons().length).max().orElseThrow();
@@ -158,7 +151,7 @@ public final class RecordedCouplings {
 
   /** What the limit on the loop gain does in a network of a single session; empty if the recording determines no couplings. */
   public Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config, FitDesign design) {
-    SessionTrials session = estimates.recording().trials().getFirst();
+    TrainingTrials session = estimates.training().sessions().getFirst();
     return estimate(session, CouplingStart.tauMs(config, simultaneous)).ifDetermined()
         .map(
             found -> CouplingWeights
@@ -171,10 +164,10 @@ public final class RecordedCouplings {
 
   /** Without a time constant, each session finds its best one, and the median of these holds for all. */
   private void estimate(OptionalDouble tauMs) {
-    if (!estimated || !estimates.recording().hasTrials()) {
+    List<TrainingTrials> sessions = estimates.training().sessions();
+    if (!estimated || sessions.isEmpty()) {
       return;
     }
-    List<SessionTrials> sessions = estimates.rates().sessions();
     IntConsumer progress = done -> listener.advanced("estimating couplings between neurons", done, sessions.size());
     double[] tausMs = SessionPart.map(sessions, session -> estimate(session, tauMs), progress).stream()
         .flatMap(result -> result.ifDetermined().stream()).mapToDouble(Couplings::tauMs).sorted().toArray();
@@ -198,17 +191,10 @@ public final class RecordedCouplings {
   }
 
   /** A stimulation of all neurons of a session, or of none, says nothing about its couplings. */
-  private CouplingEstimate estimate(SessionTrials session, OptionalDouble tauMs) {
+  private CouplingEstimate estimate(TrainingTrials session, OptionalDouble tauMs) {
     int[] own = session.part().neurons();
-    List<Stimulation> informative = new ArrayList<>();
-    Set<Integer> leftOut = new HashSet<>(predicted);
-    for (Stimulation each : session.part().stimulations(stimulations)) {
-      if (each.neurons().isEmpty() || each.neurons().cardinality() == own.length) {
-        leftOut.add(each.task());
-      } else {
-        informative.add(each);
-      }
-    }
-    return estimates.couplings(session, Arrays.stream(own).map(neuron -> signs[neuron]).toArray(), leftOut, informative, tauMs);
+    List<Stimulation> informative = session.part().stimulations(stimulations).stream()
+        .filter(stimulation -> !stimulation.neurons().isEmpty() && stimulation.neurons().cardinality() < own.length).toList();
+    return estimates.couplings(session, Arrays.stream(own).map(neuron -> signs[neuron]).toArray(), informative, tauMs);
   }
 }

@@ -11,7 +11,7 @@ import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
 import io.entrain.input.EventResponses;

@@ -10,9 +10,10 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.Couplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.data.RateTable;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.GivenRates;
-import io.entrain.fit.rates.RateTable;
 import io.entrain.input.EventResponses;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.ConvertedRecording;
@@ -61,7 +62,7 @@ class RecordedNetworkTest {
     new ConvertedRecording(
         AttributeTable.ofRows(neurons), trials, List.of("side=left", "side=right"), new Timing(-0.5, 0.02, 100), List.of(rates, rates),
         List.of(), spikes, List.of(), "{\"settings\": {\"align\": \"cue\"" + settings + "}}").write(file);
-    return "seed = 1\n" + RecordedNetwork.parameters(EstimatedRates.of(new RecordingFile(file), 0), inputs);
+    return "seed = 1\n" + RecordedNetwork.parameters(EstimatedRates.of(TrainingSet.of(new RecordingFile(file), 0, List.of())), inputs);
   }
 
   private static ExperimentConfig config(String parameters) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.GivenRates;
-import io.entrain.fit.rates.RateTable;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

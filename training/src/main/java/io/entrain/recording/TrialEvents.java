@@ -127,6 +127,12 @@ public final class TrialEvents {
    */
   public record Candidate(String column, Optional<Boolean> certain, double[] timesMs) {}
 
+  /** All columns whose numbers are times in the window. */
+  public static List<Candidate> candidates(Path file, Session session) {
+    TrialEvents events = new TrialEvents(file, session);
+    return events.candidates().map(events::candidate).toList();
+  }
+
   private Candidate candidate(Event event) {
     double[] times = timesS(event.column());
     int[] used =

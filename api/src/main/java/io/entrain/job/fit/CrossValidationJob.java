@@ -16,7 +16,6 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.fit.DesignOverrides;
-import io.entrain.fit.Estimates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.job.CompareJob;
@@ -125,7 +124,7 @@ public final class CrossValidationJob {
   /** A fit is complete. */
   public record FitEnded(FoldScore score) implements JobEvent {}
 
-  private record Task(Fit fit, Estimates estimates) {}
+  private record Task(Fit fit, EstimatesCache estimates) {}
 
   private final Request request;
   private final Path directory;
@@ -251,8 +250,8 @@ public final class CrossValidationJob {
 
   /** Consecutive fits of a fold share its estimates. Those of earlier folds are released when their fits end. */
   private synchronized Task task(Fit fit) {
-    Estimates estimates =
-        lastTask != null && lastTask.fit.fold() == fit.fold() ? lastTask.estimates : new Estimates(recording, fit.fold());
+    EstimatesCache estimates =
+        lastTask != null && lastTask.fit.fold() == fit.fold() ? lastTask.estimates : new EstimatesCache(recording);
     lastTask = new Task(fit, estimates);
     return lastTask;
   }
@@ -290,7 +289,7 @@ public final class CrossValidationJob {
       spec = spec.withSettings(base.inCopy(given).lines());
     }
     FitJob.Request single = new FitJob.Request(fit.directory(), request.recording(), spec, plan.designOverrides());
-    FitJob.Result result = FitJob.run(single, recording, _ -> task.estimates, context);
+    FitJob.Result result = FitJob.run(single, recording, task.estimates, context);
     if (result.evaluation().isPresent()) {
       FoldOutcome outcome = FoldOutcome.store(fit, result);
       outcomes.put(fit, outcome);

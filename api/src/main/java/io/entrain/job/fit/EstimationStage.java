@@ -3,10 +3,12 @@ package io.entrain.job.fit;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
@@ -17,6 +19,7 @@ import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.SettingsCheck;
 import io.entrain.fit.calibration.CandidateNetwork;
+import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.job.CalibrationStage;
@@ -35,16 +38,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The first stage of a fit: estimates rates and couplings from the trials to be learned, chooses parameters for them unless the user has,
  * and stores the network that follows from them as the draft of the calibration.
  */
-record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Reporter reporter) {
+record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Estimates estimates, Reporter reporter) {
   /** The decision that says for which parameters the estimates were made. */
   static final String PARAMETERS = "parameters_digest";
-
-  private static final String NOTE = "note: ";
 
   /** Runs the stage, and records it in the plan. */
   void run() {
@@ -54,19 +56,20 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     }
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates);
     String denoising = rates.denoise(reporter).orElse("none");
+    AlignmentCheck alignment = spec.events().isEmpty() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
     CouplingOutcome.Listener listener = (outcome, message) -> {
       plan.addOutcome(outcome);
       reporter.warn(Warning.Kind.COUPLINGS, message);
     };
     RecordedCouplings couplings =
-        new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), spec.predict(), reporter, listener);
+        new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), reporter, listener);
     if (!Files.exists(parameterFile())) {
       chooseParameters(rates, couplings, listener);
-      reportParameters(rates);
+      reportParameters(rates, alignment);
     }
     CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), reporter);
     Continuation.requireHidden(spec, calibration.config(), directory);
-    Draft draft = writeDraft(calibration, rates, couplings, listener);
+    Draft draft = writeDraft(calibration, rates, alignment, couplings, listener);
     Map<String, Object> decisions = Map.of(
         PARAMETERS, calibration.config().digest(), "couplings", draft.design.start().couplings(), "denoising", denoising, "events",
         rates.events().stream().map(TrialEvents.Event::column).toList());
@@ -91,7 +94,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
 
   private FitDesign design(ExperimentConfig config, boolean coupled, EstimatedRates rates) {
     Integer loops = plan.spec().loops();
-    int conditions = estimates.recording().session().undisturbedTasks();
+    int conditions = recording.session().undisturbedTasks();
     OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
     return FitDesign.of(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
   }
@@ -100,18 +103,18 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
 
   /** Decides the design for the present parameter file, and stores its network. */
   private Draft writeDraft(
-      CalibrationStage calibration, EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
+      CalibrationStage calibration, EstimatedRates rates, AlignmentCheck alignment, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     FitSpec spec = plan.spec();
     int fold = Objects.requireNonNull(spec.fold());
     ExperimentConfig config = calibration.config();
     Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
-    InitSources sources = rates.write(estimated)
+    InitSources sources = EstimatedRatesFile.write(estimated, rates, recording, alignment)
         ? InitSources.ofRates(estimated, null, spec.excitatory())
-        : InitSources.ofRates(estimates.recording().path(), fold == 0 ? null : fold, spec.excitatory());
+        : InitSources.ofRates(recording.path(), fold == 0 ? null : fold, spec.excitatory());
     InitOptions options = SourceResolver.resolve(sources).with(reporter.context().threadsFor(config));
     FitDesign design = design(config, couplings.estimateFor(config), rates);
     Provenance provenance = new Provenance(
-        null, null, sources, new Provenance.Recording(estimates.recording().path(), plan.recording()), fold, spec,
+        null, null, sources, new Provenance.Recording(recording.path(), plan.recording()), fold, spec,
         new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null, null);
     return new Draft(calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance), design);
   }
@@ -120,7 +123,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     writeParameters(parameters);
     return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
       CalibrationStage calibration = new CalibrationStage(directory, plan.spec().settings(), quiet);
-      FitDesign design = writeDraft(calibration, rates, couplings, CouplingOutcome.Listener.NONE).design;
+      FitDesign design = writeDraft(calibration, rates, AlignmentCheck.NONE, couplings, CouplingOutcome.Listener.NONE).design;
       return new CandidateNetwork(parameters, design.start().couplings(), calibration.unexplained(design));
     });
   }
@@ -142,7 +145,7 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
   /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */
   private EstimatedRates rates() {
     List<String> events = plan.spec().events();
-    EstimatedRates rates = (events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events)).predicting(plan.spec().predict());
+    EstimatedRates rates = events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events);
     if (Files.exists(parameterFile())) {
       ExperimentConfig config = config();
       EstimatedRates inRows = rates.withRowsOf(config.time().learnEveryMs()).orElse(rates);
@@ -153,12 +156,11 @@ record EstimationStage(Path directory, FitPlan plan, Estimates estimates, Report
     return rates.resolved();
   }
 
-  private void reportParameters(EstimatedRates rates) {
-    List<String> lines = rates.describeEvents().stream().map(SafeText::printableWords).toList();
-    lines.stream().filter(line -> line.startsWith(NOTE)).forEach(line -> reporter.warn(Warning.Kind.EVENTS, line.substring(NOTE.length())));
-    reporter.report(
-        new InitJob.ParametersCreated(
-            parameterFile(), "for the recording",
-            lines.stream().filter(line -> !line.startsWith(NOTE)).map(OptionNames::neutral).toList()));
+  private void reportParameters(EstimatedRates rates, AlignmentCheck alignment) {
+    Stream.concat(alignment.warnings().stream(), rates.eventWarnings().stream())
+        .forEach(warning -> reporter.warn(Warning.Kind.EVENTS, SafeText.printableWords(warning)));
+    List<String> events =
+        rates.sessionEvents().describe(rates.session()).stream().map(SafeText::printableWords).map(OptionNames::neutral).toList();
+    reporter.report(new InitJob.ParametersCreated(parameterFile(), "for the recording", events));
   }
 }

@@ -12,8 +12,8 @@ import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
+import io.entrain.fit.FitSpec;
 import io.entrain.fit.ScoringTrials;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.AblationStep;
@@ -41,13 +41,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The last stage of a fit: selects a checkpoint, simulates trials with it, and scores them in the held-out fold. */
 record FitEvaluation(
-    ExperimentDirectory directory, FitDesign design, RecordingFile recording, IntFunction<Estimates> estimates, RecordedTrials trials,
+    ExperimentDirectory directory, FitDesign design, RecordingFile recording, EstimatesCache estimates, RecordedTrials trials,
     Reporter reporter) {
   /** The files of the simulated trials, and the decision that has their checksums. A later test may replace them. */
   private static final List<String> TRIAL_FILES = List.of(TestResultsFile.NAME, SpikeFormat.SONATA.fileName());
@@ -107,7 +106,7 @@ record FitEvaluation(
     TestJob.Result test = test(prepared, repeated);
     reporter.report(test);
     StoredNetwork network = StoredNetwork.in(directory);
-    Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold());
+    Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold(), prepared.plan().spec());
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
@@ -138,7 +137,7 @@ record FitEvaluation(
     return provenance;
   }
 
-  private Optional<CompareJob.Result> compare(StoredNetwork network, int fold) {
+  private Optional<CompareJob.Result> compare(StoredNetwork network, int fold, FitSpec spec) {
     if (!recording.hasTrials()) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
@@ -146,7 +145,7 @@ record FitEvaluation(
       return Optional.empty();
     }
     CompareJob.Request request = new CompareJob.Request(directory.path(), recording.path(), CompareJob.DEFAULT_BIN_MS, fold, null);
-    CompareJob.Result comparison = CompareJob.run(request, network, recording, estimates, reporter.context());
+    CompareJob.Result comparison = CompareJob.run(request, network, recording, heldOut -> estimates.of(heldOut, spec), reporter.context());
     reporter.report(comparison);
     if (comparison.results().isPoorFit()) {
       reporter.warn(

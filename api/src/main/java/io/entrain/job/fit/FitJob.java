@@ -6,7 +6,6 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.RunLock;
 import io.entrain.fit.DesignOverrides;
-import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.CompareJob;
@@ -25,11 +24,9 @@ import io.entrain.recording.TrialEvents;
 import io.entrain.simulation.Backend;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /**
  * Trains a network on a recording and scores it in held-out trials. Its stages are estimation, calibration, training and evaluation; a fit
@@ -105,13 +102,12 @@ public final class FitJob {
   }
 
   public static Result run(Request request, JobContext context) {
-    Map<Integer, Estimates> estimates = new HashMap<>();
     RecordingFile recording = new RecordingFile(request.recording());
-    return run(request, recording, fold -> estimates.computeIfAbsent(fold, _ -> new Estimates(recording, fold)), context);
+    return run(request, recording, new EstimatesCache(recording), context);
   }
 
-  /** {@code estimates}: those for a held-out fold. Other fits may share them, and the recording. */
-  static Result run(Request request, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
+  /** Other fits may share the recording and the estimates. */
+  static Result run(Request request, RecordingFile recording, EstimatesCache estimates, JobContext context) {
     requireOrder(request.directory(), request.recording());
     return context.run(reporter -> new FitJob(request, recording, reporter).run(estimates));
   }
@@ -123,7 +119,7 @@ public final class FitJob {
     }
   }
 
-  private Result run(IntFunction<Estimates> estimates) {
+  private Result run(EstimatesCache estimates) {
     reporter.report(new Started(session, trials));
     FitPreparation.Prepared prepared = new FitPreparation(request, recording, estimates, reporter).prepare();
     FitPlan plan = prepared.plan();

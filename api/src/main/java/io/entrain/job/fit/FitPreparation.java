@@ -6,7 +6,6 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.files.Directories;
 import io.entrain.fit.DesignOverrides;
-import io.entrain.fit.Estimates;
 import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -28,15 +27,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.IntFunction;
 
 /**
  * Takes a data directory to the point where its network can be trained: stores the plan of the fit, and runs the stages of estimation and
  * calibration that are not complete. As long as nothing is trained, a request with other options begins anew.
- *
- * @param estimates those for a held-out fold
  */
-record FitPreparation(FitJob.Request request, RecordingFile recording, IntFunction<Estimates> estimates, Reporter reporter) {
+record FitPreparation(FitJob.Request request, RecordingFile recording, EstimatesCache estimates, Reporter reporter) {
   /**
    * What later stages need.
    *
@@ -124,7 +120,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
     }
     FitPlan plan = FitPlan.begin(directory, spec, overrides, recording.sha256());
     return reporter.context().run(stage -> {
-      new EstimationStage(directory, plan, estimates.apply(fold), stage).run();
+      new EstimationStage(directory, plan, recording, estimates.of(fold, spec), stage).run();
       return new Prepared(plan, OptionalInt.of(fold), fold);
     });
   }
@@ -170,7 +166,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, IntFuncti
       FitDesign design = plan.design().orElseGet(() -> stage.designOfDraft(plan.overrides()));
       plan.setDesign(design);
       Optional<RecordedVariability> variability =
-          design.allowsCalibration() && stage.needsVariability() ? estimates.apply(fold).variability() : Optional.empty();
+          design.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();
       if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability())) {
         warnings.add(
             new Warning(

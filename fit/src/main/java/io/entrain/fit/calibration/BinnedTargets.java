@@ -1,7 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

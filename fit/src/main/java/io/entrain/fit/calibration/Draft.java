@@ -2,7 +2,7 @@ package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
 
 /**

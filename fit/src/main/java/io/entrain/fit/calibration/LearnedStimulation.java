@@ -1,10 +1,9 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.attributes.AttributeTable;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.linalg.BitSets;
 import io.entrain.linalg.Vectors;
 import io.entrain.metrics.TestResults;
-import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
@@ -12,10 +11,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The evidence of one stimulation in one session.
@@ -36,32 +35,34 @@ public record LearnedStimulation(BitSet sources, List<int[]> areas, List<Sample>
    */
   record Sample(int task, int undisturbed, int row, double seconds) {}
 
-  /** Those that a network learns from a recording. {@code heldOutFold}: from 1; 0: none. */
-  public static List<LearnedStimulation> of(Session recording, int heldOutFold) {
+  /** The evidence of each learned stimulation in each session that has trials of it. */
+  public static List<LearnedStimulation> of(TrainingSet training) {
     List<LearnedStimulation> all = new ArrayList<>();
-    for (SessionPart part : SessionPart.of(recording)) {
-      recording.stimulations().stream().filter(each -> each.learned() && part.ownTask(each.task()) >= 0)
-          .collect(Collectors.groupingBy(Stimulation::name, TreeMap::new, Collectors.toList())).values()
-          .forEach(conditions -> all.add(of(recording, part, conditions, heldOutFold)));
+    for (SessionPart part : SessionPart.of(training.description())) {
+      Map<String, List<Stimulation>> byName = training.learnedStimulations().stream()
+          .filter(stimulation -> part.ownTask(stimulation.task()) >= 0)
+          .collect(Collectors.groupingBy(Stimulation::name, TreeMap::new, Collectors.toList()));
+      byName.values().forEach(conditions -> all.add(of(training, part, conditions)));
     }
-    return all.stream().filter(each -> !each.sources.isEmpty() && each.seconds > 0).toList();
+    all.removeIf(evidence -> evidence.sources.isEmpty() || evidence.seconds == 0);
+    return all;
   }
 
-  private static LearnedStimulation of(Session recording, SessionPart part, List<Stimulation> conditions, int heldOutFold) {
-    AttributeTable trials = recording.trials();
+  private static LearnedStimulation of(TrainingSet training, SessionPart part, List<Stimulation> conditions) {
+    Session recording = training.description();
     double rowS = recording.timing().binWidthS();
     int rows = recording.timing().rows();
     List<Sample> samples = new ArrayList<>();
-    for (Stimulation each : conditions) {
-      long count = Arrays.stream(part.trials()).filter(trial -> trials.number(ConvertedRecording.TASK, trial) == each.task() + 1)
-          .filter(trial -> heldOutFold == 0 || trials.number("fold", trial) != heldOutFold).count();
-      IntStream.range(each.firstRow(1000 * rowS, rows), each.endRow(1000 * rowS, rows))
-          .forEach(row -> samples.add(new Sample(each.task(), each.undisturbed(), row, count * rowS)));
+    for (Stimulation stimulation : conditions) {
+      double seconds = training.trialCount(part, stimulation.task()) * rowS;
+      for (int row = stimulation.firstRow(1000 * rowS, rows); row < stimulation.endRow(1000 * rowS, rows); row++) {
+        samples.add(new Sample(stimulation.task(), stimulation.undisturbed(), row, seconds));
+      }
     }
     BitSet sources = BitSets.of(Arrays.stream(part.neurons()).filter(conditions.getFirst()::stimulates));
     int[] others = Arrays.stream(part.neurons()).filter(neuron -> !sources.get(neuron)).toArray();
     List<int[]> areas = recording.neurons().select(others).groups(TestResults.AREA).values().stream()
-        .map(area -> Arrays.stream(area).map(i -> others[i]).toArray()).toList();
+        .map(area -> Vectors.select(others, area)).toList();
     return new LearnedStimulation(sources, areas, samples, samples.stream().mapToDouble(Sample::seconds).sum());
   }
 
@@ -86,6 +87,8 @@ public record LearnedStimulation(BitSet sources, List<int[]> areas, List<Sample>
     double byNoise = (measuredHz.length - 1) * noise(seconds);
     double squares = Vectors.dot(differences, differences);
     double kept = squares > byNoise ? 1 - byNoise / squares : 0;
-    return IntStream.range(0, measuredHz.length).mapToDouble(i -> kept * measuredHz[i] + (1 - kept) * factor * expectedHz[i]).toArray();
+    double[] shrunkHz = new double[measuredHz.length];
+    Arrays.setAll(shrunkHz, i -> kept * measuredHz[i] + (1 - kept) * factor * expectedHz[i]);
+    return shrunkHz;
   }
 }

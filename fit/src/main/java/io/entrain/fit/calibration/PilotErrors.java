@@ -3,7 +3,7 @@ package io.entrain.fit.calibration;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.ResponseEstimate;
 import io.entrain.fit.rates.StimulatedRates;
 import io.entrain.fit.variability.VariabilityErrors;

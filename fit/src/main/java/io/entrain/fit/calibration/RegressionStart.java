@@ -2,7 +2,7 @@ package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.TaskTables;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.CholeskyInverse;
 import io.entrain.linalg.SparseMatrix;

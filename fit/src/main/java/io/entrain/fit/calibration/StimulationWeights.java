@@ -1,6 +1,6 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;

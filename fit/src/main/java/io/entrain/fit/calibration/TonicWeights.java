@@ -1,7 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;

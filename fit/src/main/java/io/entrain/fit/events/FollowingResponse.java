@@ -2,6 +2,7 @@ package io.entrain.fit.events;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.linalg.Vectors;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +29,11 @@ final class FollowingResponse {
   /** Variance of each change by chance, which is that of the number of spikes. */
   private final double[][][] variances;
 
-  private FollowingResponse(SpikeTrains spikes, double[] timesMs, int heldOutFold) {
+  private FollowingResponse(SpikeTrains spikes, double[] timesMs) {
     neurons = spikes.neurons();
     Map<Double, List<Trial>> groups = new TreeMap<>();
     for (int trial = 0; trial < timesMs.length; trial++) {
-      if (timesMs[trial] >= 0 && timesMs[trial] < spikes.periodMs() && spikes.trials().get(trial).fold() != heldOutFold - 1) {
+      if (timesMs[trial] >= 0 && timesMs[trial] < spikes.periodMs()) {
         groups.computeIfAbsent(Math.rint(timesMs[trial]), _ -> new ArrayList<>()).add(spikes.trials().get(trial));
       }
     }
@@ -62,11 +63,10 @@ final class FollowingResponse {
   /**
    * Whether responses follow these times.
    *
-   * @param timesMs a time for each trial, ms after the beginning of the window
-   * @param heldOutFold the fold whose trials are left out, from 1; 0: none
+   * @param timesMs a time for each trial of the session, ms after the beginning of the window
    */
-  static boolean exists(SpikeTrains spikes, double[] timesMs, int heldOutFold) {
-    return new FollowingResponse(spikes, timesMs, heldOutFold).exists();
+  static boolean exists(TrainingTrials trials, double[] timesMs) {
+    return new FollowingResponse(trials.read(), trials.select(timesMs)).exists();
   }
 
   private boolean exists() {

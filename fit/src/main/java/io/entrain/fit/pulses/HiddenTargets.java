@@ -4,7 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.calibration.Draft;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.Vectors;

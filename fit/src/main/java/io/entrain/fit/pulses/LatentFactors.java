@@ -1,6 +1,6 @@
 package io.entrain.fit.pulses;
 
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.TruncatedSvd;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.RidgeRegression;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.TargetFormula;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.Vectors;

@@ -4,32 +4,25 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.comparison.Baseline;
-import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SpikeTrains.Trial;
-import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Json;
+import io.entrain.fit.data.RateTable;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.events.EarlyDifference;
 import io.entrain.fit.events.SessionEvents;
 import io.entrain.metrics.SmoothingKernel;
-import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialEvents.Event;
-import io.entrain.recording.TrialRates;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +45,8 @@ public final class EstimatedRates implements RatesToLearn {
   /** The time step of generated networks, of which a row must be a multiple. */
   private static final double STEP_MS = 0.1;
 
-  private final Path recording;
+  private final TrainingSet training;
   private final Session session;
-  /** The sessions; none if the file has no single trials. */
-  private final List<SessionTrials> sessions;
   /** Their trials to be learned; none if there are too few for an estimate. All variants of this object share them. */
   private final List<PseudoPopulation> populations;
 
@@ -67,11 +58,10 @@ public final class EstimatedRates implements RatesToLearn {
   private final Map<Double, Boolean> differences = new ConcurrentHashMap<>();
 
   private EstimatedRates(
-      Path recording, Session session, SessionEvents events, List<SessionTrials> sessions, List<PseudoPopulation> populations) {
-    this.recording = recording;
+      TrainingSet training, Session session, SessionEvents events, List<PseudoPopulation> populations) {
+    this.training = training;
     this.session = session;
     this.events = events;
-    this.sessions = sessions;
     this.populations = populations;
   }
 
@@ -116,34 +106,9 @@ public final class EstimatedRates implements RatesToLearn {
     return tasks == session.tasks().size()
         ? this
         : new EstimatedRates(
-            recording,
+            training,
             new Session(session.neurons(), session.trials(), session.tasks().subList(0, tasks), session.timing(), session.provenance()),
-            events.ofTasks(tasks), sessions, populations);
-  }
-
-  /**
-   * The same for a network that does not learn some of the stimulations, but predicts them.
-   *
-   * @param names names of these stimulations
-   * @throws ConfigException if there is none of this name
-   */
-  public EstimatedRates predicting(List<String> names) {
-    List<String> known = session.stimulations().stream().map(Stimulation::name).distinct().toList();
-    for (String name : names) {
-      if (!known.contains(name)) {
-        throw new ConfigException(
-            "--predict " + name + ": must be a stimulation of the recording; "
-                + (known.isEmpty() ? "it has none" : "these are " + String.join(", ", known)));
-      }
-    }
-    List<Stimulation> stimulations = session.stimulations().stream().map(each -> each.with(!names.contains(each.name()))).toList();
-    if (stimulations.equals(session.stimulations())) {
-      return this;
-    }
-    return new EstimatedRates(
-        recording,
-        new Session(session.neurons(), session.trials(), session.tasks(), session.timing(), stimulations, session.provenance()), events,
-        sessions, populations);
+            events.ofTasks(tasks), populations);
   }
 
   /**
@@ -182,25 +147,18 @@ public final class EstimatedRates implements RatesToLearn {
     String provenance = smoothedLess(parts);
     return Optional.of(
         new EstimatedRates(
-            recording, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
-            sessions, populations));
+            training, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
+            populations));
   }
 
   /** The provenance with a kernel that is shorter by this factor, so that figures show what the shorter rows do. */
   private String smoothedLess(double factor) {
-    SmoothingKernel kernel = TrialEvents.describe(recording, session).smoothing();
+    SmoothingKernel kernel = TrialEvents.describe(training.path(), session).smoothing();
     return provenance(Map.of(TrialEvents.SMOOTHING, new SmoothingKernel(kernel.shape(), kernel.widthS() / factor).toString()));
   }
 
-  /** The provenance with what was found out about the events. */
-  private String provenance() {
-    Map<String, String> found = new HashMap<>();
-    found.put(TrialEvents.CHOSEN, events().stream().map(Event::column).collect(Collectors.joining("\n")));
-    events.alignment().ifPresent(note -> found.put(TrialEvents.ALIGNMENT_NOTE, note));
-    return provenance(found);
-  }
-
-  private String provenance(Map<String, String> settings) {
+  /** The provenance of the recording, with further settings. */
+  public String provenance(Map<String, String> settings) {
     try {
       ObjectNode json = (ObjectNode) new ObjectMapper().readTree(session.provenance());
       settings.forEach(json.withObject("/settings")::put);
@@ -234,47 +192,13 @@ public final class EstimatedRates implements RatesToLearn {
     return 1000 * session.timing().binWidthS();
   }
 
-  /**
-   * Estimates the rates in the trials outside of a fold.
-   *
-   * @param recording a file that {@code entrain convert} wrote
-   * @param heldOutFold fold whose trials are left out, from 1; 0: none
-   */
-  public static EstimatedRates of(RecordingFile recording, int heldOutFold) {
-    Path file = recording.path();
-    Session session = recording.session();
-    return recording.hasTrials()
-        ? survey(file, session, recording.trials(), heldOutFold)
-        : new EstimatedRates(file, session, SessionEvents.withoutTrials(file, session), List.of(), List.of());
-  }
-
-  /** Looks at the trials of each session, for their events and for whether they suffice. */
-  private static EstimatedRates survey(Path recording, Session session, List<SessionTrials> sessions, int heldOutFold) {
-    record Found(SessionEvents events, PseudoPopulation.Member member, boolean sufficient) {}
-
-    List<Found> found = SessionPart.map(sessions, each -> {
-      Session alone = each.part().alone(session);
-      SpikeTrains trials = each.read().withTasks(each.part()::ownTask);
-      return new Found(
-          SessionEvents.find(recording, alone, trials, heldOutFold), new PseudoPopulation.Member(each, trials.binMs()),
-          suffice(trials, alone, heldOutFold));
-    });
-    List<PseudoPopulation> populations = found.stream().allMatch(Found::sufficient)
-        ? PseudoPopulation.of(found.stream().map(Found::member).toList(), heldOutFold)
-        : List.of();
-    SessionEvents events = SessionEvents.join(recording, session, found.stream().map(Found::events).toList());
-    return new EstimatedRates(recording, session, events, sessions, populations);
+  public static EstimatedRates of(TrainingSet training) {
+    return new EstimatedRates(training, training.description(), SessionEvents.find(training), PseudoPopulation.of(training));
   }
 
   /** The same with the events of these columns of the table of trials. */
   public EstimatedRates withEvents(List<String> columns) {
-    return new EstimatedRates(recording, session, SessionEvents.choose(recording, session, columns), sessions, populations);
-  }
-
-  private static boolean suffice(SpikeTrains all, Session session, int heldOutFold) {
-    SpikeTrains fitted = all.select(trial -> trial.fold() != heldOutFold - 1);
-    Map<Integer, Long> counts = fitted.trials().stream().collect(Collectors.groupingBy(Trial::task, Collectors.counting()));
-    return counts.size() >= session.tasks().size() && counts.values().stream().allMatch(count -> count >= 2);
+    return new EstimatedRates(training, session, SessionEvents.choose(training.path(), session, columns), populations);
   }
 
   /** The stimulations of the recording, each of which says whether it is learned or predicted. */
@@ -282,23 +206,15 @@ public final class EstimatedRates implements RatesToLearn {
     return session.stimulations();
   }
 
-  /** The sessions with all of their trials; none if the file has no single trials. */
-  public List<SessionTrials> sessions() {
-    return sessions;
-  }
-
-  Path recording() {
-    return recording;
-  }
-
-  Session session() {
+  /** The description of the recording, in the rows of these rates. */
+  public Session session() {
     return session;
   }
 
   @Override
   public synchronized RateTable table() {
     if (table == null) {
-      table = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> RateTable.ofStored(ConvertedRecording.rates(recording), neurons()));
+      table = ratesHz(DenoisedRates::responses, 0).orElseGet(training::smoothedPsths);
     }
     return table;
   }
@@ -308,16 +224,20 @@ public final class EstimatedRates implements RatesToLearn {
     return events.events();
   }
 
-  /** What a user should know of the events that a network is told; a line for each. */
-  public List<String> describeEvents() {
-    Stream<String> unexplained = new ResponseSharpness(undisturbed()).withoutEvent(events.events(), session).stream();
-    return Stream.of(events.describe(session).stream(), knownBefore().stream(), unexplained).flatMap(lines -> lines).toList();
+  public SessionEvents sessionEvents() {
+    return events;
+  }
+
+  /** Says in which respects the responses do not suit the events. */
+  public List<String> eventWarnings() {
+    Optional<String> unexplained = new ResponseSharpness(undisturbed()).withoutEvent(events.events(), session);
+    return Stream.concat(knownBefore().stream(), unexplained.stream()).toList();
   }
 
   /** Says that neurons know the condition before the first event, as in the delay before a movement, or if the event is a wrong one. */
   private Optional<String> knownBefore() {
     return events().stream().findFirst().filter(first -> differBetweenTasks(first.earliestMs())).map(
-        first -> ("note: before %1$s, the neurons already fire differently in the conditions. Do nothing if the animal knows the "
+        first -> ("before %1$s, the neurons already fire differently in the conditions. Do nothing if the animal knows the "
             + "condition by then, as before a movement. If it cannot, the times of %1$s in your table may be too late.")
             .formatted(first.column()));
   }
@@ -329,40 +249,19 @@ public final class EstimatedRates implements RatesToLearn {
         time -> EarlyDifference.existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(each.trials(tasks()), time))));
   }
 
-  /** The rates that figures show. Without spikes, each bin of the recording is repeated as often as it has rows here. */
-  private RateTable shown() {
-    return TrialRates.of(recording, session).map(tables -> RateTable.ofStoredDoubles(tables, neurons())).orElseGet(() -> {
-      RateTable recorded = RateTable.ofStored(ConvertedRecording.rates(recording), neurons());
-      return RateTable.of(tasks(), rows(), neurons(), (task, row, neuron) -> recorded.hz(task, row * recorded.bins() / rows(), neuron));
-    });
+  /**
+   * The rates to be learned; empty if they are those of the recording. Learning compares currents with a row at its end, so each row has
+   * the rate that the current at this time will cause.
+   */
+  public Optional<RateTable> targets() {
+    return ratesHz(DenoisedRates::responses, afterMs());
   }
 
-  /**
-   * Writes a file with the same neurons and tasks as the recording, in which these rates are those to be learned. It has neither folds nor
-   * spikes. Learning compares currents with a row at its end, so each row has the rate that the current at this time will cause.
-   *
-   * @return whether the file was written; false if the rates are those of the recording
-   */
-  public boolean write(Path target) {
-    ratesHz(DenoisedRates::responses, afterMs()).ifPresent(
-        ratesHz -> new ConvertedRecording(
-            session.neurons(), session.trials(), session.tasks(), session.timing(), shown().stored(), List.of(),
-            Optional.empty(), session.stimulations(), provenance())
-            .write(target, ratesHz.stored()));
-    return !populations.isEmpty();
-  }
-
-  /**
-   * Whether a file that {@link #write} wrote has these rates, bit for bit, in the tasks without a stimulation. Before 0.6.0, they were
-   * those of the Wiener filter alone.
-   */
-  public boolean isStoredIn(Path file) {
-    RateTable stored = RateTable.ofStored(ConvertedRecording.rates(file).stream().limit(session.undisturbedTasks()).toList(), neurons());
-    return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses)
-        .flatMap(
-            estimate -> Stream.of(DELAY_OF_EARLIER_RELEASES_MS, RESPONSE_DELAY_MS)
-                .flatMap(delayMs -> ratesHz(estimate, rowMs() / 2 + delayMs).stream()))
-        .anyMatch(ratesHz -> ratesHz.firstConditions(session.undisturbedTasks()).hasSameRates(stored));
+  /** The {@link #targets} as each release has computed them. Before 0.6.0, they were those of the Wiener filter alone. */
+  public Stream<RateTable> targetsOfAllReleases() {
+    return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses).flatMap(
+        estimate -> Stream.of(DELAY_OF_EARLIER_RELEASES_MS, RESPONSE_DELAY_MS)
+            .flatMap(delayMs -> ratesHz(estimate, rowMs() / 2 + delayMs).stream()));
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */

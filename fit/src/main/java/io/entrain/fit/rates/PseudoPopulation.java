@@ -1,8 +1,9 @@
 package io.entrain.fit.rates;
 
-import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
 import java.nio.IntBuffer;
@@ -27,28 +28,36 @@ final class PseudoPopulation {
   private static final int MAX_NEURONS = 500;
 
   /** A session, and the width of the bins of its activity; 0 for spike times. */
-  record Member(SessionTrials trials, double binMs) {
+  record Member(TrainingTrials trials, double binMs) {
     private int[] neurons() {
       return trials.part().neurons();
     }
   }
 
   private final List<Member> members;
-  private final int heldOutFold;
   private final SessionPart part;
   /** The estimates by their number of rows. */
   private final Map<Integer, DenoisedRates> estimates = new ConcurrentHashMap<>();
 
-  private PseudoPopulation(List<Member> members, int heldOutFold) {
+  private PseudoPopulation(List<Member> members) {
     this.members = members;
-    this.heldOutFold = heldOutFold;
     SessionPart first = members.getFirst().trials.part();
     int[] neurons = members.stream().flatMapToInt(member -> Arrays.stream(member.neurons())).toArray();
     part = new SessionPart(first.name(), first.group(), neurons, first.trials(), first.tasks());
   }
 
-  /** Divides all sessions of a recording. {@code heldOutFold}: from 1; 0: none. */
-  static List<PseudoPopulation> of(List<Member> sessions, int heldOutFold) {
+  /** Divides all sessions of a recording. The result is empty if a task has a single trial, because its noise is then unknown. */
+  static List<PseudoPopulation> of(TrainingSet training) {
+    List<Optional<Member>> sessions = SessionPart.map(training.sessions(), session -> {
+      SpikeTrains trials = session.readWithPredicted();
+      boolean repeated =
+          Arrays.stream(session.part().tasks()).allMatch(task -> trials.select(trial -> trial.task() == task).trials().size() > 1);
+      return Optional.of(new Member(session, trials.binMs())).filter(_ -> repeated);
+    });
+    return sessions.contains(Optional.empty()) ? List.of() : group(sessions.stream().flatMap(Optional::stream).toList());
+  }
+
+  private static List<PseudoPopulation> group(List<Member> sessions) {
     List<List<Member>> all = new ArrayList<>();
     Map<List<Object>, List<Member>> growing = new HashMap<>();
     for (Member session : sessions) {
@@ -61,7 +70,7 @@ final class PseudoPopulation {
       }
       alike.add(session);
     }
-    return all.stream().map(members -> new PseudoPopulation(members, heldOutFold)).toList();
+    return all.stream().map(PseudoPopulation::new).toList();
   }
 
   /** Its neurons and tasks. */
@@ -95,7 +104,7 @@ final class PseudoPopulation {
   /** Reads the training trials of the first {@code tasks} tasks of the recording. They get its own numbers of tasks. */
   SpikeTrains trials(int tasks) {
     List<SpikeTrains> sessions = members.stream()
-        .map(one -> one.trials.read().select(trial -> trial.fold() != heldOutFold - 1 && trial.task() < tasks).withTasks(part::ownTask))
+        .map(one -> one.trials.readWithPredicted().select(trial -> trial.task() < tasks).withTasks(part::ownTask))
         .toList();
     SpikeTrains first = sessions.getFirst();
     return sessions.size() == 1

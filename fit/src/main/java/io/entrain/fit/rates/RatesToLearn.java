@@ -1,5 +1,6 @@
 package io.entrain.fit.rates;
 
+import io.entrain.fit.data.RateTable;
 import io.entrain.recording.TrialEvents.Event;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;

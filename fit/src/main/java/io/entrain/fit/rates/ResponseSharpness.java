@@ -1,5 +1,6 @@
 package io.entrain.fit.rates;
 
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents.Event;
@@ -137,7 +138,7 @@ public final class ResponseSharpness {
         ? Optional.of(
             String.format(
                 Locale.ROOT,
-                "note: many neurons respond sharply at %.2f s, but the table of trials has no event near it; with a column for it, such as"
+                "many neurons respond sharply at %.2f s, but the table of trials has no event near it; with a column for it, such as"
                     + " the onset of a movement, the network would be told when it happens",
                 timeMs / 1000 + session.timing().startS()))
         : Optional.empty();

@@ -1,6 +1,7 @@
 package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;

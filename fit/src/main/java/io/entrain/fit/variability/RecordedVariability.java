@@ -2,11 +2,10 @@ package io.entrain.fit.variability;
 
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.FactorAnalysis;
-import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.TrialCurrentsFile;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.TimeCourse;
 import io.entrain.linalg.Vectors;
@@ -17,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -39,8 +37,11 @@ public record RecordedVariability(
   private static final double MIN_RATE_HZ = 0.5;
   private static final int MIN_DEGREES_OF_FREEDOM = 10;
 
-  /** Measures the chosen trials of all sessions. Empty if none has enough of them. */
-  public static Optional<RecordedVariability> of(List<SessionTrials> sessions, Predicate<Trial> chosen) {
+  /** Measures the control trials of all sessions. Empty if none has enough of them. */
+  public static Optional<RecordedVariability> of(List<TrainingTrials> sessions) {
+    if (sessions.isEmpty()) {
+      return Optional.empty();
+    }
     int neurons = sessions.stream().mapToInt(session -> session.part().neurons().length).sum();
     SpikeTrains first = sessions.getFirst().read();
     double[] windowsMs = FanoCurve.windowsMs(first);
@@ -48,7 +49,7 @@ public record RecordedVariability(
         CountResiduals.windowMs(first), new int[neurons], new double[neurons], new double[neurons], new double[neurons][FACTORS],
         TimeCourse.CONSTANT, MeanFanoFactors.unknown(first, neurons));
     List<List<double[]>> fanoFactors = SessionPart.map(IntStream.range(0, sessions.size()).boxed().toList(), session -> {
-      SpikeTrains trials = sessions.get(session).read().select(chosen);
+      SpikeTrains trials = sessions.get(session).readControlsAnd(List.of());
       boolean measured = all.measure(session, sessions.get(session).part().neurons(), trials);
       return measured ? FanoCurve.measure(trials, windowsMs) : List.<double[]>of();
     }).stream().filter(own -> !own.isEmpty()).toList();

@@ -2,7 +2,7 @@ package io.entrain.fit.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

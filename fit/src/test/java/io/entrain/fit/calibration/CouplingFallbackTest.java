@@ -7,7 +7,7 @@ import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.calibration.CouplingFallback.Choice;
 import io.entrain.fit.calibration.CouplingFallback.Extent;
 import io.entrain.fit.calibration.CouplingFallback.Removal;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
-import io.entrain.fit.rates.RateTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.ExpectedTraces;
 import io.entrain.training.SmallExperiment;

@@ -2,8 +2,10 @@ package io.entrain.fit.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.fit.data.TrainingTrials;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -45,7 +47,7 @@ class FollowingResponseTest {
               trial % 2, 2 * trial / TRIALS, spikes.stream().mapToDouble(spike -> spike[0]).toArray(),
               spikes.stream().mapToInt(spike -> (int) spike[1]).toArray()));
     }
-    return FollowingResponse.exists(new SpikeTrains(NEURONS, 3000, trials), times, heldOutFold);
+    return FollowingResponse.exists(new TrainingTrials(SessionTrials.of(new SpikeTrains(NEURONS, 3000, trials)), heldOutFold, List.of()), times);
   }
 
   @Test

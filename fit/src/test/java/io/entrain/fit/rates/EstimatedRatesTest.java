@@ -6,8 +6,12 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.RecordingFile;
+import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.data.RateTable;
+import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TrialActivity;
@@ -50,7 +54,7 @@ class EstimatedRatesTest {
         AttributeTable.ofRows(NEURONS), AttributeTable.ofRows(TRIALS), List.of(""), new Timing(0, 0.02, 50),
         List.of(new float[50 * NEURONS]),
         List.of(), Optional.of(spikes), List.of(), "{\"settings\": {\"align\": \"start_time\", \"smooth\": \"gauss:50ms\"}}").write(file);
-    return EstimatedRates.of(new RecordingFile(file), 0);
+    return EstimatedRates.of(TrainingSet.of(new RecordingFile(file), 0, List.of()));
   }
 
   private long[] trial(double widthMs) {
@@ -75,7 +79,7 @@ class EstimatedRatesTest {
     new ConvertedRecording(
         AttributeTable.ofRows(2), AttributeTable.ofRows(TRIALS), List.of(""), new Timing(0, 0.02, 10), List.of(new float[20]), List.of(),
         Optional.of(activity), List.of(), "{\"settings\": {\"align\": \"start_time\"}}").write(file);
-    assertThat(EstimatedRates.of(new RecordingFile(file), 0).resolved().rowMs()).isEqualTo(rowMs);
+    assertThat(EstimatedRates.of(TrainingSet.of(new RecordingFile(file), 0, List.of())).resolved().rowMs()).isEqualTo(rowMs);
   }
 
   /** Two neurons in ten rows, each with this number of bins. Both fire mainly in one bin. */
@@ -117,13 +121,14 @@ class EstimatedRatesTest {
   @Test
   void shouldSmoothFiguresLessIfRowsAreShorter() {
     EstimatedRates rates = rates(10).resolved();
-    assertThat(TrialEvents.describe(rates.recording(), rates.session()).smoothing().widthS()).isEqualTo(0.0125);
+    assertThat(TrialEvents.describe(temporary, rates.session()).smoothing().widthS()).isEqualTo(0.0125);
   }
 
   @Test
   void shouldWriteATableWithTheShorterRows() {
     Path written = temporary.resolve("estimated-rates.h5");
-    assertThat(rates(10).resolved().write(written)).isTrue();
+    EstimatedRates rates = rates(10).resolved();
+    assertThat(EstimatedRatesFile.write(written, rates, new RecordingFile(temporary.resolve("session.h5")), AlignmentCheck.NONE)).isTrue();
     assertThat(ConvertedRecording.session(written).orElseThrow().timing().rows()).isEqualTo(200);
     assertThat(ConvertedRecording.rates(written).getFirst()).hasSize(200 * NEURONS);
   }

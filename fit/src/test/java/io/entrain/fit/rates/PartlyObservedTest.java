@@ -19,6 +19,7 @@ import io.entrain.coupling.CouplingEstimator;
 import io.entrain.coupling.Couplings;
 import io.entrain.coupling.LinearModel;
 import io.entrain.experiment.ProgressListener;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
@@ -104,7 +105,7 @@ class PartlyObservedTest {
 
   @Test
   void shouldLearnTheRatesOfTheObservedTrials() {
-    float[] ratesHz = EstimatedRates.of(new RecordingFile(pooled), 1).table().stored().getFirst();
+    float[] ratesHz = EstimatedRates.of(TrainingSet.of(new RecordingFile(pooled), 1, List.of())).table().stored().getFirst();
 
     for (int neuron = 0; neuron < NEURONS; neuron++) {
       int own = neuron;

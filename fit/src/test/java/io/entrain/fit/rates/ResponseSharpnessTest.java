@@ -3,6 +3,7 @@ package io.entrain.fit.rates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.fit.data.RateTable;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TrialEvents.Event;

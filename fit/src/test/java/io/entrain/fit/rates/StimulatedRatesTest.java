@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.fit.data.RateTable;
 import io.entrain.recording.Stimulation;
 import java.util.BitSet;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.entrain.fit.rates;
+package io.entrain.fit.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.entrain.fit.rates;
+package io.entrain.fit.data;
 
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;

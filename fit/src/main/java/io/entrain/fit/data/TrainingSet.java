@@ -1,0 +1,85 @@
+package io.entrain.fit.data;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.SessionPart;
+import io.entrain.recording.Stimulation;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The trials and stimulations of a recording that a network may learn: all but those of the held-out fold and of the predicted
+ * stimulations. The split is made here, and the steps of a fit get no other trials. Thread-safe.
+ */
+public final class TrainingSet {
+  private final RecordingFile recording;
+  private final int heldOutFold;
+  private final Session description;
+
+  private TrainingSet(RecordingFile recording, int heldOutFold, Session description) {
+    this.recording = recording;
+    this.heldOutFold = heldOutFold;
+    this.description = description;
+  }
+
+  /**
+   * Splits a converted recording.
+   *
+   * @param heldOutFold from 1; 0: none
+   * @param predicted the names of the stimulations that are not learned, besides those that the file marks so
+   * @throws ConfigException if the recording has no stimulation of such a name
+   */
+  public static TrainingSet of(RecordingFile recording, int heldOutFold, List<String> predicted) {
+    Session all = recording.session();
+    List<String> known = all.stimulations().stream().map(Stimulation::name).distinct().toList();
+    for (String name : predicted) {
+      if (!known.contains(name)) {
+        throw new ConfigException(
+            "--predict " + name + ": must be a stimulation of the recording; "
+                + (known.isEmpty() ? "it has none" : "these are " + String.join(", ", known)));
+      }
+    }
+    List<Stimulation> stimulations =
+        all.stimulations().stream().map(stimulation -> predicted.contains(stimulation.name()) ? stimulation.with(false) : stimulation)
+            .toList();
+    Session description = new Session(all.neurons(), all.trials(), all.tasks(), all.timing(), stimulations, all.provenance());
+    return new TrainingSet(recording, heldOutFold, description);
+  }
+
+  /** The path of the recording, for messages. */
+  public Path path() {
+    return recording.path();
+  }
+
+  /** The units, conditions and events of the whole recording, without any activity. Each stimulation says whether it is learned. */
+  public Session description() {
+    return description;
+  }
+
+  public List<Stimulation> learnedStimulations() {
+    return description.stimulations().stream().filter(Stimulation::learned).toList();
+  }
+
+  /** The training trials of each session; empty if the recording has mean rates only. */
+  public List<TrainingTrials> sessions() {
+    return recording.hasTrials()
+        ? recording.trials().stream().map(session -> new TrainingTrials(session, heldOutFold, description.stimulations())).toList()
+        : List.of();
+  }
+
+  /** The number of trials of a task that a session has outside of the held-out fold. */
+  public long trialCount(SessionPart session, int task) {
+    AttributeTable trials = description.trials();
+    return Arrays.stream(session.trials()).filter(trial -> trials.number(ConvertedRecording.TASK, trial) == task + 1)
+        .filter(trial -> heldOutFold == 0 || trials.number("fold", trial) != heldOutFold).count();
+  }
+
+  /** The smoothed PSTHs that the conversion has stored. */
+  public RateTable smoothedPsths() {
+    return RateTable.ofStored(ConvertedRecording.rates(path()), description.neurons().rows());
+  }
+}
