@@ -11,6 +11,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.learning.InputPenalties;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.Backend;
@@ -72,7 +73,7 @@ public final class LearnedReader {
    * if the network keeps no covariances.
    */
   double[] fixedDirections(int loop) {
-    double[] fixed = new double[config.population().neurons()];
+    double[] fixed = new double[RecordedUnits.of(config).allNeurons()];
     Arrays.fill(fixed, Double.NaN);
     for (int first = 0; first < fixed.length; first += READ_TOGETHER) {
       if (config.numerics().covariance() instanceof CovarianceConfig.Stored(var _, double scale)) {
@@ -150,7 +151,7 @@ public final class LearnedReader {
 
   /** Reads the neurons that are computed side by side with this one. */
   private Experiment part(int neuron) {
-    int neurons = config.population().neurons();
+    int neurons = RecordedUnits.of(config).allNeurons();
     if (neuron < 0 || neuron >= neurons) {
       throw new ConfigException("neuron " + neuron + ": must be 0 to " + (neurons - 1));
     }

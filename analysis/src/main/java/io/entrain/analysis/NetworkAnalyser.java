@@ -13,6 +13,7 @@ import io.entrain.experiment.TaskTables;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.ResponseSums;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
@@ -41,6 +42,7 @@ public final class NetworkAnalyser {
   private final Experiment complete;
   /** Without the tasks in which neurons were stimulated. */
   private final Experiment experiment;
+  private final RecordedUnits units;
   private final LearnedReader learned;
   private final ProgressListener progress;
 
@@ -49,6 +51,7 @@ public final class NetworkAnalyser {
     this.progress = progress;
     complete = Experiment.read(directory);
     experiment = complete.undisturbed();
+    units = RecordedUnits.of(experiment.config());
     learned = new LearnedReader(directory, progress::warn);
   }
 
@@ -69,12 +72,12 @@ public final class NetworkAnalyser {
         restored.loop(),
         new NetworkAnalysis.Neurons(
             excitatory(population),
-            IntStream.range(0, population.neurons()).map(neuron -> plastic.end(neuron) - plastic.begin(neuron)).toArray(),
+            IntStream.range(0, units.allNeurons()).map(neuron -> plastic.end(neuron) - plastic.begin(neuron)).toArray(),
             balance.excitation(), balance.inhibition(), learned.fixedDirections(restored.loop()), inputDimensions(halves, plastic)),
         WeightSimilarity.of(plastic, targets, population::isExcitatory, rates, seed),
         WeightSimilarity.of(plastic, targets, neuron -> !population.isExcitatory(neuron), rates, seed),
         WeightQuantiles.of(plastic, population::isExcitatory),
-        LeadingEigenvalues.of(population.neurons(), matrix::multiply),
+        LeadingEigenvalues.of(units.allNeurons(), matrix::multiply),
         currents(plastic, activity, groups),
         TuningWeights.of(plastic, targets, population::isExcitatory), components(activity));
   }
@@ -82,7 +85,7 @@ public final class NetworkAnalyser {
   /** The reference is the recording of the trained neurons, if it is known, and otherwise their own activity. */
   private List<PrincipalComponents> components(List<MeanActivity> activity) {
     PopulationConfig population = experiment.config().population();
-    Map<String, List<Integer>> groups = IntStream.range(0, population.neurons()).boxed().collect(
+    Map<String, List<Integer>> groups = IntStream.range(0, units.allNeurons()).boxed().collect(
         Collectors.groupingBy(
             neuron -> experiment.isTrained(neuron)
                 ? "trained"
@@ -109,8 +112,8 @@ public final class NetworkAnalyser {
         .toArray(double[][]::new);
   }
 
-  private static boolean[] excitatory(PopulationConfig population) {
-    boolean[] excitatory = new boolean[population.neurons()];
+  private boolean[] excitatory(PopulationConfig population) {
+    boolean[] excitatory = new boolean[units.allNeurons()];
     for (int neuron = 0; neuron < excitatory.length; neuron++) {
       excitatory[neuron] = population.isExcitatory(neuron);
     }
@@ -169,13 +172,13 @@ public final class NetworkAnalyser {
 
   private GroupCurrents currents(SynapseTable plastic, List<MeanActivity> activity, String column) {
     PopulationConfig population = experiment.config().population();
-    AttributeTable attributes = NeuronAttributes.read(directory.path(), population.neurons());
+    AttributeTable attributes = NeuronAttributes.read(directory.path(), units.allNeurons());
     if (!attributes.has(column) && !column.equals("area")) {
       throw new ConfigException("groups " + column + ": neurons.csv has no such column; it has " + attributes.columns());
     }
-    String[] groupOf = new String[population.neurons() + population.feedForward()];
+    String[] groupOf = new String[units.allNeurons() + population.feedForward()];
     for (int neuron = 0; neuron < groupOf.length; neuron++) {
-      if (neuron >= population.neurons()) {
+      if (neuron >= units.allNeurons()) {
         groupOf[neuron] = "feed-forward";
       } else if (attributes.has(column)) {
         groupOf[neuron] = attributes.textOr(column, neuron, "unknown");

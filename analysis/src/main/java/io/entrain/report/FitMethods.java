@@ -5,7 +5,6 @@ import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.fit.CouplingOutcome;
@@ -13,6 +12,7 @@ import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
 import io.entrain.input.EventPulses;
 import io.entrain.input.TimeCourse;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
@@ -74,7 +74,7 @@ final class FitMethods {
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
-            config.population().neurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
+            RecordedUnits.of(config).allNeurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
             "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         recording(),
@@ -82,8 +82,8 @@ final class FitMethods {
         imaging.orElse(""),
         inputs(),
         when(
-            HiddenNeurons.count(config) > 0,
-            HiddenNeurons.count(config)
+            RecordedUnits.of(config).hiddenCount() > 0,
+            RecordedUnits.of(config).hiddenCount()
                 + " of the neurons were hidden neurons, which were not scored, and whose targets were random mixtures "
                 + "of principal components of the training responses and of smooth noise"),
         "the target current of each " + when(pulses, "recorded ") + "neuron was computed from " + (isDenoised() ? "the denoised" : "the")

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
-import io.entrain.attributes.NeuronRole;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.metrics.ExplainedVariance;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import java.nio.file.Files;
@@ -110,8 +110,7 @@ final class TestSection {
   private double[] mean(java.util.function.Function<TestCorrelations, double[]> measure) {
     List<double[]> tasks = results.correlations().stream().map(measure).toList();
     int neurons = tasks.stream().mapToInt(values -> values.length).min().orElse(0);
-    double[] mean =
-        new double[(int) IntStream.range(0, neurons).filter(neuron -> !NeuronRole.isHidden(results.attributes(), neuron)).count()];
+    double[] mean = new double[RecordedUnits.of(results.attributes(), neurons).count()];
     Arrays.setAll(mean, neuron -> tasks.stream().mapToDouble(values -> values[neuron]).average().orElse(Double.NaN));
     return mean;
   }

@@ -1,8 +1,8 @@
 package io.entrain.table;
 
-import io.entrain.attributes.NeuronRole;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ public final class ScoreTables {
       double[] explained = correlations.explained().map(ExplainedVariance::shares).orElse(new double[0]);
       int neurons = correlations.singleTrials().length;
       InputBalance balance = InputBalance.mean(results.balances().stream().skip(task).limit(1).toList(), neurons);
-      for (int neuron = 0; neuron < neurons && !NeuronRole.isHidden(results.attributes(), neuron); neuron++) {
+      for (int neuron : RecordedUnits.of(results.attributes(), neurons).neurons()) {
         table.add(
             task + 1, neuron + 1, correlations.singleTrials()[neuron], correlations.meanOfTrials()[neuron],
             neuron < explained.length ? explained[neuron] : Double.NaN, balance.excitation()[neuron], balance.inhibition()[neuron],

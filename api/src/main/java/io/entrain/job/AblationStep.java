@@ -10,8 +10,8 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
 import io.entrain.training.TestedNetwork;
@@ -33,7 +33,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
     ExperimentConfig config = directory.loaded().experiment();
     Optional<VarianceShare> inTrials = score.filter(share -> !Double.isNaN(share.explainable().value()));
     boolean scored = inTrials.map(share -> share.hasSignal() && share.explained().isKnown()).orElse(true);
-    if (!scored || HiddenNeurons.first(config) != recording.session().neurons().rows()) {
+    if (!scored || RecordedUnits.of(config).count() != recording.session().neurons().rows()) {
       return Optional.empty();
     }
     int conditions = test.tasks().size() - ExperimentFiles.stimulations(directory.path()).size();
@@ -52,7 +52,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
     }
     int block = 2 * TrialBatch.PAIR_DISTANCE;
     int trials = block * (int) Math.ceil(TRIAL_FRACTION * test.trials() / block);
-    int hidden = HiddenNeurons.count(config);
+    int hidden = RecordedUnits.of(config).hiddenCount();
     JobContext context = reporter.context();
     return HardwareChoice.run(HardwareChoice.backend(context, directory, trials), backend -> {
       TestedNetwork network =

@@ -34,10 +34,10 @@ import io.entrain.fit.Estimates;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.input.EventPulses;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Lazy;
@@ -134,7 +134,7 @@ public final class CompareJob {
   private final StoredNetwork network;
   private final RecordingFile recording;
   private final int binMs;
-  private final Optional<int[]> embedded;
+  private final Optional<RecordedUnits> matched;
   /** Whether the recorded neurons have other numbers in the network than in the recording. */
   private final boolean renumbered;
   private final Reporter reporter;
@@ -146,8 +146,8 @@ public final class CompareJob {
     this.network = network;
     this.recording = recording;
     binMs = request.binMs();
-    embedded = NeuronAttributes.embedded(directory);
-    renumbered = embedded.isPresent() && !EventPulses.areInputsOf(network.config());
+    matched = NeuronAttributes.matched(directory);
+    renumbered = matched.filter(RecordedUnits::areEmbedded).isPresent();
   }
 
   public static Result run(Request request, JobContext context) {
@@ -277,7 +277,7 @@ public final class CompareJob {
   /** Of a network with unrecorded neurons, only the recorded neurons are compared, in the order of the recording. */
   private SpikeTrains read(Path spikes) {
     SpikeTrains all = SpikeTrains.read(spikes);
-    return embedded.map(all::ofNeurons).orElse(all);
+    return matched.map(units -> all.ofNeurons(units.neurons())).orElse(all);
   }
 
   private int defaultFold(Provenance provenance, SpikeTrains recorded) {
@@ -374,7 +374,7 @@ public final class CompareJob {
           responses.comparison(), shares, areaShares.stream().map(naming).toList(),
           compared.shares(ofSessions).stream().map(naming).toList(),
           responses.variability().filter(_ -> shares.getLast().trials().equals(VarianceShare.HELD_OUT)),
-          InputBalance.mean(InputBalance.read(file).stream().map(all -> embedded.map(all::ofNeurons).orElse(all)).toList(), neurons.rows()),
+          InputBalance.mean(InputBalance.read(file).stream().map(all -> matched.map(units -> all.ofNeurons(units.neurons())).orElse(all)).toList(), neurons.rows()),
           neurons, stimulations, baselineName);
     }
   }

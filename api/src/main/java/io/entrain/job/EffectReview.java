@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.WeakenedLoops;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.SafeText;
 import io.entrain.fit.CouplingOutcome;
 import io.entrain.fit.CouplingStart;
@@ -12,6 +11,7 @@ import io.entrain.fit.Estimates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedCouplings;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.GroupEffect;
@@ -90,7 +90,7 @@ final class EffectReview {
     List<Stimulation> stimulations = ExperimentFiles.stimulations(network.path());
     return recording
         .filter(
-            file -> !stimulations.isEmpty() && file.hasTrials() && file.session().neurons().rows() == HiddenNeurons.first(network.config()))
+            file -> !stimulations.isEmpty() && file.hasTrials() && file.session().neurons().rows() == RecordedUnits.of(network.config()).count())
         .stream().flatMap(file -> file.trials().stream()).map(session -> new PerturbationTrials(session, stimulations)).toList();
   }
 

@@ -8,6 +8,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.export.ExportFormat;
 import io.entrain.export.ExportedNetwork;
 import io.entrain.export.NetworkExport;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.SynapseTable;
 import io.entrain.provenance.StoredNetwork;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ public final class ExportJob {
         .restore(experiment, Checkpoints.chosenOrLatest(directory, request.checkpoint())).synapses(experiment);
     List<Path> files = NetworkExport.write(
         ExportedNetwork.of(experiment, synapses, request.task(), request.trial()),
-        NeuronAttributes.read(directory.path(), experiment.config().population().neurons()), request.format(),
+        NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), request.format(),
         Objects.requireNonNullElse(request.folder(), directory.path().resolve(request.format().folder())));
     return new Result(files.getFirst(), files, reporter.warnings());
   }

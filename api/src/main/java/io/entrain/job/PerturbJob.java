@@ -11,6 +11,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
@@ -109,7 +110,7 @@ public final class PerturbJob {
         request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null),
         reporter.context().parallelism(),
         spikes);
-    AttributeTable neurons = NeuronAttributes.read(path, config.population().neurons());
+    AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     EffectReview review = new EffectReview(StoredNetwork.in(directory), neurons, recording, reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();

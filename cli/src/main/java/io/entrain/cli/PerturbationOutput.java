@@ -12,6 +12,7 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
@@ -91,8 +92,9 @@ final class PerturbationOutput extends JobConsole {
   private static Optional<String> neurons(
       PerturbationResults results, ExperimentConfig config, AttributeTable attributes, boolean recorded) {
     PopulationConfig population = config.population();
+    int allNeurons = RecordedUnits.of(config).allNeurons();
     int[] neurons = results.perturbed().neurons();
-    if (results.synapses() > 0 || neurons.length == 0 || neurons[neurons.length - 1] >= population.neurons()) {
+    if (results.synapses() > 0 || neurons.length == 0 || neurons[neurons.length - 1] >= allNeurons) {
       return Optional.empty();
     }
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
@@ -106,7 +108,7 @@ final class PerturbationOutput extends JobConsole {
     if (attributes.has(TestResults.ID) && !units.isEmpty()) {
       text.append("; your units ").append(SafeText.list(units, MAX_NAMES, neuron -> attributes.text(TestResults.ID, neuron)));
     }
-    List<String> areas = IntStream.range(0, population.neurons()).filter(neuron -> Arrays.binarySearch(neurons, neuron) < 0)
+    List<String> areas = IntStream.range(0, allNeurons).filter(neuron -> Arrays.binarySearch(neurons, neuron) < 0)
         .mapToObj(neuron -> attributes.textOr(TestResults.AREA, neuron, "")).filter(area -> !area.isEmpty()).distinct().sorted().toList();
     return Optional.of(text + (areas.isEmpty() ? "" : "; the others are in " + SafeText.list(areas, MAX_NAMES, area -> area)));
   }

@@ -5,11 +5,11 @@ import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.input.EventPulses;
 import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TestedNetwork;
@@ -33,7 +33,7 @@ public record AblatedTrials(TestedNetwork intact, AttributeTable neurons, double
   }
 
   public SpikeTrains withoutRecordedOutputs() {
-    return without("from.%s != '%s'".formatted(NeuronRole.COLUMN, NeuronRole.HIDDEN), HiddenNeurons.first(intact.experiment().config()));
+    return without("from.%s != '%s'".formatted(NeuronRole.COLUMN, NeuronRole.HIDDEN), RecordedUnits.of(intact.experiment().config()).count());
   }
 
   /** {@code sources}: the number of neurons, the first ones, whose outputs the condition selects. */

@@ -5,6 +5,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.linalg.Vectors;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeDatasets;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.parallel.Parallel;
@@ -154,7 +155,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
   /** The simulated trials of a network with these parameters. */
   public static SpikeTrains of(List<PilotRun.Spikes> simulated, ExperimentConfig config) {
     List<Trial> trials = simulated.stream().map(spikes -> new Trial(spikes.task(), 0, spikes.timesMs(), spikes.neurons())).toList();
-    return new SpikeTrains(config.population().neurons(), config.time().trainDurationMs(), trials);
+    return new SpikeTrains(RecordedUnits.of(config).allNeurons(), config.time().trainDurationMs(), trials);
   }
 
   public SpikeTrains select(Predicate<Trial> chosen) {

@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.linalg.BitSets;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TaskEffects.Members;
 import io.entrain.perturbation.TimeBins.Period;
@@ -34,15 +35,15 @@ public record GroupEffect(
 
   /** The effects on the driven neurons, and on the other neurons of each area, or on all others if there is only one area. */
   static List<GroupEffect> of(
-      PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, AttributeTable attributes, int recorded) {
+      PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, AttributeTable attributes, RecordedUnits units) {
     boolean drives = perturbation.choice().change() instanceof Change.Drive;
     int[] areas = IntStream.range(0, groups.size()).filter(group -> groups.get(group).isArea()).toArray();
-    IntStream others = drives && perturbation.neurons().nextClearBit(0) >= recorded
+    IntStream others = drives && perturbation.neurons().nextClearBit(0) >= units.count()
         ? IntStream.empty()
         : areas.length == 0 ? IntStream.of(0) : Arrays.stream(areas);
     int from = tasks.getFirst().bins().begin(Period.DURING);
     int to = tasks.getFirst().bins().end(Period.DURING);
-    Map<String, int[]> sessions = attributes.select(IntStream.range(0, recorded).toArray()).groups(SessionPart.COLUMN);
+    Map<String, int[]> sessions = units.select(attributes).groups(SessionPart.COLUMN);
     return IntStream.concat(drives ? IntStream.of(PERTURBED) : IntStream.empty(), others).mapToObj(series -> {
       boolean driven = drives && series == PERTURBED;
       BiFunction<int[], Map<String, GroupEffect>, GroupEffect> measure = (neurons, parts) -> new GroupEffect(

@@ -7,13 +7,13 @@ import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.files.Directories;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.SpikeLog;
@@ -50,6 +50,7 @@ public final class PerturbationRunner {
   private final Experiment experiment;
   private final Experiment complete;
   private final ExperimentConfig config;
+  private final RecordedUnits units;
   private final int neurons;
   private final PerturbationOptions options;
   private final ProgressListener progress;
@@ -62,7 +63,8 @@ public final class PerturbationRunner {
     complete = intact.experiment();
     experiment = complete.undisturbed();
     config = experiment.config();
-    neurons = config.population().neurons();
+    units = RecordedUnits.of(config);
+    neurons = units.allNeurons();
     this.options = options;
     this.progress = progress;
   }
@@ -158,7 +160,6 @@ public final class PerturbationRunner {
       PlannedPerturbation perturbation, Reference reference, TestedNetwork network, AttributeTable attributes, int cutSynapses) {
     TimeBins bins = reference.bins();
     double[] ratesHz = reference.ratesHz(neurons);
-    int recorded = HiddenNeurons.first(config);
     List<List<TrialResponse>> changed = respond(network, bins, perturbation);
     List<TrialPairs> pairs = reference.pairs(changed);
     List<NeuronSet> controls = new ArrayList<>();
@@ -169,10 +170,10 @@ public final class PerturbationRunner {
       controls.add(NeuronSet.of(set, ratesHz));
       List<TrialPairs> responses =
           reference.pairs(respond(network, bins, 0, new Change(List.of(), perturbation.of(set, neurons)), null));
-      controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, recorded)));
+      controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
     }
-    List<Members> groups = perturbation.groups(attributes, recorded);
-    int[] others = PlannedPerturbation.others(perturbation.neurons(), recorded);
+    List<Members> groups = perturbation.groups(attributes, units);
+    int[] others = PlannedPerturbation.others(perturbation.neurons(), units);
     List<Effect> effects = Effect.ofTasks(pairs, others);
     List<Effect> shams = Effect.ofTasks(reference.pairs(reference.other()), others);
     List<TaskEffects> tasks = IntStream.range(0, pairs.size()).mapToObj(task -> {
@@ -184,8 +185,8 @@ public final class PerturbationRunner {
     }).toList();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), cutSynapses, controls, options.trials(), network.weightsId(),
-        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, attributes, recorded),
-        Recovery.of(bins, reference.other(), reference.trials(), changed, recorded), recorded);
+        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, attributes, units),
+        Recovery.of(bins, reference.other(), reference.trials(), changed, units.count()), units.count());
   }
 
   /**

@@ -7,11 +7,11 @@ import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.experiment.TaskTables;
 import io.entrain.input.EventPulses;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.PerturbationChoice.Change;
@@ -56,6 +56,7 @@ record PlannedPerturbation(
       return ofInputs(choice, change, experiment, trials, controls);
     }
     PopulationConfig population = experiment.config().population();
+    RecordedUnits units = RecordedUnits.of(experiment.config());
     ChoosableNeurons choosable = new ChoosableNeurons(attributes, population);
     String option = choice.change().option();
     String condition = choice.change().condition();
@@ -67,7 +68,7 @@ record PlannedPerturbation(
       return new PlannedPerturbation(choice, new BitSet(), Optional.of(cut), Optional.empty(), 1, time.steps());
     }
     BitSet neurons = choosable.matching(option, condition);
-    if (choice.change() instanceof Change.Drive && neurons.length() > population.neurons()) {
+    if (choice.change() instanceof Change.Drive && neurons.length() > units.allNeurons()) {
       throw new ConfigException(option + " " + condition + ": feed-forward neurons receive no current");
     }
     if (controls) {
@@ -84,11 +85,10 @@ record PlannedPerturbation(
           "%s: must be between %s and %s ms after the end of the stimulus%s"
               .formatted(choice, -time.stimOffMs(), time.trainDurationMs(), window));
     }
-    if (choice.change() instanceof Change.Silence && neurons.nextClearBit(0) >= HiddenNeurons.first(experiment.config())
-        && last == time.steps()) {
+    if (choice.change() instanceof Change.Silence && neurons.nextClearBit(0) >= units.count() && last == time.steps()) {
       throw new ConfigException(
           "%s %s: holds for all %sneurons, so none is left to show an effect; end it earlier with --to, to see whether they recover"
-              .formatted(option, condition, HiddenNeurons.count(experiment.config()) > 0 ? "recorded " : ""));
+              .formatted(option, condition, units.hiddenCount() > 0 ? "recorded " : ""));
     }
     return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last);
   }
@@ -150,20 +150,20 @@ record PlannedPerturbation(
   }
 
   /** The neurons on which the effect is measured: those outside of a set, or all if there are no others. None is hidden. */
-  static int[] others(BitSet set, int recorded) {
-    int[] others = IntStream.range(0, recorded).filter(neuron -> !set.get(neuron)).toArray();
-    return others.length == 0 ? IntStream.range(0, recorded).toArray() : others;
+  static int[] others(BitSet set, RecordedUnits units) {
+    int[] others = Arrays.stream(units.neurons()).filter(neuron -> !set.get(neuron)).toArray();
+    return others.length == 0 ? units.neurons() : others;
   }
 
   /**
    * Groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the first ones by
    * area if the network has several.
    */
-  List<Members> groups(AttributeTable attributes, int recorded) {
-    int[] others = others(neurons, recorded);
+  List<Members> groups(AttributeTable attributes, RecordedUnits units) {
+    int[] others = others(neurons, units);
     List<Members> groups = new ArrayList<>();
-    groups.add(new Members(others.length == recorded ? "all" : "others", false, others));
-    int[] own = neurons.stream().filter(neuron -> neuron < attributes.rows()).toArray();
+    groups.add(new Members(others.length == units.count() ? "all" : "others", false, others));
+    int[] own = neurons.stream().filter(neuron -> neuron < units.allNeurons()).toArray();
     if (own.length > 0) {
       groups.add(new Members("perturbed", false, own));
     }

@@ -7,9 +7,9 @@ import io.entrain.config.PluginConfig;
 import io.entrain.config.SynapseConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.SharedPlasticWiring;
 import io.entrain.recording.TrialEvents.Event;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ public final class PulseParameters {
   public static void requireSupported(ExperimentConfig config) {
     SynapseConfig synapses = config.dynamics().synapses();
     PluginConfig wiring = config.generators().plasticWiring();
-    int hidden = HiddenNeurons.count(config);
+    int hidden = RecordedUnits.of(config).hiddenCount();
     refuse(config.dynamics().learning().bounds().exist(), "plastic_wiring.sign = dale, weight_bound", "has neither Dale's law nor bounds");
     refuse(synapses.k() > 0, "K = " + synapses.k(), "has no static synapses");
     refuse(hidden > MAX_HIDDEN, "Ni = " + hidden, "has at most " + MAX_HIDDEN + " hidden neurons");

@@ -3,11 +3,11 @@ package io.entrain.fit;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.recording.TrialEvents;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,10 +60,10 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
       PulseParameters.requireSupported(config);
     }
     EstimatedRates rates = resolutions.getFirst();
-    if (HiddenNeurons.first(config) != rates.neurons()) {
+    if (RecordedUnits.of(config).count() != rates.neurons()) {
       throw new ConfigException(
           "%s = %d: must be %d, the number of recorded units"
-              .formatted(pulses ? "Ne" : "Ncells", HiddenNeurons.first(config), rates.neurons()));
+              .formatted(pulses ? "Ne" : "Ncells", RecordedUnits.of(config).count(), rates.neurons()));
     }
     if (resolutions.stream().noneMatch(each -> each.rows() == config.time().targetRows())) {
       String duration = RecordedNetwork.ms(config.time().trainDurationMs());

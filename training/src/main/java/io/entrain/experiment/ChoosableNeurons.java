@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.files.SafeText;
+import io.entrain.metrics.RecordedUnits;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -28,11 +29,13 @@ public final class ChoosableNeurons {
 
   private final AttributeTable table;
   private final PopulationConfig population;
+  private final RecordedUnits units;
 
   /** @param attributes what is known of the neurons, without the feed-forward ones */
   public ChoosableNeurons(AttributeTable attributes, PopulationConfig population) {
     this.population = population;
-    int neurons = population.neurons();
+    units = RecordedUnits.of(attributes);
+    int neurons = units.allNeurons();
     AttributeTable known = attributes;
     if (!known.has(NUMBER)) {
       known = known.with(NUMBER, IntStream.rangeClosed(1, neurons).asDoubleStream().toArray());
@@ -60,13 +63,13 @@ public final class ChoosableNeurons {
   public BitSet matching(String option, String condition) {
     BitSet chosen = new BitSet();
     if (condition.strip().endsWith("%")) {
-      boolean[] share = NeuronAttributes.share(option, condition, population.neurons());
+      boolean[] share = NeuronAttributes.share(option, condition, units.allNeurons());
       IntStream.range(0, share.length).filter(neuron -> share[neuron]).forEach(chosen::set);
     } else if (LIST.matcher(condition.strip()).matches()) {
       Stream.of(condition.strip().split(",")).forEach(part -> add(part.split(":"), chosen, option + " " + condition));
     } else {
       boolean[] matches = table.matching(option, condition);
-      int end = names(condition, FEED_FORWARD) ? matches.length : population.neurons();
+      int end = names(condition, FEED_FORWARD) ? matches.length : units.allNeurons();
       IntStream.range(0, end).filter(neuron -> matches[neuron]).forEach(chosen::set);
     }
     if (chosen.isEmpty()) {
@@ -78,8 +81,8 @@ public final class ChoosableNeurons {
   private void add(String[] ends, BitSet chosen, String text) {
     int first = Integer.parseInt(ends[0]);
     int last = Integer.parseInt(ends[ends.length - 1]);
-    if (first < 1 || last < first || last > population.neurons()) {
-      throw new ConfigException(text + ": neurons must be 1 to " + population.neurons());
+    if (first < 1 || last < first || last > units.allNeurons()) {
+      throw new ConfigException(text + ": neurons must be 1 to " + units.allNeurons());
     }
     chosen.set(first - 1, last);
   }
@@ -91,7 +94,7 @@ public final class ChoosableNeurons {
   /** Which synapses exist for a condition on their two neurons. */
   SynapseCondition synapses(String option, String condition) {
     ConnectionRule rule = ConnectionRule.of(option, table, condition);
-    int end = names(condition, "from." + FEED_FORWARD) ? table.rows() : population.neurons();
+    int end = names(condition, "from." + FEED_FORWARD) ? table.rows() : units.allNeurons();
     return (from, to) -> from < end && rule.permits(from, rule.group(to));
   }
 

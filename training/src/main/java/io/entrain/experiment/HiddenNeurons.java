@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.input.EventPulses;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
@@ -13,24 +14,15 @@ import java.util.stream.IntStream;
 
 /**
  * The neurons that stand for the unrecorded circuit in a network with pulses. They are its second population, and follow the recorded
- * neurons. Like the unrecorded neurons around an embedded recording, they have no {@value NeuronAttributes#RECORDED}.
+ * neurons. Like the unrecorded neurons around an embedded recording, they have no {@value RecordedUnits#COLUMN}.
  */
 public final class HiddenNeurons {
   private HiddenNeurons() {}
 
-  /** The number of neurons before the first hidden one, which are all neurons in a network without pulses. */
-  public static int first(ExperimentConfig config) {
-    return EventPulses.areInputsOf(config) ? config.population().excitatory() : config.population().neurons();
-  }
-
-  public static int count(ExperimentConfig config) {
-    return config.population().neurons() - first(config);
-  }
-
   /** The name of the population of a neuron, for tables and figures. */
   public static String population(ExperimentConfig config, int neuron) {
     if (EventPulses.areInputsOf(config)) {
-      return neuron < first(config) ? "recorded" : NeuronRole.HIDDEN;
+      return config.population().isExcitatory(neuron) ? "recorded" : NeuronRole.HIDDEN;
     }
     return config.population().isExcitatory(neuron) ? "excitatory" : "inhibitory";
   }
@@ -50,10 +42,10 @@ public final class HiddenNeurons {
 
   /** Extends a stimulation to the hidden neurons of each area of which it has all recorded neurons. */
   public static Stimulation include(Stimulation stimulation, ExperimentConfig config, AttributeTable neurons) {
-    int first = first(config);
+    RecordedUnits units = RecordedUnits.of(config);
     BitSet reached = stimulation.neurons();
     for (int[] area : neurons.groups(TestResults.AREA).values()) {
-      if (Arrays.stream(area).allMatch(neuron -> neuron >= first || stimulation.stimulates(neuron))) {
+      if (Arrays.stream(area).allMatch(neuron -> units.isHidden(neuron) || stimulation.stimulates(neuron))) {
         Arrays.stream(area).forEach(reached::set);
       }
     }

@@ -7,6 +7,7 @@ import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TargetSource;
@@ -29,8 +30,6 @@ public final class NeuronAttributes {
   /** Name of the file in a data directory. It has a row for each neuron. */
   public static final String FILE = "neurons.csv";
 
-  /** Column with the number of the recorded neuron, from 1, that a neuron was matched to. It is empty if it was not recorded. */
-  public static final String RECORDED = "recorded_neuron";
   private static final String NUMBER = "neuron";
 
   private NeuronAttributes() {}
@@ -97,14 +96,14 @@ public final class NeuronAttributes {
     return recorded.isPresent()
         ? recorded.get().select(recording.orElseThrow().tables().columnOfNeuron())
         : withoutHidden(directory).filter(table -> table.rows() == neurons).orElseGet(() -> read(directory, neurons, notes))
-            .without(RECORDED);
+            .without(RecordedUnits.COLUMN);
   }
 
   /** The rows of the recorded neurons, if an earlier initialisation has added hidden ones to the file. */
   private static Optional<AttributeTable> withoutHidden(Path directory) {
     AttributeTable all = stored(directory);
-    int[] recorded = IntStream.range(0, all.rows()).filter(neuron -> !NeuronRole.isHidden(all, neuron)).toArray();
-    return recorded.length < all.rows() ? Optional.of(all.select(recorded)) : Optional.empty();
+    RecordedUnits units = RecordedUnits.of(all);
+    return units.hiddenCount() > 0 ? Optional.of(units.select(all)) : Optional.empty();
   }
 
   /**
@@ -165,10 +164,10 @@ public final class NeuronAttributes {
     return chosen;
   }
 
-  /** The same neurons with the recorded neuron of each, from 0 or -1, in the column {@value #RECORDED}. */
+  /** The same neurons with the recorded neuron of each, from 0 or -1, in the column {@value RecordedUnits#COLUMN}. */
   public static AttributeTable withRecorded(AttributeTable neurons, int[] recorded) {
     return neurons
-        .with(RECORDED, Arrays.stream(recorded).mapToObj(unit -> unit < 0 ? "" : String.valueOf(unit + 1)).toArray(String[]::new));
+        .with(RecordedUnits.COLUMN, Arrays.stream(recorded).mapToObj(unit -> unit < 0 ? "" : String.valueOf(unit + 1)).toArray(String[]::new));
   }
 
   /** The rows of the file, however many there are; none if it is missing. */
@@ -177,22 +176,15 @@ public final class NeuronAttributes {
     return Files.exists(file) ? ordered(AttributeCsv.read(file, _ -> {})) : AttributeTable.ofRows(0);
   }
 
-  /** The neuron of the network for each neuron of an embedded recording; empty if the recording is not embedded. */
-  public static Optional<int[]> embedded(Path directory) {
-    AttributeTable neurons = stored(directory);
-    if (!neurons.has(RECORDED)) {
-      return Optional.empty();
-    }
-    double[] numbers = neurons.numbers(RECORDED);
-    return Optional.of(
-        IntStream.range(0, numbers.length).filter(neuron -> numbers[neuron] > 0).boxed()
-            .sorted(Comparator.comparingDouble(neuron -> numbers[neuron])).mapToInt(Integer::intValue).toArray());
+  /** The neurons that were matched to a recording; empty if the network has no others. */
+  public static Optional<RecordedUnits> matched(Path directory) {
+    return RecordedUnits.matchedIn(stored(directory));
   }
 
   /** As {@link #read}, but of an embedded recording only its own neurons, in its order. */
   public static AttributeTable ofRecorded(Path directory, int neurons) {
-    return embedded(directory).map(chosen -> ordered(AttributeCsv.read(directory.resolve(FILE), _ -> {})).select(chosen))
-        .orElseGet(() -> read(directory, neurons));
+    AttributeTable all = stored(directory);
+    return RecordedUnits.matchedIn(all).map(units -> units.select(all)).orElseGet(() -> read(directory, neurons));
   }
 
   /** Says how the activity of the neurons was obtained if they were imaged, as a clause. */
@@ -224,7 +216,7 @@ public final class NeuronAttributes {
       return Optional.empty();
     }
     long trained = IntStream.range(0, neurons.rows()).filter(neuron -> isTrained(neurons, neuron)).count();
-    if (NeuronRole.isHidden(neurons, neurons.rows() - 1)) {
+    if (RecordedUnits.of(neurons).hiddenCount() > 0) {
       return Optional.of("%d of %d neurons were recorded; the others are hidden neurons".formatted(trained, neurons.rows()));
     }
     return Optional.of(String.format(Locale.ROOT, "%d of %d neurons are trained; the others have no target", trained, neurons.rows()));

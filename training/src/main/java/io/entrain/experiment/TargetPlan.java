@@ -13,6 +13,7 @@ import io.entrain.input.RateTargets;
 import io.entrain.input.RecordedCurrents;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.TargetCurrents;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.InitialActivity;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.recording.ConvertedRecording;
@@ -61,7 +62,7 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
 
   /** Reads and checks the target files. To be called first, so that errors are reported before long computations. */
   public static TargetPlan read(ExperimentConfig config, TargetSource source) {
-    return read(config, source, HiddenNeurons.first(config));
+    return read(config, source, RecordedUnits.of(config).count());
   }
 
   /** The same for the first {@code neurons} neurons of the network only. */

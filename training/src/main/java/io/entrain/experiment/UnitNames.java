@@ -1,8 +1,8 @@
 package io.entrain.experiment;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.attributes.NeuronRole;
 import io.entrain.files.SafeText;
+import io.entrain.metrics.RecordedUnits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ public final class UnitNames {
 
   /** {@code neurons}: a row for each neuron. */
   public UnitNames(AttributeTable neurons) {
-    List<String> all = IntStream.range(0, neurons.rows()).takeWhile(row -> !NeuronRole.isHidden(neurons, row))
+    List<String> all = Arrays.stream(RecordedUnits.of(neurons).neurons())
         .mapToObj(row -> neurons.textOr("id", row, String.valueOf(row + 1))).toList();
     ids = IntStream.range(0, all.size()).allMatch(row -> all.get(row).equals(String.valueOf(row + 1))) ? List.of() : all;
   }

@@ -20,6 +20,7 @@ import io.entrain.experiment.TargetRowsCheck;
 import io.entrain.experiment.TaskStimulus;
 import io.entrain.input.EventPulses;
 import io.entrain.input.TargetCurrents;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -67,12 +68,12 @@ public final class ExperimentInitializer {
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
     TargetPlan all = plan(options, inputs.tables());
     List<String> notes = new ArrayList<>();
-    AttributeTable known = NeuronAttributes.of(directory.path(), all, HiddenNeurons.first(config), notes::add);
+    AttributeTable known = NeuronAttributes.of(directory.path(), all, RecordedUnits.of(config).count(), notes::add);
     if (options.neurons().embedded()) {
       known = NeuronAttributes.withRecorded(known, all.recording().orElseThrow().recordedColumn());
     }
     AttributeTable neurons = EventPulses.areInputsOf(config)
-        ? HiddenNeurons.appendTo(known, HiddenNeurons.count(config))
+        ? HiddenNeurons.appendTo(known, RecordedUnits.of(config).hiddenCount())
         : NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
     ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
     return new ExperimentInitializer(directory, chosen, progress)

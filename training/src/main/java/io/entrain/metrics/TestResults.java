@@ -4,12 +4,12 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.SynapticCurrent;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -114,8 +114,8 @@ public record TestResults(
     String area = attributes.textOr(AREA, neurons[neuron], "");
     String role = attributes.textOr(NeuronRole.COLUMN, neurons[neuron], "");
     boolean hidden = role.equals(NeuronRole.HIDDEN);
-    boolean ownNames = !hidden && attributes.has(ID) && IntStream.range(0, attributes.rows())
-        .anyMatch(row -> !NeuronRole.isHidden(attributes, row) && !attributes.text(ID, row).equals("" + (row + 1)));
+    boolean ownNames = !hidden && attributes.has(ID) && Arrays.stream(RecordedUnits.of(attributes).neurons())
+        .anyMatch(row -> !attributes.text(ID, row).equals("" + (row + 1)));
     String known =
         Stream.of(ownNames ? "unit " + id : "", area, hidden || role.equals(NeuronRole.HELD_OUT) ? role : "")
             .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
@@ -126,7 +126,7 @@ public record TestResults(
   public SortedMap<String, int[]> areas() {
     SortedMap<String, int[]> areas = new TreeMap<>();
     if (attributes.has(AREA)) {
-      IntStream.range(0, attributes.rows()).filter(neuron -> !NeuronRole.isHidden(attributes, neuron)).boxed()
+      Arrays.stream(RecordedUnits.of(attributes).neurons()).boxed()
           .collect(Collectors.groupingBy(neuron -> attributes.text(AREA, neuron)))
           .forEach((area, members) -> areas.put(area, members.stream().mapToInt(Integer::intValue).toArray()));
       areas.remove("");

@@ -8,6 +8,7 @@ import io.entrain.learning.LearnedRows;
 import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.NetworkOverview;
 import io.entrain.metrics.PopulationRates;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.ResponseSums;
 import io.entrain.metrics.TestResults;
 import io.entrain.simulation.TrialObserver;
@@ -32,7 +33,7 @@ final class OverviewRecorder {
   OverviewRecorder(TestedNetwork network) {
     this.network = network;
     experiment = network.experiment();
-    int neurons = HiddenNeurons.first(experiment.config());
+    int neurons = RecordedUnits.of(experiment.config()).count();
     int count = Math.min(MOST_NEURONS, neurons);
     sample = IntStream.range(0, count).map(i -> (int) ((long) i * neurons / count)).toArray();
     responses = experiment.tasks().stream().map(_ -> new ResponseSums(experiment.config().time(), sample)).toList();
@@ -57,7 +58,7 @@ final class OverviewRecorder {
 
   /** The weights between areas; between the two populations if no areas are known. */
   private GroupWeights weights(LearnedRows weights, AttributeTable attributes) {
-    int neurons = experiment.config().population().neurons();
+    int neurons = RecordedUnits.of(experiment.config()).allNeurons();
     int feedForward = experiment.model().feedForward();
     boolean areas = attributes.has(TestResults.AREA);
     String[] names = new String[neurons + feedForward];

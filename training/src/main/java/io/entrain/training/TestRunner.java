@@ -7,7 +7,6 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
@@ -16,6 +15,7 @@ import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.metrics.CountCorrelations;
 import io.entrain.metrics.FiringRate;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SourceCurrents;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.metrics.SpikeLog;
@@ -49,6 +49,7 @@ public final class TestRunner {
   private final Path directory;
   private final Experiment experiment;
   private final ExperimentConfig config;
+  private final RecordedUnits units;
   private int[] chosen;
   private final List<TestCorrelations.Sums> correlations;
   private final List<SpikeTotals> spikeTotals;
@@ -68,7 +69,8 @@ public final class TestRunner {
     this.config = experiment.config();
     this.options = options;
     this.progress = progress;
-    chosen = chosen(options, config);
+    units = RecordedUnits.of(config);
+    chosen = chosen();
     correlations = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     spikeTotals = experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList();
     overview = new OverviewRecorder(network);
@@ -93,7 +95,7 @@ public final class TestRunner {
           new SpikeFile.Origin(
               config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(),
               experiment.hasAntitheticTests());
-      SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, config.population().neurons()));
+      SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, units.allNeurons()));
       return results;
     }
   }
@@ -103,7 +105,7 @@ public final class TestRunner {
   }
 
   private boolean[] recorded(int @Nullable [] neurons) {
-    boolean[] recorded = new boolean[config.population().neurons()];
+    boolean[] recorded = new boolean[units.allNeurons()];
     Arrays.fill(recorded, neurons == null);
     for (int neuron : neurons == null ? new int[0] : required(neurons, recorded.length)) {
       recorded[neuron] = true;
@@ -114,7 +116,7 @@ public final class TestRunner {
   private TestResults runTrials(TrainingListener listener) {
     int tasks = experiment.tasks().size();
     WeightsId weights = network.weightsId();
-    AttributeTable attributes = NeuronAttributes.read(directory, config.population().neurons());
+    AttributeTable attributes = NeuronAttributes.read(directory, units.allNeurons());
     int[] shown = options.neurons() == null ? shown(attributes) : new int[0];
     chosen = IntStream.concat(Arrays.stream(chosen), Arrays.stream(shown)).distinct().toArray();
     sources = sources(attributes);
@@ -166,7 +168,7 @@ public final class TestRunner {
     }, _ -> {});
     List<double[]> fits = IntStream.range(0, tasks)
         .mapToObj(task -> sums.get(task).correlations(followers(task), Optional.empty()).meanOfTrials()).toList();
-    double[] mean = IntStream.range(0, config.population().neurons())
+    double[] mean = IntStream.range(0, units.allNeurons())
         .mapToDouble(
             neuron -> fits.stream().allMatch(task -> Double.isNaN(task[neuron]))
                 ? Double.NaN
@@ -177,8 +179,7 @@ public final class TestRunner {
 
   /** The neurons whose currents follow their targets all the time. Hidden neurons are not scored. */
   private IntPredicate followers(int task) {
-    int firstHidden = HiddenNeurons.first(config);
-    return neuron -> neuron < firstHidden && experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
+    return neuron -> !units.isHidden(neuron) && experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
   }
 
   private TrialRecorder recorder(int[] neurons, TestCorrelations.Sums sums) {
@@ -203,11 +204,11 @@ public final class TestRunner {
         : Optional.empty();
   }
 
-  private static int[] chosen(TestOptions options, ExperimentConfig config) {
-    int neurons = config.population().neurons();
+  private int[] chosen() {
+    int neurons = units.allNeurons();
     int[] chosen = options.neurons();
     if (chosen == null) {
-      chosen = new int[Math.min(config.samples().examples(), HiddenNeurons.first(config))];
+      chosen = new int[Math.min(config.samples().examples(), units.count())];
       Arrays.setAll(chosen, neuron -> neuron);
     }
     return required(chosen, neurons);
@@ -257,7 +258,7 @@ public final class TestRunner {
     if (currents != null) {
       currents.complete(inputs);
     }
-    double rate = FiringRate.hz(counts, 0, counts.length, config.time().dtMs(), config.time().steps());
+    double rate = FiringRate.hz(counts, 0, units.allNeurons(), config.time().dtMs(), config.time().steps());
     return new TimedTrial(
         new TestResults.Trial(recorder.currents(), recorder.spikeSteps(), rate), counts, (System.nanoTime() - start) * 1e-9);
   }

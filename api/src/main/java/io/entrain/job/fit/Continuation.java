@@ -10,7 +10,6 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.Json;
 import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
@@ -20,6 +19,7 @@ import io.entrain.job.InitJob;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
@@ -123,10 +123,10 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
   /** Refuses a number of hidden neurons that these parameters do not have. */
   static void requireHidden(FitSpec spec, ExperimentConfig config, Path directory) {
     Integer hidden = spec.hidden();
-    if (hidden != null && hidden != HiddenNeurons.count(config)) {
+    if (hidden != null && hidden != RecordedUnits.of(config).hiddenCount()) {
       throw new ConfigException(
           "`hidden` %d: the parameters of %s have Ni = %d hidden neurons; leave the option out, or use a new directory"
-              .formatted(hidden, directory, HiddenNeurons.count(config)));
+              .formatted(hidden, directory, RecordedUnits.of(config).hiddenCount()));
     }
   }
 

@@ -8,7 +8,6 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -26,6 +25,7 @@ import io.entrain.job.Reporter;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
 import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.provenance.Provenance;
@@ -87,7 +87,7 @@ record FitEvaluation(
     }
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
     int simulated = ScoringTrials
-        .of(recording, prepared.scoredFold(), HiddenNeurons.count(directory.loaded().experiment()), CompareJob.DEFAULT_BIN_MS, design);
+        .of(recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(), CompareJob.DEFAULT_BIN_MS, design);
     return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
   }
 

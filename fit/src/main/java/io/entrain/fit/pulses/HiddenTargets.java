@@ -2,12 +2,12 @@ package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.Vectors;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Parallel;
 import io.entrain.random.RandomStream;
@@ -78,7 +78,7 @@ final class HiddenTargets {
 
   /** Returns the total input of each hidden neuron. {@code neurons}: the table of all neurons, with their areas. */
   List<double[][]> inputs(AttributeTable neurons) {
-    int first = HiddenNeurons.first(draft.network().config());
+    int first = RecordedUnits.of(draft.network().config()).count();
     double[][][] inputs = new double[neurons.rows() - first][][];
     for (int[] area : neurons.groups(TestResults.AREA).values()) {
       int[] hidden = Arrays.stream(area).filter(neuron -> neuron >= first).toArray();

@@ -2,7 +2,6 @@ package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.HiddenNeurons;
 import io.entrain.fit.RidgeRegression;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.TargetFormula;
@@ -10,6 +9,7 @@ import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.Vectors;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
@@ -79,7 +79,7 @@ public final class PulseStart {
   public PulseStart(Draft draft, AttributeTable neurons) {
     this.draft = draft;
     model = draft.network().model();
-    firstHidden = HiddenNeurons.first(draft.network().config());
+    firstHidden = RecordedUnits.of(draft.network().config()).count();
     bins = draft.rates().bins();
     tauMs = model.constants().synapses().tauPlasMs()[0];
     hiddenInputs = new HiddenTargets(draft).inputs(neurons);
