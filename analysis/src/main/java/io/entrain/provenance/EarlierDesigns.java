@@ -1,12 +1,12 @@
 package io.entrain.provenance;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.entrain.fit.CouplingOutcome;
-import io.entrain.fit.DesignOverrides;
-import io.entrain.fit.FitDesign;
 import io.entrain.fit.FitSpec;
-import io.entrain.fit.NetworkTraits;
-import io.entrain.fit.TrialBudget;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.design.TrialBudget;
+import io.entrain.fit.network.CouplingOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.Json;
-import io.entrain.fit.PulseParameters;
+import io.entrain.fit.pulses.PulseParameters;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.provenance.InitSources;

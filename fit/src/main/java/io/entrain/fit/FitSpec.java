@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.SafeText;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.pulses.PulseParameters;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,6 +1,8 @@
 package io.entrain.fit;
 
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.network.LongSteps;
 import io.entrain.fit.rates.RatesToLearn;
 import java.nio.file.Path;
 

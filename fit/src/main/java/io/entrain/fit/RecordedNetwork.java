@@ -12,6 +12,12 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.data.RateTable;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.network.EventInputs;
+import io.entrain.fit.network.SessionCouplings;
+import io.entrain.fit.pulses.PulseParameters;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
 import io.entrain.input.EventResponses;
@@ -134,7 +140,7 @@ public final class RecordedNetwork {
    * The decay time that tiled inputs need to build brief responses; empty if the couplings may choose it. Inputs and couplings share one
    * current, and slow synapses could make a brief peak only with large weights that cancel, and whose single spikes would be noise.
    */
-  static OptionalDouble requiredDecayMs(RatesToLearn rates, Inputs inputs) {
+  public static OptionalDouble requiredDecayMs(RatesToLearn rates, Inputs inputs) {
     boolean brief = inputs == Inputs.TILED && rates.undisturbed().timescaleMs() < SHORTEST_MS;
     return brief ? OptionalDouble.of(SHORTEST_MS) : OptionalDouble.empty();
   }
@@ -185,11 +191,11 @@ public final class RecordedNetwork {
   }
 
   /** Whether a network has cues, and synapses that are as slow as in {@link #bridgingCues}. Couplings are too fast for them. */
-  static boolean bridgesCues(ExperimentConfig config, double decayMs) {
+  public static boolean bridgesCues(ExperimentConfig config, double decayMs) {
     return inputs(config) == Inputs.CUES && decayMs >= Collections.min(CUE_DECAYS_MS);
   }
 
-  static double timescaleMs(RatesToLearn rates) {
+  public static double timescaleMs(RatesToLearn rates) {
     return Math.rint(Math.clamp(rates.timescaleMs(), SHORTEST_MS, LONGEST_MS));
   }
 
@@ -216,14 +222,14 @@ public final class RecordedNetwork {
   }
 
   /** Sets the window over which currents are averaged before they are compared with the targets, if the default would hide responses. */
-  static String window(double timescaleMs) {
+  public static String window(double timescaleMs) {
     return timescaleMs < DEFAULT_WINDOW_MS / 2
         ? "wid = " + ms(timescaleMs) + "                      # half width of the window for averages of currents, as short as responses\n"
         : "";
   }
 
   /** The input at which a neuron fires at its recorded mean rate, averaged over neurons: plastic synapses need not provide it. */
-  static double externalInput(RatesToLearn rates, ExperimentConfig config) {
+  public static double externalInput(RatesToLearn rates, ExperimentConfig config) {
     RateTable table = rates.table();
     int neurons = rates.neurons();
     RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
@@ -242,16 +248,16 @@ public final class RecordedNetwork {
   }
 
   /** Mean square of the spike trace of a neuron that fires at random at this rate, 1/ms^2. */
-  static double power(double rateHz, double decayMs) {
+  public static double power(double rateHz, double decayMs) {
     double rate = rateHz / 1000;
     return rate * rate + rate / (2 * decayMs);
   }
 
-  static String ms(double value) {
+  public static String ms(double value) {
     return BigDecimal.valueOf(value).setScale(6, RoundingMode.HALF_EVEN).stripTrailingZeros().toPlainString() + " ms";
   }
 
-  static String rounded(double value, int digits) {
+  public static String rounded(double value, int digits) {
     return new BigDecimal(value).round(new MathContext(digits)).toPlainString();
   }
 }

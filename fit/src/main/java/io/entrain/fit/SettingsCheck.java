@@ -4,6 +4,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.fit.data.RateTable;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.pulses.PulseParameters;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;

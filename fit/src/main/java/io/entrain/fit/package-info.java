@@ -1,19 +1,19 @@
 /**
- * Internal. The method of a fit. {@link io.entrain.fit.FitDesign} decides which of its steps a network gets, and how strong they are, from
- * the constants in {@link io.entrain.fit.DesignSetting}. All steps before the score use only the training trials. The equations are in
+ * Internal. The method of a fit. {@link io.entrain.fit.design.FitDesign} decides which of its steps a network gets, and how strong they are, from
+ * the constants in {@link io.entrain.fit.design.DesignSetting}. All steps before the score use only the training trials. The equations are in
  * {@code docs/reference/model.md}.
  *
  * <ol>
  * <li><b>Events.</b> {@link io.entrain.fit.events.SessionEvents} finds the events of a trial to which the neurons respond.
  * <li><b>Rates.</b> {@link io.entrain.fit.rates.EstimatedRates} computes the PSTHs, and {@link io.entrain.fit.rates.Denoiser} removes their
  * noise.
- * <li><b>Couplings.</b> {@link io.entrain.fit.RecordedCouplings} lets {@link io.entrain.coupling.CouplingEstimator} estimate them in each
+ * <li><b>Couplings.</b> {@link io.entrain.fit.network.RecordedCouplings} lets {@link io.entrain.coupling.CouplingEstimator} estimate them in each
  * session, by lasso regression of the residuals of single trials.
- * <li><b>Parameters.</b> {@link io.entrain.fit.RecordedNetwork} chooses the neurons and synapses, {@link io.entrain.fit.EventInputs} the
- * input neurons, and {@link io.entrain.fit.LongSteps} and {@link io.entrain.fit.ShortLeadIn} the times. With cues, pilot runs choose a
+ * <li><b>Parameters.</b> {@link io.entrain.fit.RecordedNetwork} chooses the neurons and synapses, {@link io.entrain.fit.network.EventInputs} the
+ * input neurons, and {@link io.entrain.fit.network.LongSteps} and {@link io.entrain.fit.ShortLeadIn} the times. With cues, pilot runs choose a
  * {@link io.entrain.fit.calibration.CandidateNetwork}.
  * <li><b>Recurrent weights.</b> {@link io.entrain.coupling.CouplingWeights} converts the couplings to weights and limits their loop gain.
- * {@link io.entrain.fit.CouplingStart} adds the penalty that keeps them.
+ * {@link io.entrain.fit.network.CouplingStart} adds the penalty that keeps them.
  * <li><b>Targets.</b> {@link io.entrain.experiment.TargetPlan} converts the rates to currents, by Ricciardi's formula.
  * <li><b>Stimulations.</b> {@link io.entrain.fit.calibration.StimulationWeights} corrects the weights from stimulated neurons, so that they
  * have their recorded effects.
@@ -25,7 +25,7 @@
  * {@link io.entrain.fit.calibration.PilotErrors} of pilot runs, and repeats the last three steps each time. With couplings and a
  * regression, these runs have frozen weights.
  * {@link io.entrain.fit.calibration.CouplingFallback} removes couplings with which the network misses the responses.
- * <li><b>Training.</b> Recursive least squares runs for the loops of the {@link io.entrain.fit.TrainingSchedule}.
+ * <li><b>Training.</b> Recursive least squares runs for the loops of the {@link io.entrain.fit.design.TrainingSchedule}.
  * <li><b>Score.</b> {@link io.entrain.fit.ScoringTrials} says how many trials are simulated, and
  * {@link io.entrain.comparison.ComparedResponses} compares them with the held-out trials.
  * </ol>

@@ -3,6 +3,10 @@ package io.entrain.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.design.TrialBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

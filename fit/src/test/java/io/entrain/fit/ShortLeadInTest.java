@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.RateTable;
+import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.rates.GivenRates;
 import java.nio.file.Path;
 import java.util.Arrays;

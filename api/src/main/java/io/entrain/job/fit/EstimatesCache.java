@@ -1,9 +1,9 @@
 package io.entrain.job.fit;
 
 import io.entrain.conversion.RecordingFile;
-import io.entrain.fit.Estimates;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.network.Estimates;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,7 +3,7 @@ package io.entrain.job.sweep;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.RunLock;
-import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.job.CalibrationStage;

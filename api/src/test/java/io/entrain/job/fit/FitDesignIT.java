@@ -3,9 +3,9 @@ package io.entrain.job.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.entrain.fit.CouplingOutcome;
-import io.entrain.fit.DesignOverrides;
 import io.entrain.fit.FitSpec;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;

@@ -2,7 +2,7 @@ package io.entrain.cluster.job;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
-import io.entrain.fit.DesignOverrides;
+import io.entrain.fit.design.DesignOverrides;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -2,7 +2,7 @@ package io.entrain.fit.calibration;
 
 import io.entrain.comparison.Outliers;
 import io.entrain.files.SafeText;
-import io.entrain.fit.CouplingOutcome;
+import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.network.SynapseTable;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
-import io.entrain.fit.FitDesign;
+import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.fit.variability.VariabilityFit;
 import io.entrain.network.SynapseTable;

@@ -1,6 +1,5 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.fit.RidgeRegression;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.experiment.Experiment;
-import io.entrain.fit.RidgeRegression;
 import io.entrain.fit.calibration.Draft;
+import io.entrain.fit.calibration.RidgeRegression;
 import io.entrain.fit.calibration.TargetFormula;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;

@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.calibration;
 
 import io.entrain.linalg.CholeskyInverse;
 import io.entrain.linalg.SparseMatrix;

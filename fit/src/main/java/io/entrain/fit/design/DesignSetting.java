@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.design;
 
 import java.util.Locale;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.design;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

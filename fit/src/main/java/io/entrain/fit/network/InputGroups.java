@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.learning.LaneLayout;

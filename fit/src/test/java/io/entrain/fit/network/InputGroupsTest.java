@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

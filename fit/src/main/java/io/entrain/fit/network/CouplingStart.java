@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import io.entrain.config.CellConfig;
 import io.entrain.config.CovarianceConfig;
@@ -10,6 +10,8 @@ import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.design.FitDesign;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;

@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 /** What can happen to the couplings of a recording in a fit. Each outcome comes with a warning, and is stored in the plan. */
 public enum CouplingOutcome {

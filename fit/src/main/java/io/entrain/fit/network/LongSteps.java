@@ -1,7 +1,8 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.rates.RatesToLearn;
 import java.nio.file.Path;
 

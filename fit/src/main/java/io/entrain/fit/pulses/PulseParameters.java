@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.pulses;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
@@ -7,6 +7,11 @@ import io.entrain.config.PluginConfig;
 import io.entrain.config.SynapseConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
 import io.entrain.metrics.RecordedUnits;

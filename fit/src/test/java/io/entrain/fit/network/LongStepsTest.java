@@ -1,9 +1,10 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.GivenRates;

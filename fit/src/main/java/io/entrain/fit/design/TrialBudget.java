@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.design;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 

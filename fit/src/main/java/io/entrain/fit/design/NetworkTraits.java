@@ -1,9 +1,10 @@
-package io.entrain.fit;
+package io.entrain.fit.design;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.recording.Stimulation;
 import java.util.List;
@@ -44,7 +45,7 @@ public record NetworkTraits(
   }
 
   /** Whether tasks with a stimulation are trained. */
-  boolean trainsStimulations() {
+  public boolean trainsStimulations() {
     return stimulations.stream().anyMatch(stimulation -> Experiment.isTrained(stimulation, coupled));
   }
 }

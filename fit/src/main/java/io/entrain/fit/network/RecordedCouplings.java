@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
@@ -10,7 +10,10 @@ import io.entrain.coupling.WeakenedLoops;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.data.TrainingTrials;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;

@@ -1,11 +1,11 @@
-package io.entrain.fit;
+package io.entrain.fit.design;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.fit.FitDesign.Correction;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.design.FitDesign.Correction;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.BitSet;

@@ -1,9 +1,10 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.catalog.ParameterCatalog;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.fit.rates.ResponseSharpness;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * provide the constant current that sets the mean rate of each neuron. A network with tiled inputs has them from its first step on,
  * because couplings can run away without them. It gets no random stimulus, whose effect would last into the window.
  */
-final class EventInputs {
+public final class EventInputs {
   private static final String WINDOW_START = "window_start";
 
   /** Limits of the width of tiled responses. */
@@ -92,7 +93,7 @@ final class EventInputs {
    *
    * @param decayMs time constant of the plastic current
    */
-  EventInputs(RatesToLearn rates, Inputs inputs, double decayMs) {
+  public EventInputs(RatesToLearn rates, Inputs inputs, double decayMs) {
     this.rates = rates;
     this.inputs = inputs;
     this.decayMs = decayMs;
@@ -113,7 +114,7 @@ final class EventInputs {
    * already know it, or else the time, except with cues. In the second case it has one time for all tasks, because it does not tell the
    * task.
    */
-  static List<Event> events(RatesToLearn rates, Inputs inputs) {
+  public static List<Event> events(RatesToLearn rates, Inputs inputs) {
     List<Event> events = rates.events();
     double[] ofEachTask = new double[rates.tasks()];
     if (events.isEmpty()) {
@@ -128,7 +129,7 @@ final class EventInputs {
   }
 
   /** The names and the times of events, for a template. {@code arguments}: the other arguments of the plugin. */
-  static Map<String, String> placeholders(List<Event> events, Set<String> arguments) {
+  public static Map<String, String> placeholders(List<Event> events, Set<String> arguments) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("events", events.stream().map(event -> name(event, arguments)).collect(Collectors.joining(", ")));
     values.put(
@@ -139,7 +140,7 @@ final class EventInputs {
   }
 
   /** The part of the parameter file about these neurons. {@code recurrent}: the part about the others. */
-  String parameters(String recurrent) {
+  public String parameters(String recurrent) {
     Map<String, String> values = placeholders(events, EventResponses.ARGUMENTS);
     int responding = inputs == Inputs.TILED ? tiles(widths) : cues();
     values.put("count", String.valueOf(responding + TONIC_NEURONS));

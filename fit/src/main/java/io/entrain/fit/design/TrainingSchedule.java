@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.design;
 
 import io.entrain.training.TrainOptions;
 import java.time.Duration;

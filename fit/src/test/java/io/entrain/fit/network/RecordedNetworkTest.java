@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,9 +9,11 @@ import io.entrain.config.PluginConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.Couplings;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.GivenRates;
 import io.entrain.input.EventResponses;

@@ -1,4 +1,4 @@
-package io.entrain.fit;
+package io.entrain.fit.network;
 
 import io.entrain.coupling.Couplings;
 import io.entrain.recording.SessionPart;
@@ -31,7 +31,7 @@ public record SessionCouplings(List<Part> parts, int[] signs) {
   }
 
   /** The number of neurons in the largest session. */
-  int simultaneous() {
+  public int simultaneous() {
     return parts.stream().mapToInt(part -> part.session.neurons().length).max().orElseThrow();
   }
 
