@@ -6,6 +6,8 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.design.TrialBudget;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.network.CouplingOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class EarlierDesigns {
   /** The settings of release 0.6.0 that still matter after a calibration. They must not follow later defaults. */
-  private static final DesignOverrides SETTINGS = DesignOverrides.parse(
+  private static final DesignOverrides SETTINGS = FitSettings.parse(
       "loops=50,loops_after_regression=20,max_loop_gain=0.6,max_loop_gain_at_high_rates=1e300,stimulation_weights=false,"
           + "weak_response_factor=1,min_test_trials=50,max_test_trials=400,test_neuron_seconds=250000");
 
@@ -38,13 +40,13 @@ public final class EarlierDesigns {
   private EarlierDesigns() {}
 
   static StoredDesign of(StoredNetwork network) {
-    FitDesign design = design(network.provenance(), NetworkTraits.of(network.directory(), false));
+    FitDesign design = design(network.provenance(), FitMethod.of(network.config()), NetworkTraits.of(network.directory(), false));
     return new StoredDesign(design, DesignOverrides.NONE, outcomes(warnings(network.path())));
   }
 
   /** The design of a network with this provenance. */
-  public static FitDesign design(Provenance provenance, NetworkTraits traits) {
-    FitDesign design = FitDesign.of(traits, SETTINGS);
+  public static FitDesign design(Provenance provenance, FitMethod method, NetworkTraits traits) {
+    FitDesign design = method.design(traits, SETTINGS);
     FitSpec fit = provenance.fit();
     Provenance.Refinement planned = provenance.pilotRun();
     int loops = LOOPS_BEFORE_DENOISING;

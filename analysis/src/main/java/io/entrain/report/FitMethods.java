@@ -9,8 +9,8 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
-import io.entrain.input.EventPulses;
 import io.entrain.input.TimeCourse;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.provenance.Provenance;
@@ -69,24 +69,21 @@ final class FitMethods {
     ExperimentConfig config = loaded.experiment();
     boolean coupled = stored.keepsCouplings();
     boolean calibrated = stored.design().pilot().correction() == FitDesign.Correction.ITERATED;
-    boolean pulses = EventPulses.areInputsOf(config);
+    RecordedUnits units = RecordedUnits.of(config);
+    FitMethod.Description method = FitMethod.of(config).describe(stored.design(), units, parameter("tau_plas"));
     Optional<String> imaging = NeuronAttributes.imaging(directory);
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
-            RecordedUnits.of(config).allNeurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
+            units.allNeurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
             "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         recording(),
         when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
         imaging.orElse(""),
-        inputs(),
-        when(
-            RecordedUnits.of(config).hiddenCount() > 0,
-            RecordedUnits.of(config).hiddenCount()
-                + " of the neurons were hidden neurons, which were not scored, and whose targets were random mixtures "
-                + "of principal components of the training responses and of smooth noise"),
-        "the target current of each " + when(pulses, "recorded ") + "neuron was computed from " + (isDenoised() ? "the denoised" : "the")
+        method.inputs(),
+        method.hiddenNeurons(),
+        "the target current of each " + method.targetedNeuron() + " was computed from " + (isDenoised() ? "the denoised" : "the")
             + " peri-stimulus time histogram "
             + "(PSTH) of its training trials, in bins of " + parameter("learn_every")
             + when(calibrated, ", and corrected for the errors of pilot runs"),
@@ -98,8 +95,7 @@ final class FitMethods {
         when(coupled && had(CouplingOutcome.SOME_REMOVED), "some couplings were removed, because a pilot run missed the PSTHs with them"),
         when(spec.excitatory() != null, "the units with " + spec.excitatory() + " were taken to be excitatory"),
         when(parameter("plastic_wiring.sign").equals("dale"), "the weights obeyed Dale's law"),
-        when(stored.design().start().regression(), "input weights were initialised by ridge regression of the target currents"),
-        when(pulses, "all weights were initialised by ridge regression of the target currents"),
+        method.initialWeights(),
         when(ExperimentFiles.stimulations(directory).stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
         when(
             stored.design().start().stimulations(),
@@ -107,9 +103,7 @@ final class FitMethods {
         when(!spec.predict().isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", spec.predict())),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)"
             + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
-        when(
-            stored.design().start().regression(),
-            "the regression gives most of such a fit, which predicts mean responses about as well as the PSTH that it learns, not better"),
+        method.caveat(),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
   }
@@ -142,17 +136,6 @@ final class FitMethods {
   String check() {
     String result = VerdictsSection.fit(directory).path("check").asText();
     return "the check " + (result.equals(ConnectivityCheck.NOT_POSSIBLE.text()) ? "was " : "") + result;
-  }
-
-  private String inputs() {
-    return switch (stored.design().inputs()) {
-      case TILED -> "input neurons that fired in sequence throughout the trial signalled the time and the condition";
-      case CUES -> "input neurons began to fire at each event of a trial, at rates that decayed with time constants of 50 to 300 ms, and "
-          + "synaptic currents decayed with " + parameter("tau_plas");
-      case PULSES -> "besides a constant input, the network received only pulses of at most 100 ms at the start of a trial and at its "
-          + "events, one of which signalled the condition, and synaptic currents decayed with " + parameter("tau_plas");
-      case NONE -> "no input neurons were locked to the events of a trial";
-    };
   }
 
   private String withoutCouplings() {

@@ -6,10 +6,11 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.Json;
 import io.entrain.fit.FitSpec;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
@@ -36,15 +37,16 @@ class EarlierDesignsTest {
         null, null);
 
     List<Stimulation> stimulations = stimulated ? List.of(new Stimulation(1, 0, "light", 0, 100, new BitSet(), true)) : List.of();
-    FitDesign design = EarlierDesigns.design(provenance, NetworkTraits.of(TILED, false, stimulations));
+    FitDesign design = EarlierDesigns.design(provenance, FitMethod.of(TILED), NetworkTraits.of(TILED, false, stimulations));
     assertThat(design.trainOptions(4, null).loops()).isEqualTo(lastLoop);
   }
 
   @Test
   void shouldReadAStoredDesignAsItWasWritten() {
-    DesignOverrides overrides = DesignOverrides.parse("max_loop_gain=0.8");
+    DesignOverrides overrides = FitSettings.parse("max_loop_gain=0.8");
     StoredDesign stored =
-        new StoredDesign(FitDesign.of(NetworkTraits.generated(Inputs.CUES, true), overrides), overrides, Set.of(CouplingOutcome.WEAKENED));
+        new StoredDesign(
+            FitMethod.named("cues").design(NetworkTraits.generated(true), overrides), overrides, Set.of(CouplingOutcome.WEAKENED));
     assertThat(Json.read(Json.of(stored), StoredDesign.class)).isEqualTo(stored);
   }
 }

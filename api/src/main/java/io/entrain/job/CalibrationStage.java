@@ -19,17 +19,14 @@ import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
 import io.entrain.fit.calibration.SharedSteps;
-import io.entrain.fit.calibration.Step;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
-import io.entrain.fit.pulses.PulseParameters;
-import io.entrain.fit.pulses.PulseStart;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
-import io.entrain.input.EventPulses;
 import io.entrain.parallel.Lazy;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -64,14 +61,16 @@ public final class CalibrationStage {
 
   private final Path directory;
   private final GivenSettings settings;
+  private final DesignOverrides overrides;
   private final Reporter reporter;
   private final Lazy<ExperimentDirectory> target = new Lazy<>(this::openTarget);
   private final StoredNetwork storedDraft;
 
   /** {@code settings}: parameters besides those in {@code entrain.conf}. */
-  public CalibrationStage(Path directory, GivenSettings settings, Reporter reporter) {
+  public CalibrationStage(Path directory, GivenSettings settings, DesignOverrides overrides, Reporter reporter) {
     this.directory = directory;
     this.settings = settings;
+    this.overrides = overrides;
     this.reporter = reporter;
     storedDraft = StoredNetwork.in(draft());
   }
@@ -107,11 +106,11 @@ public final class CalibrationStage {
   }
 
   /** Decides the design for a draft that has none in a plan, such as a variant in a sweep. It keeps the planned number of loops. */
-  public FitDesign designOfDraft(DesignOverrides overrides) {
+  public FitDesign designOfDraft() {
     Provenance provenance = storedDraft.provenance();
     NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed());
     int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
-    FitDesign design = FitDesign.of(traits, OptionalInt.of(loopsPerTask), overrides);
+    FitDesign design = FitMethod.of(storedDraft.config()).design(traits, OptionalInt.of(loopsPerTask), overrides);
     FitSpec fit = provenance.fit();
     return fit != null && fit.loops() == null ? design.withPlannedLoopsAsDefault() : design;
   }
@@ -123,10 +122,9 @@ public final class CalibrationStage {
 
   /** Initialises the network without calibration. {@code provenance}: that of the data directory; it must have a pilot run. */
   public InitJob.Result writeDraft(InitOptions options, Provenance provenance) {
-    if (EventPulses.areInputsOf(config())) {
-      PulseParameters.requireSupported(config());
-      SourceResolver.requireSuitableForPulses(Objects.requireNonNull(provenance.sources()));
-    }
+    FitMethod method = FitMethod.of(config());
+    method.requireSupported(config());
+    SourceResolver.requireSupported(Objects.requireNonNull(provenance.sources()), method);
     discard();
     try {
       return InitJob.initialise(draft(), options.with(copyParameters(draft())), provenance, reporter);
@@ -190,13 +188,7 @@ public final class CalibrationStage {
     double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
     List<LearnedStimulation> stimulations = design.start().stimulations() ? learnedStimulations() : List.of();
     SharedSteps shared = new SharedSteps(Draft.of(draft, sigmas, afterMs), design, variability, stimulations);
-    if (EventPulses.areInputsOf(draft.config())) {
-      PulseStart start = new PulseStart(shared.draft(), NeuronAttributes.read(draft(), draft.model().neurons()));
-      return new Calibration(shared, List.of(shared.correctedTargets(), (network, _) -> start.addTo(network)), true);
-    }
-    List<Step> steps = List
-        .of(shared.recurrentWeights(), shared.tonicWeights(), shared.correctedTargets(), shared.trialCurrents(), shared.inputRegression());
-    return new Calibration(shared, steps, design.start().regression());
+    return FitMethod.of(draft.config()).calibration(shared, NeuronAttributes.read(draft(), draft.model().neurons()), overrides);
   }
 
   private List<LearnedStimulation> learnedStimulations() {

@@ -374,7 +374,9 @@ public final class CompareJob {
           responses.comparison(), shares, areaShares.stream().map(naming).toList(),
           compared.shares(ofSessions).stream().map(naming).toList(),
           responses.variability().filter(_ -> shares.getLast().trials().equals(VarianceShare.HELD_OUT)),
-          InputBalance.mean(InputBalance.read(file).stream().map(all -> matched.map(units -> all.ofNeurons(units.neurons())).orElse(all)).toList(), neurons.rows()),
+          InputBalance.mean(
+              InputBalance.read(file).stream().map(all -> matched.map(units -> all.ofNeurons(units.neurons())).orElse(all)).toList(),
+              neurons.rows()),
           neurons, stimulations, baselineName);
     }
   }

@@ -7,8 +7,8 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.SafeText;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
-import io.entrain.fit.network.CouplingStart;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.RecordedCouplings;
 import io.entrain.metrics.RecordedUnits;
@@ -90,7 +90,8 @@ final class EffectReview {
     List<Stimulation> stimulations = ExperimentFiles.stimulations(network.path());
     return recording
         .filter(
-            file -> !stimulations.isEmpty() && file.hasTrials() && file.session().neurons().rows() == RecordedUnits.of(network.config()).count())
+            file -> !stimulations.isEmpty() && file.hasTrials()
+                && file.session().neurons().rows() == RecordedUnits.of(network.config()).count())
         .stream().flatMap(file -> file.trials().stream()).map(session -> new PerturbationTrials(session, stimulations)).toList();
   }
 
@@ -122,7 +123,8 @@ final class EffectReview {
       List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "")).toList();
       checks = new EffectChecks(
           recording.orElseThrow().trials().getFirst().read(), session.stimulations(),
-          CouplingStart.tauMs(network.config(), neurons.rows()).orElse(DEFAULT_TAU_MS), areas, new Lazy<>(this::weakenedLoops));
+          FitMethod.of(network.config()).couplingTauMs(network.config(), neurons.rows()).orElse(DEFAULT_TAU_MS), areas,
+          new Lazy<>(this::weakenedLoops));
     }
     return checks;
   }

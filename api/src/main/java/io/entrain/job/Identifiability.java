@@ -10,7 +10,7 @@ import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
-import io.entrain.input.EventPulses;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
@@ -33,9 +33,6 @@ import java.util.stream.Stream;
 public record Identifiability(List<CheckpointScore> scores, String reason) {
   static final String FILE = "single-trials.json";
 
-  private static final String PULSES =
-      "with `inputs` pulses, it learns mean responses only, without couplings and trial currents, and many other "
-          + "networks would generate the same responses";
   private static final String POOR_FIT = "poor_fit";
   private static final String FACTORS = "factors";
   private static final String ERROR = "error";
@@ -85,8 +82,9 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
 
   /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */
   public static Identifiability read(StoredNetwork network) {
-    if (EventPulses.areInputsOf(network.config())) {
-      return new Identifiability(List.of(), PULSES);
+    Optional<String> never = FitMethod.of(network.config()).whyNoCouplings();
+    if (never.isPresent()) {
+      return new Identifiability(List.of(), never.get());
     }
     Path directory = network.path();
     try {

@@ -1,7 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.input.EventPulses;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.StoredNetwork;
 import java.util.Optional;
@@ -21,10 +21,10 @@ final class InferredSigns {
 
   /** The warning for results that tell excitatory from inhibitory neurons; empty if these are what the user has declared. */
   static Optional<Warning> warning(StoredNetwork network) {
-    boolean pulses = EventPulses.areInputsOf(network.config());
+    boolean hidden = FitMethod.of(network.config()).hasHiddenPopulation();
     boolean coupled = network.directory().files().hasCouplings();
     InitSources sources = network.provenance().sources();
-    if ((sources != null && sources.excitatory() != null) || !(pulses || coupled || network.provenance().fit() != null)) {
+    if ((sources != null && sources.excitatory() != null) || !(hidden || coupled || network.provenance().fit() != null)) {
       return Optional.empty();
     }
     String origin = coupled ? "They are inferred from correlations, in which interneurons often look excitatory." : "They are arbitrary.";
@@ -32,7 +32,7 @@ final class InferredSigns {
         new Warning(
             Warning.Kind.COUPLINGS,
             "The labels excitatory and inhibitory of this network are not cell types. "
-                + (pulses
+                + (hidden
                     ? "They stand for its recorded and its hidden neurons."
                     : origin + " If you know the types, fit with `excitatory`.")));
   }

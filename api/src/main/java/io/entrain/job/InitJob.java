@@ -18,9 +18,13 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.CouplingSearch;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.LongSteps;
+import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecordedCouplings;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.GivenRates;
@@ -28,7 +32,6 @@ import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
-import io.entrain.input.EventPulses;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -50,7 +53,7 @@ public final class InitJob {
   private static final int PLANNED_LOOPS = 50;
 
   /** Unlike a fit, an initialisation leaves the input weights to the training. */
-  private static final DesignOverrides WITHOUT_REGRESSION = DesignOverrides.parse("regression=false");
+  private static final DesignOverrides WITHOUT_REGRESSION = FitSettings.parse("regression=false");
 
   /**
    * What to initialise.
@@ -82,6 +85,8 @@ public final class InitJob {
 
   private final Request request;
   private final Reporter reporter;
+  /** The method that is asked for. Parameters that exist already may have another one. */
+  private final FitMethod method;
   private final InitOptions options;
   private final Optional<RecordingFile> recording;
   private final Optional<TargetSource> rates;
@@ -91,14 +96,16 @@ public final class InitJob {
   private InitJob(Request request, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
+    method = RecordedNetwork.method(request.inputs());
     InitSources sources = request.sources();
     options = SourceResolver.resolve(sources);
     recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
-    estimates = recording.filter(_ -> !sources.embed()).map(file -> new Estimates(TrainingSet.of(file, sources.heldOutFold().orElse(0), List.of())));
+    estimates = recording.filter(_ -> !sources.embed())
+        .map(file -> new Estimates(TrainingSet.of(file, sources.heldOutFold().orElse(0), List.of())));
     boolean wholeRecording =
         sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
-    couplings = estimates.filter(_ -> wholeRecording && request.inputs() != Inputs.PULSES)
+    couplings = estimates.filter(_ -> wholeRecording && method.whyNoCouplings().isEmpty())
         .map(known -> new RecordedCouplings(known, true, sources.excitatory(), reporter, this::warn));
   }
 
@@ -117,8 +124,9 @@ public final class InitJob {
       refuseBin(request.sources().neuronMap() != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
-    if (request.inputs() == Inputs.PULSES) {
-      requirePulsesPossible(Files.exists(parameters));
+    SourceResolver.requireSupported(request.sources(), method);
+    if (method.hasHiddenPopulation()) {
+      requireHiddenPossible(Files.exists(parameters));
     }
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
@@ -145,31 +153,33 @@ public final class InitJob {
     Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
     Provenance provenance = Provenance.of(request.sources(), learned, LearnedRecording.foldOf(request.sources()));
     InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
-    return request.sources().embed() || EventPulses.areInputsOf(loaded.experiment())
+    return request.sources().embed() || FitMethod.of(loaded.experiment()).hasHiddenPopulation()
         ? calibrate(chosen, provenance, loaded.experiment())
         : initialise(directory, chosen, provenance, reporter);
   }
 
-  private void requirePulsesPossible(boolean hasParameters) {
-    SourceResolver.requireSuitableForPulses(request.sources());
+  private void requireHiddenPossible(boolean hasParameters) {
+    String inputs = "`inputs` " + method.name();
     if (!hasParameters) {
       refuseBin(
-          request.bin() == null && recording.isEmpty(), "is needed with `inputs` pulses: give the time between two rows of the rates");
-    } else if (!EventPulses.areInputsOf(ConfigLoader.inspect(request.directory(), request.settings()).experiment())) {
-      throw new ConfigException("`inputs` pulses: " + request.directory() + " has the parameters for other inputs; use a new directory");
+          request.bin() == null && recording.isEmpty(), "is needed with " + inputs + ": give the time between two rows of the rates");
+    } else if (!method.recognises(ConfigLoader.inspect(request.directory(), request.settings()).experiment())) {
+      throw new ConfigException(inputs + ": " + request.directory() + " has the parameters for other inputs; use a new directory");
     }
   }
 
   /** The calibration of a network that no fit makes. */
   public static Provenance.Refinement plannedCalibration(ExperimentConfig config) {
-    FitDesign withPulses = FitDesign.of(NetworkTraits.generated(Inputs.PULSES, false), DesignOverrides.NONE);
-    int loops = EventPulses.areInputsOf(config) ? withPulses.training().defaultLoopsPerTask() : PLANNED_LOOPS;
+    FitMethod method = FitMethod.of(config);
+    FitDesign.Training training = method.design(NetworkTraits.generated(false), DesignOverrides.NONE).training();
+    int loops = training.toLastLoop() ? training.defaultLoopsPerTask() : PLANNED_LOOPS;
     return new Provenance.Refinement(0, loops, false, 0);
   }
 
   private InitOptions withCouplings(RecordedCouplings recorded, ExperimentConfig config) {
-    NetworkTraits traits = NetworkTraits.of(config, recorded.estimateFor(config), List.of());
-    return recorded.addTo(options, config, FitDesign.of(traits, OptionalInt.of(PLANNED_LOOPS), WITHOUT_REGRESSION), this::warn);
+    FitMethod actual = FitMethod.of(config);
+    NetworkTraits traits = NetworkTraits.of(config, recorded.estimateFor(actual.couplingTauMs(config, recorded.simultaneous())), List.of());
+    return recorded.addTo(options, config, actual.design(traits, OptionalInt.of(PLANNED_LOOPS), WITHOUT_REGRESSION), this::warn);
   }
 
   private void warn(CouplingOutcome outcome, String message) {
@@ -177,12 +187,12 @@ public final class InitJob {
   }
 
   private Result calibrate(InitOptions chosen, Provenance provenance, ExperimentConfig config) {
-    CalibrationStage stage = new CalibrationStage(request.directory(), request.settings(), reporter);
+    CalibrationStage stage = new CalibrationStage(request.directory(), request.settings(), DesignOverrides.NONE, reporter);
     try (RunLock _ = RunLock.forCommand(request.directory(), reporter::warn)) {
       SharedInitialisation.requireNoCheckpoints(request.directory(), config);
       try {
         Result draft = stage.writeDraft(chosen, provenance.calibrated(plannedCalibration(config)));
-        stage.run(stage.designOfDraft(DesignOverrides.NONE), null, Optional.empty(), _ -> {});
+        stage.run(stage.designOfDraft(), null, Optional.empty(), _ -> {});
         return draft;
       } finally {
         stage.discard();
@@ -197,12 +207,12 @@ public final class InitJob {
   }
 
   private String parameters() {
-    Inputs inputs = request.inputs();
     if (estimates.isPresent()) {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
-      return couplings
-          .map(recorded -> recorded.candidates(estimated, inputs, request.settings(), request.directory(), WITHOUT_REGRESSION).getFirst())
-          .orElseGet(() -> parametersWithoutCouplings(estimated));
+      return couplings.map(recorded -> {
+        NetworkRequest network = new NetworkRequest(estimated, Optional.empty(), recorded.excitatoryCount(), null, WITHOUT_REGRESSION);
+        return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory())).getFirst();
+      }).orElseGet(() -> parametersWithoutCouplings(estimated));
     }
     Double bin = request.bin();
     return bin == null
@@ -211,8 +221,8 @@ public final class InitJob {
   }
 
   private String parametersWithoutCouplings(RatesToLearn learned) {
-    String text = RecordedNetwork.parameters(learned, request.inputs());
-    return request.inputs() == Inputs.PULSES ? LongSteps.addTo(text, learned, request.settings(), request.directory()) : text;
+    String text = method.parameters(NetworkRequest.of(learned));
+    return method.hasHiddenPopulation() ? LongSteps.addTo(text, learned, request.settings(), request.directory()) : text;
   }
 
   /** The last step of every initialisation, also in fits and sweeps. */

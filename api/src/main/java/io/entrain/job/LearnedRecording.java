@@ -161,7 +161,8 @@ public final class LearnedRecording {
         "finding the held-out fold",
         () -> IntStream.concat(IntStream.rangeClosed(1, folds(session.get())), IntStream.of(0))
             .filter(
-                fold -> EstimatedRates.of(TrainingSet.of(recording, fold, List.of())).withRowsOf(binMs).filter(rates -> EstimatedRatesFile.contains(estimated.get(), rates)).isPresent())
+                fold -> EstimatedRates.of(TrainingSet.of(recording, fold, List.of())).withRowsOf(binMs)
+                    .filter(rates -> EstimatedRatesFile.contains(estimated.get(), rates)).isPresent())
             .findFirst());
   }
 

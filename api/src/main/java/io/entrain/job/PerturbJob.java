@@ -9,7 +9,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
-import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
@@ -131,7 +131,7 @@ public final class PerturbJob {
       });
       return measured;
     }, reporter.context());
-    if (recorded.isPresent() && effects.getLast().results().tasks().size() > 1 && RecordedNetwork.isToldTheTask(config)) {
+    if (recorded.isPresent() && effects.getLast().results().tasks().size() > 1 && FitMethod.of(config).signalsCondition()) {
       reporter.warn(
           Warning.Kind.BUILT_IN_RECOVERY,
           "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "

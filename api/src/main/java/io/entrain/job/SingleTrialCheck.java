@@ -13,8 +13,8 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
 import io.entrain.fit.data.TrainingTrials;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.Estimates;
-import io.entrain.input.EventPulses;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.network.SynapseTable;
 import io.entrain.provenance.ResultInputs;
@@ -37,7 +37,8 @@ import java.util.stream.Stream;
  * @param poorFit as in {@link CheckpointScore}, with which it is kept
  */
 record SingleTrialCheck(
-    StoredNetwork stored, Supplier<Estimates> estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs, boolean poorFit) {
+    StoredNetwork stored, Supplier<Estimates> estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs,
+    boolean poorFit) {
   /** Of a larger study, so many sessions at equal distances are checked. */
   private static final int MAX_SESSIONS = 20;
 
@@ -60,7 +61,7 @@ record SingleTrialCheck(
   }
 
   private Identifiability addScore(Identifiability known) {
-    if (EventPulses.areInputsOf(stored.config())) {
+    if (FitMethod.of(stored.config()).whyNoCouplings().isPresent()) {
       return known;
     }
     if (heldOutFold == 0) {

@@ -5,7 +5,7 @@ import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.Json;
-import io.entrain.fit.pulses.PulseParameters;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.provenance.InitSources;
@@ -22,6 +22,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +64,9 @@ public final class SourceResolver {
     refuse("`keep_external_input`", sources.keepExternalInput(), rule);
   }
 
-  /** Refuses the options that would choose what a network with pulses chooses itself. */
-  static void requireSuitableForPulses(InitSources sources) {
-    refuse("`rates`", sources.rates().isEmpty(), "must name the firing rates that a network with `inputs` pulses is to generate");
-    Json.of(sources).remove(List.of("rates", "dataset", "time_axis", "rows", "fold", "tasks", "itasks", "stimulus_limit")).fieldNames()
-        .forEachRemaining(option -> PulseParameters.refuse(true, "`" + option + "`", "chooses its neurons, synapses and currents itself"));
+  /** Refuses the sources that would choose what a method chooses itself. */
+  static void requireSupported(InitSources sources, FitMethod method) {
+    method.requireSupportedSources(Json.of(sources).propertyStream().map(Map.Entry::getKey).toList());
   }
 
   private @Nullable FeedForwardSource feedForwardRates() {

@@ -7,7 +7,7 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
-import io.entrain.input.EventPulses;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
@@ -100,7 +100,7 @@ final class PerturbationOutput extends JobConsole {
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
     StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
     text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
-    if ((!recorded && !EventPulses.areInputsOf(config)) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+    if ((!recorded && !FitMethod.of(config).hasHiddenPopulation()) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
       long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
       text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
     }

@@ -33,7 +33,8 @@ public record AblatedTrials(TestedNetwork intact, AttributeTable neurons, double
   }
 
   public SpikeTrains withoutRecordedOutputs() {
-    return without("from.%s != '%s'".formatted(NeuronRole.COLUMN, NeuronRole.HIDDEN), RecordedUnits.of(intact.experiment().config()).count());
+    return without(
+        "from.%s != '%s'".formatted(NeuronRole.COLUMN, NeuronRole.HIDDEN), RecordedUnits.of(intact.experiment().config()).count());
   }
 
   /** {@code sources}: the number of neurons, the first ones, whose outputs the condition selects. */

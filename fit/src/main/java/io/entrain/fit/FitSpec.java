@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.SafeText;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.pulses.PulseParameters;
 import java.util.List;
 import java.util.Objects;
@@ -105,7 +106,7 @@ public record FitSpec(
         predict.isEmpty() ? earlier.predict : predict, excitatory == null ? earlier.excitatory : excitatory,
         noCouplings || (earlier.noCouplings && !couplings), loops == null ? earlier.loops : loops, null, settings, false,
         variability == null ? earlier.variability : variability,
-        hidden == null && (inputs == null || inputs == Inputs.PULSES) ? earlier.hidden : hidden);
+        hidden == null && (inputs == null || RecordedNetwork.method(inputs).hasHiddenPopulation()) ? earlier.hidden : hidden);
   }
 
   /**
@@ -114,18 +115,13 @@ public record FitSpec(
    * @throws ConfigException if it cannot
    */
   public void requireSuitableFor(Inputs resolved) {
-    if (resolved == Inputs.PULSES) {
-      PulseParameters.refuse(couplings, "`couplings`", "learns mean responses only");
-      PulseParameters.refuse(Boolean.TRUE.equals(variability), "`variability`", "has no trial currents");
-      PulseParameters.refuse(excitatory != null, "`excitatory`", "has no cell types");
-    } else if (hidden != null) {
-      throw new ConfigException("`hidden` %d: only a network with `inputs` pulses has hidden neurons".formatted(hidden));
-    }
+    RecordedNetwork.method(resolved)
+        .requireSupported(new FitMethod.Options(couplings, Boolean.TRUE.equals(variability), excitatory != null, hidden));
   }
 
   /** The value of {@link #variability}, or its default. */
   public boolean hasVariability() {
-    return inputs != Inputs.PULSES && Objects.requireNonNullElse(variability, inputs == null || inputs == Inputs.TILED);
+    return RecordedNetwork.method(inputs).hasTrialCurrents(variability);
   }
 
   /** Whether {@link #variability} is left open, or names its default. */

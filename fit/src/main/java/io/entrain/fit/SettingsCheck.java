@@ -5,16 +5,16 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.design.DesignOverrides;
-import io.entrain.fit.pulses.PulseParameters;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.network.ParameterTexts;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.RatesToLearn;
-import io.entrain.input.EventPulses;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.recording.TrialEvents;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -57,24 +57,23 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
    * @param resolutions its rates in each length of rows that they may get
    */
   public static void requireSuitable(ExperimentConfig config, List<EstimatedRates> resolutions) {
-    boolean pulses = EventPulses.areInputsOf(config);
-    if (pulses) {
-      PulseParameters.requireSupported(config);
-    }
+    FitMethod method = FitMethod.of(config);
+    method.requireSupported(config);
+    int units = RecordedUnits.of(config).count();
     EstimatedRates rates = resolutions.getFirst();
-    if (RecordedUnits.of(config).count() != rates.neurons()) {
+    if (units != rates.neurons()) {
       throw new ConfigException(
           "%s = %d: must be %d, the number of recorded units"
-              .formatted(pulses ? "Ne" : "Ncells", RecordedUnits.of(config).count(), rates.neurons()));
+              .formatted(method.hasHiddenPopulation() ? "Ne" : "Ncells", units, rates.neurons()));
     }
     if (resolutions.stream().noneMatch(each -> each.rows() == config.time().targetRows())) {
-      String duration = RecordedNetwork.ms(config.time().trainDurationMs());
-      String setting = duration.equals(RecordedNetwork.ms(rates.rows() * rates.rowMs()))
-          ? "learn_every = " + RecordedNetwork.ms(config.time().learnEveryMs())
+      String duration = ParameterTexts.ms(config.time().trainDurationMs());
+      String setting = duration.equals(ParameterTexts.ms(rates.rows() * rates.rowMs()))
+          ? "learn_every = " + ParameterTexts.ms(config.time().learnEveryMs())
           : "train_duration = " + duration;
       throw new ConfigException(
           "%s: must suit the recording, which has %d bins of %s; convert it again to change them"
-              .formatted(setting, rates.rows(), RecordedNetwork.ms(rates.rowMs())));
+              .formatted(setting, rates.rows(), ParameterTexts.ms(rates.rowMs())));
     }
   }
 
@@ -89,11 +88,9 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
   }
 
   private String parameters(Extreme rates) {
-    RecordedNetwork.Inputs inputs = Objects.requireNonNull(spec.inputs());
     OptionalInt excitatory = OptionalInt.of(rates.fast ? rates.neurons - 1 : 1);
-    return inputs == RecordedNetwork.Inputs.PULSES
-        ? PulseParameters.text(rates, spec.hidden(), overrides)
-        : RecordedNetwork.parameters(rates, inputs, Optional.empty(), excitatory, overrides);
+    return RecordedNetwork.method(spec.inputs())
+        .parameters(new NetworkRequest(rates, Optional.empty(), excitatory, spec.hidden(), overrides));
   }
 
   /** Rates that are constant, or that are {@code fast}: they change with every row, and tell the task from the beginning. */

@@ -6,8 +6,9 @@ import io.entrain.config.NeuronValues;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.design.DesignOverrides;
-import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.network.ParameterTexts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +30,16 @@ public final class ShortLeadIn {
    * @param directory where the file will be
    */
   public static String addTo(String parameters, GivenSettings given, Path directory, DesignOverrides overrides) {
-    Optional<ExperimentConfig> usual = RecordedNetwork.parse(parameters, given, directory);
-    return usual.or(() -> RecordedNetwork.parse(withLeadIn(parameters, MIN_LEAD_IN_MS), given, directory))
-        .filter(config -> FitDesign.of(NetworkTraits.of(config, false, List.of()), overrides).start().regression())
+    Optional<ExperimentConfig> usual = ParameterTexts.parse(parameters, given, directory);
+    return usual.or(() -> ParameterTexts.parse(withLeadIn(parameters, MIN_LEAD_IN_MS), given, directory))
+        .filter(config -> FitMethod.of(config).design(NetworkTraits.of(config, false, List.of()), overrides).start().regression())
         .flatMap(ShortLeadIn::leadInMs).filter(leadInMs -> usual.isEmpty() || leadInMs < usual.get().time().stimOffMs())
         .map(leadInMs -> withLeadIn(parameters, leadInMs))
-        .filter(shorter -> RecordedNetwork.parse(shorter, given, directory).isPresent()).orElse(parameters);
+        .filter(shorter -> ParameterTexts.parse(shorter, given, directory).isPresent()).orElse(parameters);
   }
 
   private static String withLeadIn(String parameters, double leadInMs) {
-    return parameters + ConfigTemplate.SETTLING.text(Map.of("duration", RecordedNetwork.ms(leadInMs)));
+    return parameters + ConfigTemplate.SETTLING.text(Map.of("duration", ParameterTexts.ms(leadInMs)));
   }
 
   private static Optional<Double> leadInMs(ExperimentConfig config) {

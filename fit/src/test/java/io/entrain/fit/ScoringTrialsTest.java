@@ -2,18 +2,19 @@ package io.entrain.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.design.TrialBudget;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ScoringTrialsTest {
   private static final TrialBudget BUDGET =
-      FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), DesignOverrides.parse("test_neuron_seconds=50000")).testTrials();
+      FitMethod.named("tiled").design(NetworkTraits.generated(true), FitSettings.parse("test_neuron_seconds=50000")).testTrials();
 
   @Test
   void shouldSimulateSixteenTrialsForEachScoredOne() {
@@ -35,7 +36,7 @@ final class ScoringTrialsTest {
   @ParameterizedTest
   @CsvSource({"232, 463, 1.6, 696", "80, 10, 145, 80", "50, 10000, 4, 50"})
   void shouldTripleTheTrialsOfWeakResponsesUnlessTheyAreLongOrTheNetworkIsLarge(int usual, int neurons, double seconds, int trials) {
-    FitDesign design = FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), DesignOverrides.NONE);
+    FitDesign design = FitMethod.named("tiled").design(NetworkTraits.generated(true), DesignOverrides.NONE);
     assertThat(ScoringTrials.forWeakResponses(usual, neurons, seconds, design)).isEqualTo(trials);
   }
 }

@@ -6,6 +6,8 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.network.ParameterTexts;
 import io.entrain.fit.rates.GivenRates;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,10 +32,11 @@ class ShortLeadInTest {
     float[] table = new float[50 * 10];
     Arrays.fill(table, 5);
     GivenSettings given = new GivenSettings("--set", List.of(settings));
-    String usual = RecordedNetwork.parameters(new GivenRates(RateTable.ofStored(List.of(table), 10), rowMs), inputs);
+    String usual =
+        RecordedNetwork.method(inputs).parameters(NetworkRequest.of(new GivenRates(RateTable.ofStored(List.of(table), 10), rowMs)));
 
     String parameters = ShortLeadIn.addTo(usual, given, Path.of(""), DesignOverrides.NONE);
 
-    assertThat(RecordedNetwork.parse(parameters, given, Path.of("")).orElseThrow().time().stimOffMs()).isEqualTo(expectedMs);
+    assertThat(ParameterTexts.parse(parameters, given, Path.of("")).orElseThrow().time().stimOffMs()).isEqualTo(expectedMs);
   }
 }

@@ -167,7 +167,9 @@ public final class NeuronAttributes {
   /** The same neurons with the recorded neuron of each, from 0 or -1, in the column {@value RecordedUnits#COLUMN}. */
   public static AttributeTable withRecorded(AttributeTable neurons, int[] recorded) {
     return neurons
-        .with(RecordedUnits.COLUMN, Arrays.stream(recorded).mapToObj(unit -> unit < 0 ? "" : String.valueOf(unit + 1)).toArray(String[]::new));
+        .with(
+            RecordedUnits.COLUMN,
+            Arrays.stream(recorded).mapToObj(unit -> unit < 0 ? "" : String.valueOf(unit + 1)).toArray(String[]::new));
   }
 
   /** The rows of the file, however many there are; none if it is missing. */

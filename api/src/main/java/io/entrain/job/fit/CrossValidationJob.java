@@ -18,7 +18,9 @@ import io.entrain.files.Json;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CompareJob;
+import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
@@ -79,7 +81,7 @@ public final class CrossValidationJob {
   public record Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds, DesignOverrides design) {
     /** A request with the design of this process. */
     public Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds) {
-      this(directory, recording, spec, seeds, DesignOverrides.ofThisProcess());
+      this(directory, recording, spec, seeds, FitSettings.ofThisProcess());
     }
 
     public Request {
@@ -201,7 +203,7 @@ public final class CrossValidationJob {
     int folds = LearnedRecording.folds(session);
     FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(FitSpec.DEFAULT));
     if (!hasParameters()) {
-      request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs(), RecordedNetwork.Inputs.TILED));
+      request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs(), RecordedNetwork.Inputs.parse(InitJob.DEFAULT_INPUTS)));
     }
     FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(DEFAULT_SEED));
     int seeds = Objects.requireNonNullElse(request.seeds(), earlier.map(CrossValidationPlan::seeds).orElse(1));

@@ -10,16 +10,18 @@ import io.entrain.files.SafeText;
 import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.FitTiming;
-import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.SettingsCheck;
 import io.entrain.fit.calibration.CandidateNetwork;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.events.AlignmentCheck;
+import io.entrain.fit.method.CouplingSearch;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.network.Estimates;
+import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecordedCouplings;
-import io.entrain.fit.pulses.PulseParameters;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.job.CalibrationStage;
@@ -37,6 +39,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
@@ -67,7 +70,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
       chooseParameters(rates, couplings, listener);
       reportParameters(rates, alignment);
     }
-    CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), reporter);
+    CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), plan.overrides(), reporter);
     Continuation.requireHidden(spec, calibration.config(), directory);
     Draft draft = writeDraft(calibration, rates, alignment, couplings, listener);
     Map<String, Object> decisions = Map.of(
@@ -80,10 +83,10 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
 
   private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     GivenSettings settings = plan.spec().settings();
-    Inputs inputs = Objects.requireNonNull(plan.spec().inputs());
-    List<String> networks = inputs == Inputs.PULSES
-        ? List.of(PulseParameters.text(rates, plan.spec().hidden(), plan.overrides()))
-        : couplings.candidates(rates, inputs, settings, directory, plan.overrides());
+    FitMethod method = RecordedNetwork.method(plan.spec().inputs());
+    NetworkRequest request =
+        new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden(), plan.overrides());
+    List<String> networks = method.candidates(request, new CouplingSearch(couplings, settings, directory));
     List<String> candidates = networks.stream().map(text -> FitTiming.addTo(text, rates, settings, directory, plan.overrides())).toList();
     writeParameters(candidates.getFirst());
     if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
@@ -96,14 +99,15 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     Integer loops = plan.spec().loops();
     int conditions = recording.session().undisturbedTasks();
     OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
-    return FitDesign.of(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
+    return FitMethod.of(config).design(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
   }
 
   private record Draft(InitJob.Result result, FitDesign design) {}
 
   /** Decides the design for the present parameter file, and stores its network. */
   private Draft writeDraft(
-      CalibrationStage calibration, EstimatedRates rates, AlignmentCheck alignment, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
+      CalibrationStage calibration, EstimatedRates rates, AlignmentCheck alignment, RecordedCouplings couplings,
+      CouplingOutcome.Listener outcomes) {
     FitSpec spec = plan.spec();
     int fold = Objects.requireNonNull(spec.fold());
     ExperimentConfig config = calibration.config();
@@ -112,7 +116,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
         ? InitSources.ofRates(estimated, null, spec.excitatory())
         : InitSources.ofRates(recording.path(), fold == 0 ? null : fold, spec.excitatory());
     InitOptions options = SourceResolver.resolve(sources).with(reporter.context().threadsFor(config));
-    FitDesign design = design(config, couplings.estimateFor(config), rates);
+    FitDesign design = design(config, couplings.estimateFor(FitMethod.of(config).couplingTauMs(config, couplings.simultaneous())), rates);
     Provenance provenance = new Provenance(
         null, null, sources, new Provenance.Recording(recording.path(), plan.recording()), fold, spec,
         new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null, null);
@@ -122,7 +126,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
   private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings) {
     writeParameters(parameters);
     return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
-      CalibrationStage calibration = new CalibrationStage(directory, plan.spec().settings(), quiet);
+      CalibrationStage calibration = new CalibrationStage(directory, plan.spec().settings(), plan.overrides(), quiet);
       FitDesign design = writeDraft(calibration, rates, AlignmentCheck.NONE, couplings, CouplingOutcome.Listener.NONE).design;
       return new CandidateNetwork(parameters, design.start().couplings(), calibration.unexplained(design));
     });

@@ -14,6 +14,7 @@ import io.entrain.files.SafeText;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.ScoringTrials;
 import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.AblationStep;
 import io.entrain.job.Checkpoints;
@@ -87,7 +88,9 @@ record FitEvaluation(
     }
     TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
     int simulated = ScoringTrials
-        .of(recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(), CompareJob.DEFAULT_BIN_MS, design);
+        .of(
+            recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(), CompareJob.DEFAULT_BIN_MS,
+            design);
     return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
   }
 
@@ -115,7 +118,7 @@ record FitEvaluation(
             ? VerdictRules.ONLY_STIMULATIONS
             : VerdictRules.of(
                 compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
-                design.inputs(), design.start().couplings(), alignment));
+                FitMethod.of(network.config()), design.start().couplings(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);

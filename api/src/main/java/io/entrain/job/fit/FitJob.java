@@ -8,6 +8,7 @@ import io.entrain.files.RunLock;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.JobContext;
@@ -43,7 +44,7 @@ public final class FitJob {
   public record Request(Path directory, Path recording, FitSpec spec, DesignOverrides design) {
     /** A request with the design of this process, which is the default one except in tests and ablations. */
     public Request(Path directory, Path recording, FitSpec spec) {
-      this(directory, recording, spec, DesignOverrides.ofThisProcess());
+      this(directory, recording, spec, FitSettings.ofThisProcess());
     }
   }
 

@@ -152,7 +152,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     Path directory = request.directory();
     GivenSettings settings = plan.spec().settings();
     if (!plan.isComplete(Stage.CALIBRATION)) {
-      return new CalibrationStage(directory, settings, reporter).hasDraft();
+      return new CalibrationStage(directory, settings, plan.overrides(), reporter).hasDraft();
     }
     return ProvenanceFile.read(directory).fit() != null && ConfigLoader.loadForInitialisation(directory, settings).experiment().digest()
         .equals(plan.decisions(Stage.ESTIMATION).getFirst().get(EstimationStage.PARAMETERS));
@@ -160,10 +160,10 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
 
   private void calibrate(FitPlan plan, int fold) {
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
-    CalibrationStage stage = new CalibrationStage(request.directory(), plan.spec().settings(), reporter);
+    CalibrationStage stage = new CalibrationStage(request.directory(), plan.spec().settings(), plan.overrides(), reporter);
     if (!plan.isComplete(Stage.CALIBRATION)) {
       List<Warning> warnings = new ArrayList<>();
-      FitDesign design = plan.design().orElseGet(() -> stage.designOfDraft(plan.overrides()));
+      FitDesign design = plan.design().orElseGet(() -> stage.designOfDraft());
       plan.setDesign(design);
       Optional<RecordedVariability> variability =
           design.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();

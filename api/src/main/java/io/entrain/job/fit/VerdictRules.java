@@ -6,7 +6,7 @@ import io.entrain.comparison.Outliers;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.files.SafeText;
-import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.FitVerdict.Limit;
 import io.entrain.job.OptionNames;
@@ -45,12 +45,11 @@ final class VerdictRules {
    *
    * @param score the score in the held-out trials, or in all if none were held out
    * @param heldOut whether trials were held out
-   * @param inputs the feed-forward neurons, which tell the network the time
    * @param coupled whether the network has begun with couplings
    * @param alignment says that the neurons follow another event than the trials; empty if they do not
    */
   static FitVerdict of(
-      VarianceShare score, Comparison comparison, boolean heldOut, Inputs inputs, boolean coupled, Optional<String> alignment) {
+      VarianceShare score, Comparison comparison, boolean heldOut, FitMethod method, boolean coupled, Optional<String> alignment) {
     if (alignment.isPresent()) {
       return new FitVerdict(
           Limit.ALIGNMENT, "What limits the result is how the trials are aligned: " + OptionNames.neutral(alignment.get()));
@@ -81,7 +80,7 @@ final class VerdictRules {
       return new FitVerdict(Limit.TRIALS, limit + why + ". Record more trials, or score all folds with cross-validate.");
     }
     return score.isPoor() || comparison.variances().missing().value() > MAX_SHORTFALL
-        ? belowBaseline(score, comparison.variances(), inputs, coupled)
+        ? belowBaseline(score, comparison.variances(), method, coupled)
         : atBaseline(score);
   }
 
@@ -104,19 +103,12 @@ final class VerdictRules {
   }
 
   /** The baseline knows no more of a trial than tiled inputs tell a network. So neither the recording nor a missing event is the cause. */
-  private static FitVerdict belowBaseline(VarianceShare score, NeuronVariances variances, Inputs inputs, boolean coupled) {
+  private static FitVerdict belowBaseline(VarianceShare score, NeuronVariances variances, FitMethod method, boolean coupled) {
     Share missing = variances.missing();
     String below = below(score) + (score.isPoor() || missing.value() > 2 * missing.error() ? "" : " The difference may be chance.");
-    if (inputs == Inputs.PULSES) {
-      return new FitVerdict(
-          Limit.INPUTS,
-          below + " With `inputs` pulses, the network has to generate the responses. More `hidden` neurons or a shorter window may help.");
-    }
-    if (inputs != Inputs.TILED) {
-      String told = inputs == Inputs.CUES
-          ? " With `inputs` cues, the time and the condition are what the network has to remember. If that is not your question,"
-          : " The network is told neither the time nor the condition:";
-      return new FitVerdict(Limit.INPUTS, below + told + " fit it with `inputs` tiled in a new directory.");
+    Optional<String> advice = method.adviceBelowBaseline();
+    if (advice.isPresent()) {
+      return new FitVerdict(Limit.INPUTS, below + " " + advice.get());
     }
     if (coupled) {
       return new FitVerdict(

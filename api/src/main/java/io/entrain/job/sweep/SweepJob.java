@@ -4,11 +4,11 @@ import io.entrain.config.ConfigException;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.initialisation.WiringOptions;
-import io.entrain.input.EventPulses;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -93,7 +93,7 @@ public final class SweepJob implements SweepListener {
     InitSources sources = request.sources();
     boolean ownSources = sources == null || isSame(sources, original, directory);
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
-    if (!ownSources && EventPulses.areInputsOf(network.config())) {
+    if (!ownSources && FitMethod.of(network.config()).hasHiddenPopulation()) {
       provenance = provenance.calibrated(InitJob.plannedCalibration(network.config()));
     }
     InitOptions options = options(network, provenance, ownSources);

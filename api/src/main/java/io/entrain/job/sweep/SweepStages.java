@@ -42,11 +42,11 @@ record SweepStages(
         return InitJob.initialise(network, own, provenance, reporter);
       }
       try (RunLock _ = RunLock.forCommand(network, reporter::warn)) {
-        CalibrationStage calibration = new CalibrationStage(network, own.settings(), reporter);
+        CalibrationStage calibration = new CalibrationStage(network, own.settings(), overrides, reporter);
         if (!calibration.hasDraft()) {
           calibration.writeDraft(own, provenance);
         }
-        calibration.run(calibration.designOfDraft(overrides), null, variability, _ -> {});
+        calibration.run(calibration.designOfDraft(), null, variability, _ -> {});
         calibration.discard();
         return network;
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An ablation stays the same method in a fit that is continued, in its sweeps and its report, and in a cross-validation. */
 class FitDesignIT {
   private static final FitSpec SPEC = FitSpec.DEFAULT.withLoops(2).withSeed(7L);
-  private static final DesignOverrides ABLATION = DesignOverrides.parse("calibration=false,max_test_trials=12");
+  private static final DesignOverrides ABLATION = FitSettings.parse("calibration=false,max_test_trials=12");
   private static final JobContext CONTEXT = JobContext.local(1, JobListener.NONE);
 
   @TempDir
@@ -77,7 +78,7 @@ class FitDesignIT {
 
   @Test
   void shouldRefuseAnotherDesignForATrainedNetwork() {
-    FitJob.Request other = new FitJob.Request(network, recording, SPEC, DesignOverrides.parse("regression=false"));
+    FitJob.Request other = new FitJob.Request(network, recording, SPEC, FitSettings.parse("regression=false"));
     assertThatThrownBy(() -> FitJob.run(other, CONTEXT)).hasMessageContainingAll("regression=false", "was fitted with " + ABLATION);
   }
 
@@ -104,7 +105,7 @@ class FitDesignIT {
     CrossValidationJob.run(new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 2), CONTEXT);
     assertSameNetwork(study.resolve("fold1-seed7"));
     CrossValidationJob.Request other =
-        new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 3, DesignOverrides.parse("loops=9"));
+        new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 3, FitSettings.parse("loops=9"));
     assertThatThrownBy(() -> CrossValidationJob.run(other, CONTEXT)).hasMessageContaining("was fitted with " + ABLATION);
   }
 }

@@ -12,7 +12,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.FitSpec;
-import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.TimeCourse;
@@ -68,7 +68,7 @@ class FittedSpikesIT {
 
   private FitJob.Result fit(String name, String design) {
     FitJob.Request request =
-        new FitJob.Request(folder.resolve(name), folder.resolve("session.h5"), FitSpec.DEFAULT.withSeed(1L), DesignOverrides.parse(design));
+        new FitJob.Request(folder.resolve(name), folder.resolve("session.h5"), FitSpec.DEFAULT.withSeed(1L), FitSettings.parse(design));
     return FitJob.run(request, JobContext.local(1, JobListener.NONE));
   }
 

@@ -17,6 +17,7 @@ import io.entrain.experiment.TaskTables;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.Reporter;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PulseFitIT {
   private static final int HIDDEN = 192;
   private static final FitSpec SPEC = FitSpec.DEFAULT.withInputs(Inputs.PULSES).withHidden(HIDDEN).withSeed(7L);
-  private static final DesignOverrides FEW_TRIALS = DesignOverrides.parse("max_pilot_trials=100,max_test_trials=60");
+  private static final DesignOverrides FEW_TRIALS = FitSettings.parse("max_pilot_trials=100,max_test_trials=60");
 
   @TempDir
   static Path shared;

@@ -13,6 +13,7 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CalibrationStage;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Networks learn two stimulations of a {@link LightRecording}, and predict both together. */
 class StimulatedFitIT {
   private static final DesignOverrides FEW_TRIALS =
-      DesignOverrides.parse("max_pilot_trials=400,max_test_trials=100,weak_response_factor=1");
+      FitSettings.parse("max_pilot_trials=400,max_test_trials=100,weak_response_factor=1");
 
   @TempDir
   static Path shared;

@@ -10,7 +10,7 @@ import io.entrain.comparison.SpikeStatistics;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.experiment.UnitNames;
-import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.FitVerdict.Limit;
@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class VerdictRulesTest {
+  private static final FitMethod TILED = FitMethod.named("tiled");
+  private static final FitMethod CUES = FitMethod.named("cues");
+  private static final FitMethod NONE = FitMethod.named("none");
   private static final int NEURONS = 100;
 
   /** The same value for each neuron. */
@@ -48,14 +51,14 @@ class VerdictRulesTest {
   private static FitVerdict verdict(double explained, double byMean, double spread) {
     return VerdictRules.of(
         judged(new Share(0.5, 0.02), new Share(explained, 0.02), byMean), comparison(all(explained), byMean, spread), true,
-        Inputs.TILED, false,
+        TILED, false,
         Optional.empty());
   }
 
   @Test
   void shouldBlameNoiseIfItHidesTheResponses() {
     VarianceShare noise = judged(new Share(0.02, 0.02), new Share(12, 97), 0.5);
-    FitVerdict verdict = VerdictRules.of(noise, comparison(all(0), 0, 0), true, Inputs.TILED, false, Optional.empty());
+    FitVerdict verdict = VerdictRules.of(noise, comparison(all(0), 0, 0), true, TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NOISE);
     assertThat(verdict.text()).contains("noise", "`align`");
   }
@@ -63,7 +66,7 @@ class VerdictRulesTest {
   @Test
   void shouldAskForFoldsIfNothingWasHeldOut() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.9, 0.02), Double.NaN);
-    assertThat(VerdictRules.of(judged, comparison(all(0.9), Double.NaN, 0), false, Inputs.TILED, false, Optional.empty()).limit())
+    assertThat(VerdictRules.of(judged, comparison(all(0.9), Double.NaN, 0), false, TILED, false, Optional.empty()).limit())
         .isEqualTo(Limit.NOTHING_HELD_OUT);
   }
 
@@ -77,7 +80,7 @@ class VerdictRulesTest {
   @Test
   void shouldNotPrintAValueThatSaysNothing() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(11.987, 97.384), 0.5);
-    FitVerdict verdict = VerdictRules.of(judged, comparison(all(0.5), 0.5, 0), true, Inputs.TILED, false, Optional.empty());
+    FitVerdict verdict = VerdictRules.of(judged, comparison(all(0.5), 0.5, 0), true, TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.TRIALS);
     assertThat(verdict.text()).doesNotContain("%,");
   }
@@ -102,23 +105,23 @@ class VerdictRulesTest {
   void shouldNotBlameTheRecordingForALargeDifferenceThatIsUncertain() {
     double[] byNetwork = IntStream.range(0, NEURONS).mapToDouble(neuron -> neuron % 2 == 0 ? 1.7 : -0.3).toArray();
     VarianceShare score = judged(new Share(0.5, 0.02), new Share(0.7, 0.08), 0.82);
-    assertThat(VerdictRules.of(score, comparison(byNetwork, 0.82, 0), true, Inputs.TILED, true, Optional.empty()).text())
+    assertThat(VerdictRules.of(score, comparison(byNetwork, 0.82, 0), true, TILED, true, Optional.empty()).text())
         .startsWith("The network is below the baseline").contains("may be chance").doesNotContain("recording", "event");
   }
 
   @Test
   void shouldSuggestInputsToANetworkWithout() {
     VarianceShare judged = judged(new Share(0.5, 0.02), new Share(0.1, 0.02), 0.9);
-    assertThat(VerdictRules.of(judged, comparison(all(0.1), 0.9, 0), true, Inputs.NONE, false, Optional.empty()).text())
+    assertThat(VerdictRules.of(judged, comparison(all(0.1), 0.9, 0), true, NONE, false, Optional.empty()).text())
         .contains("`inputs` tiled");
-    assertThat(VerdictRules.of(judged, comparison(all(0.1), 0.9, 0), true, Inputs.CUES, false, Optional.empty()).text())
+    assertThat(VerdictRules.of(judged, comparison(all(0.1), 0.9, 0), true, CUES, false, Optional.empty()).text())
         .contains("what the network has to remember", "`inputs` tiled");
   }
 
   @Test
   void shouldSayThatTrialsAreAlignedToAnotherEvent() {
     FitVerdict verdict = VerdictRules.of(
-        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, Inputs.TILED, false,
+        judged(new Share(0.5, 0.02), new Share(0.9, 0.02), 0.9), comparison(all(0.9), 0.9, 0), true, TILED, false,
         Optional.of("the neurons follow go, not cue."));
     assertThat(verdict.limit()).isEqualTo(Limit.ALIGNMENT);
     assertThat(verdict.text()).endsWith("the neurons follow go, not cue.");
@@ -133,7 +136,7 @@ class VerdictRulesTest {
         judged(new Share(0.5, 0.02), new Share(0.75, 0.05), 0.95),
         new Comparison(
             statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0), all(0.96)), 0.03),
-        true, Inputs.TILED, false, Optional.empty());
+        true, TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NEURONS);
     assertThat(verdict.text()).contains("neuron 7");
   }
@@ -168,7 +171,7 @@ class VerdictRulesTest {
     byNetwork[6] = -400;
     VarianceShare failed = judged(new Share(0.5, 0.02), new Share(-3.1, 4), 0.9);
     assertThat(failed.isPoor()).isTrue();
-    assertThat(VerdictRules.of(failed, comparison(byNetwork, 0.9, 0.1), true, Inputs.TILED, true, Optional.empty()).limit())
+    assertThat(VerdictRules.of(failed, comparison(byNetwork, 0.9, 0.1), true, TILED, true, Optional.empty()).limit())
         .isEqualTo(Limit.COUPLINGS);
   }
 
@@ -182,10 +185,10 @@ class VerdictRulesTest {
   void shouldBlameTheCouplingsAndNotTheEventsOrTrialsIfAFitHasFailed() {
     VarianceShare half = judged(new Share(0.5, 0.02), new Share(0.52, 0.03), 0.91);
     assertThat(half.isPoor()).isTrue();
-    assertThat(VerdictRules.of(half, comparison(all(0.52), 0.91, 0), true, Inputs.TILED, true, Optional.empty()).limit())
+    assertThat(VerdictRules.of(half, comparison(all(0.52), 0.91, 0), true, TILED, true, Optional.empty()).limit())
         .isEqualTo(Limit.COUPLINGS);
     VarianceShare failed = judged(new Share(0.5, 0.02), new Share(-3, 0.6), 0.91);
-    assertThat(VerdictRules.of(failed, comparison(all(-3), 0.91, 0.3), true, Inputs.CUES, true, Optional.empty()).text())
+    assertThat(VerdictRules.of(failed, comparison(all(-3), 0.91, 0.3), true, CUES, true, Optional.empty()).text())
         .contains("`inputs` tiled").doesNotContain("more trials");
   }
 }

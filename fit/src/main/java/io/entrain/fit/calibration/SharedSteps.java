@@ -35,7 +35,7 @@ public final class SharedSteps {
     return draft;
   }
 
-  FitDesign design() {
+  public FitDesign design() {
     return design;
   }
 

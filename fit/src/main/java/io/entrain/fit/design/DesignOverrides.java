@@ -3,9 +3,9 @@ package io.entrain.fit.design;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.config.ConfigException;
-import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * The settings in which a test or an ablation differs from the default design of a fit. They are not a part of the public API.
  *
- * @param values by the name of the {@link DesignSetting} in lower case
+ * @param values by the key of the {@link DesignSetting}
  */
 public record DesignOverrides(@JsonValue Map<String, String> values) {
   /** The system property with the overrides for the fits that this process begins, in the syntax of {@link #parse}. */
@@ -26,22 +26,19 @@ public record DesignOverrides(@JsonValue Map<String, String> values) {
     values = Collections.unmodifiableMap(new TreeMap<>(values));
   }
 
-  /** Parses the system property {@value #PROPERTY}. */
-  public static DesignOverrides ofThisProcess() {
-    return parse(System.getProperty(PROPERTY, ""));
-  }
-
   /**
    * Parses a text such as {@code calibration=false,max_loop_gain=0.8}.
    *
    * @throws ConfigException if a setting is unknown or repeated, or if its value is invalid
    */
-  public static DesignOverrides parse(String text) {
+  public static DesignOverrides parse(String text, List<DesignSetting> known) {
     Map<String, String> values = new TreeMap<>();
     for (String entry : text.isBlank() ? new String[0] : text.split(",", -1)) {
       String[] parts = entry.split("=", 2);
-      DesignSetting setting = ValueText.choice(PROPERTY, parts[0].strip(), DesignSetting.values());
-      String value = setting.normalise(parts.length == 2 ? parts[1].strip() : "").orElseThrow(() -> refusal(entry, setting.rule()));
+      DesignSetting setting = known.stream().filter(candidate -> candidate.key().equalsIgnoreCase(parts[0].strip())).findFirst()
+          .orElseThrow(() -> refusal(entry, "must be one of " + String.join(", ", known.stream().map(DesignSetting::key).toList())));
+      String value =
+          setting.rule().normalise(parts.length == 2 ? parts[1].strip() : "").orElseThrow(() -> refusal(entry, setting.rule().text()));
       if (values.put(setting.key(), value) != null) {
         throw refusal(entry, "this setting is given twice");
       }
@@ -62,15 +59,15 @@ public record DesignOverrides(@JsonValue Map<String, String> values) {
     return isEmpty() ? stored : this;
   }
 
-  boolean isOn(DesignSetting setting) {
+  public boolean isOn(DesignSetting setting) {
     return Boolean.parseBoolean(text(setting));
   }
 
-  int count(DesignSetting setting) {
+  public int count(DesignSetting setting) {
     return Integer.parseInt(text(setting));
   }
 
-  double number(DesignSetting setting) {
+  public double number(DesignSetting setting) {
     return Double.parseDouble(text(setting));
   }
 

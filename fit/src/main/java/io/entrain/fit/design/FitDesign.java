@@ -2,25 +2,22 @@ package io.entrain.fit.design;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.coupling.CouplingWeights;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.recording.Stimulation;
 import io.entrain.training.TrainOptions;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The method by which one network is fitted. The pure function {@link #of} makes all decisions, the plan of the fit stores them, and the
- * steps of the fit only follow them.
+ * The decisions for one fit. Its method makes its own {@link Choices}, the pure function {@link #of} derives the others, the plan of the
+ * fit stores them, and the steps only follow them.
  *
+ * @param inputs the name of the method
  * @param testTrials limits the trials of each condition that are simulated for the score
- * @param weakResponseFactor multiplies their number if the responses are weak; see {@link ScoringTrials}
+ * @param weakResponseFactor multiplies their number if the responses are weak; see {@code ScoringTrials}
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record FitDesign(
-    Inputs inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int weakResponseFactor) {
-  /** The normal equations of the regression are dense, and solved in one process. With this number of inputs, they take 256 MB. */
-  private static final int MAX_REGRESSION_INPUTS = 4000;
-
+    String inputs, Start start, Penalties penalties, Pilot pilot, Training training, TrialBudget testTrials, int weakResponseFactor) {
   /**
    * The initial weights.
    *
@@ -36,14 +33,19 @@ public record FitDesign(
       boolean couplings, CouplingWeights.MaxLoopGain maxLoopGain, boolean inputsCarryResponses, boolean regression, boolean stimulations) {}
 
   /**
-   * The penalties of recursive least squares, as factors that {@link DesignSetting} explains.
+   * The penalties of recursive least squares, as factors that their settings explain.
    *
    * @param recurrent gives {@code penlambda} in a generated parameter file
    * @param input multiplies {@code penlamFF}
    * @param fluctuation opposes changes of the couplings
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Penalties(double recurrent, double input, double fluctuation) {}
+  public record Penalties(double recurrent, double input, double fluctuation) {
+    /** The usual penalties, with this one on the recurrent weights. */
+    public static Penalties of(DesignSetting recurrent, DesignOverrides settings) {
+      return new Penalties(settings.number(recurrent), 1, settings.number(CommonSettings.FLUCTUATION_PENALTY));
+    }
+  }
 
   /** How the targets are corrected for the errors of pilot runs. */
   public enum Correction {
@@ -77,80 +79,53 @@ public record FitDesign(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Training(int plannedLoopsPerTask, int defaultLoopsPerTask, boolean toLastLoop) {}
 
-  /** Decides the design for a network that is trained for the default number of loops. */
-  public static FitDesign of(NetworkTraits network, DesignOverrides settings) {
-    return of(network, OptionalInt.empty(), settings);
+  /** What a method decides for a network. The components are those of {@link Start} and {@link Training}. */
+  public record Choices(boolean inputsCarryResponses, boolean regression, Penalties penalties, int loopsPerTask, boolean toLastLoop) {
+    /** The choices for a network whose recurrent weights learn the responses by training alone. */
+    public static Choices ofTraining(DesignSetting recurrentPenalty, DesignOverrides settings) {
+      return new Choices(false, false, Penalties.of(recurrentPenalty, settings), settings.count(CommonSettings.LOOPS), false);
+    }
   }
 
-  /** Decides the design for a network. {@code loopsPerTask}: the limit of the user, if there is one. */
-  public static FitDesign of(NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
-    boolean regression = settings.isOn(DesignSetting.REGRESSION) && network.toldTheTask() && !network.balanced() && !network.bounded()
-        && network.feedForward() <= MAX_REGRESSION_INPUTS;
-    boolean stimulations = settings.isOn(DesignSetting.STIMULATION_WEIGHTS) && (network.coupled() || regression)
+  /** Completes the choices of a method. {@code loopsPerTask}: the limit of the user, if there is one. */
+  public static FitDesign of(String inputs, Choices choices, NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
+    boolean regression = choices.regression;
+    boolean stimulations = settings.isOn(CommonSettings.STIMULATION_WEIGHTS) && (network.coupled() || regression)
         && network.stimulations().stream().anyMatch(Stimulation::learned);
     CouplingWeights.MaxLoopGain maxLoopGain = new CouplingWeights.MaxLoopGain(
-        settings.number(DesignSetting.MAX_LOOP_GAIN), settings.number(DesignSetting.MAX_LOOP_GAIN_AT_HIGH_RATES));
-    Start start = new Start(network.coupled(), maxLoopGain, network.toldTheTask(), regression, stimulations);
-    Penalties penalties = new Penalties(
-        recurrentPenalty(network, settings), regression && network.coupled() ? settings.number(DesignSetting.COUPLED_INPUT_PENALTY) : 1,
-        settings.number(network.toldTheTask() ? DesignSetting.TILED_FLUCTUATION_PENALTY : DesignSetting.FLUCTUATION_PENALTY));
-    int loops = settings.count(defaultLoops(network, regression));
-    boolean toLastLoop = network.inputs() == Inputs.PULSES || (network.coupled() && network.toldTheTask());
-    Training training = new Training(loopsPerTask.orElse(loops), loops, toLastLoop);
+        settings.number(CommonSettings.MAX_LOOP_GAIN), settings.number(CommonSettings.MAX_LOOP_GAIN_AT_HIGH_RATES));
+    Start start = new Start(network.coupled(), maxLoopGain, choices.inputsCarryResponses, regression, stimulations);
+    Training training = new Training(loopsPerTask.orElse(choices.loopsPerTask), choices.loopsPerTask, choices.toLastLoop);
     TrialBudget pilotTrials = new TrialBudget(
-        settings.count(DesignSetting.MIN_PILOT_TRIALS), settings.count(DesignSetting.MAX_PILOT_TRIALS),
-        network.balanced() ? 0 : settings.number(DesignSetting.PILOT_NEURON_SECONDS));
+        settings.count(CommonSettings.MIN_PILOT_TRIALS), settings.count(CommonSettings.MAX_PILOT_TRIALS),
+        network.balanced() ? 0 : settings.number(CommonSettings.PILOT_NEURON_SECONDS));
     Pilot pilot = new Pilot(correction(network, settings), pilotLoops(network, regression, training, settings), pilotTrials);
     TrialBudget testTrials = new TrialBudget(
-        settings.count(DesignSetting.MIN_TEST_TRIALS), settings.count(DesignSetting.MAX_TEST_TRIALS),
-        settings.number(DesignSetting.TEST_NEURON_SECONDS));
+        settings.count(CommonSettings.MIN_TEST_TRIALS), settings.count(CommonSettings.MAX_TEST_TRIALS),
+        settings.number(CommonSettings.TEST_NEURON_SECONDS));
     return new FitDesign(
-        network.inputs(), start, penalties, pilot, training, testTrials, settings.count(DesignSetting.WEAK_RESPONSE_FACTOR));
-  }
-
-  private static DesignSetting defaultLoops(NetworkTraits network, boolean regression) {
-    if (network.inputs() == Inputs.PULSES) {
-      return DesignSetting.PULSE_LOOPS;
-    }
-    // The regression knows nothing of stimulations, so training has to learn them from the beginning.
-    return regression && !network.trainsStimulations() ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS;
-  }
-
-  /**
-   * A shorter training gets a smaller penalty, so that it changes the couplings as much. The penalty is chosen before the other parameters,
-   * so it assumes a regression even if they turn out to prevent one.
-   */
-  private static double recurrentPenalty(NetworkTraits network, DesignOverrides settings) {
-    if (network.inputs() == Inputs.TILED && network.coupled()) {
-      double loops = settings.count(settings.isOn(DesignSetting.REGRESSION) ? DesignSetting.LOOPS_AFTER_REGRESSION : DesignSetting.LOOPS);
-      return loops / settings.count(DesignSetting.LOOPS) * settings.number(DesignSetting.COUPLED_PENALTY);
-    }
-    if (network.inputs() == Inputs.PULSES) {
-      return settings.number(DesignSetting.PULSE_PENALTY);
-    }
-    boolean bridgesCues = network.inputs() == Inputs.CUES && !network.coupled();
-    return settings.number(bridgesCues ? DesignSetting.CUE_PENALTY : DesignSetting.RECURRENT_PENALTY);
+        inputs, start, choices.penalties, pilot, training, testTrials, settings.count(CommonSettings.WEAK_RESPONSE_FACTOR));
   }
 
   private static Correction correction(NetworkTraits network, DesignOverrides settings) {
     if (network.balanced()) {
       return network.embedded() ? Correction.TWO_ROUNDS : Correction.NOT_POSSIBLE;
     }
-    return settings.isOn(DesignSetting.CALIBRATION) ? Correction.ITERATED : Correction.SKIPPED;
+    return settings.isOn(CommonSettings.CALIBRATION) ? Correction.ITERATED : Correction.SKIPPED;
   }
 
   private static int pilotLoops(NetworkTraits network, boolean regression, Training training, DesignOverrides settings) {
-    if (regression && network.coupled() && settings.isOn(DesignSetting.FROZEN_PILOTS)) {
+    if (regression && network.coupled() && settings.isOn(CommonSettings.FROZEN_PILOTS)) {
       return 0;
     }
     if (training.toLastLoop) {
       return training.plannedLoopsPerTask;
     }
-    DesignSetting limit = DesignSetting.PILOT_LOOPS;
+    DesignSetting limit = CommonSettings.PILOT_LOOPS;
     if (network.balanced()) {
-      limit = DesignSetting.BALANCED_PILOT_LOOPS;
+      limit = CommonSettings.BALANCED_PILOT_LOOPS;
     } else if (regression && network.stimulations().isEmpty()) {
-      limit = DesignSetting.PILOT_LOOPS_AFTER_REGRESSION;
+      limit = CommonSettings.PILOT_LOOPS_AFTER_REGRESSION;
     }
     return Math.min(training.plannedLoopsPerTask, settings.count(limit));
   }

@@ -4,15 +4,12 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.fit.RecordedNetwork;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.recording.Stimulation;
 import java.util.List;
 
 /**
  * The properties of a network on which its {@link FitDesign} depends. They come from its parameters, because users can change any of them.
  *
- * @param toldTheTask see {@link RecordedNetwork#isToldTheTask}
  * @param balanced whether the network has static synapses
  * @param bounded whether its plastic weights have bounds
  * @param feedForward the number of its input neurons
@@ -21,11 +18,10 @@ import java.util.List;
  * @param stimulations those of the recording, whether they are learned or predicted
  */
 public record NetworkTraits(
-    Inputs inputs, boolean toldTheTask, boolean balanced, boolean bounded, int feedForward, boolean coupled, boolean embedded,
-    List<Stimulation> stimulations) {
+    boolean balanced, boolean bounded, int feedForward, boolean coupled, boolean embedded, List<Stimulation> stimulations) {
   /** The traits of a network whose parameter file is still to be generated. */
-  public static NetworkTraits generated(Inputs inputs, boolean coupled) {
-    return new NetworkTraits(inputs, inputs == Inputs.TILED, false, false, 0, coupled, false, List.of());
+  public static NetworkTraits generated(boolean coupled) {
+    return new NetworkTraits(false, false, 0, coupled, false, List.of());
   }
 
   /** The traits of a network that has only the recorded neurons. */
@@ -40,7 +36,7 @@ public record NetworkTraits(
 
   private static NetworkTraits of(ExperimentConfig config, boolean coupled, boolean embedded, List<Stimulation> stimulations) {
     return new NetworkTraits(
-        RecordedNetwork.inputs(config), RecordedNetwork.isToldTheTask(config), config.dynamics().synapses().k() > 0,
+        config.dynamics().synapses().k() > 0,
         config.dynamics().learning().bounds().exist(), config.population().feedForward(), coupled, embedded, stimulations);
   }
 

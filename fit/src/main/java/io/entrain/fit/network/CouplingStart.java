@@ -10,10 +10,8 @@ import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.initialisation.InitialCouplings;
-import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.linalg.BitSets;
@@ -50,22 +48,21 @@ public final class CouplingStart {
 
   /**
    * The time constant of the spike traces for which couplings are needed, ms; empty if a network cannot begin with couplings: its neurons
-   * cannot have all others of their session as plastic inputs, with weights that begin at 0, as {@link RecordedNetwork} chooses it, it does
-   * not keep covariances, it has pulses, or it bridges cues with slow synapses.
+   * cannot have all others of their session as plastic inputs, with weights that begin at 0, as {@link RecurrentParameters} chooses it,
+   * or it does not keep covariances.
    *
    * @param simultaneous the number of neurons in the largest session
    */
   public static OptionalDouble tauMs(ExperimentConfig config, int simultaneous) {
     CellConfig cell = config.dynamics().cell();
     boolean possible =
-        !EventPulses.areInputsOf(config) && hasAllInputs(config, simultaneous) && config.dynamics().synapses().k() == 0
+        hasAllInputs(config, simultaneous) && config.dynamics().synapses().k() == 0
             && cell instanceof LifConfig
             && config.numerics().covariance() instanceof CovarianceConfig.Stored
             && !config.dynamics().learning().bounds().exist();
     return possible && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
-        && !RecordedNetwork.bridgesCues(config, tauMs)
-            ? OptionalDouble.of(tauMs)
-            : OptionalDouble.empty();
+        ? OptionalDouble.of(tauMs)
+        : OptionalDouble.empty();
   }
 
   /** Whether every neuron can have a whole session as inputs, with initial weights that couplings may replace. */

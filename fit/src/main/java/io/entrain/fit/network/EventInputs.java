@@ -1,11 +1,10 @@
 package io.entrain.fit.network;
 
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.PluginConfig;
 import io.entrain.config.catalog.ParameterCatalog;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
-import io.entrain.fit.RecordedNetwork;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.fit.rates.ResponseSharpness;
 import io.entrain.input.EventResponses;
@@ -15,9 +14,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoublePredicate;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,22 +82,38 @@ public final class EventInputs {
       """.formatted(TONIC_NEURONS);
 
   private final RatesToLearn rates;
-  private final Inputs inputs;
   private final double decayMs;
   private final List<Event> events;
   private final ResponseWidths widths;
 
-  /**
-   * Chooses them for these rates.
-   *
-   * @param decayMs time constant of the plastic current
-   */
-  public EventInputs(RatesToLearn rates, Inputs inputs, double decayMs) {
+  /** The values of the template that differ between the kinds of responses. {@code more}: further lines. */
+  private record Kind(String responses, int neurons, String leadIn, String baseRate, double penalty, String more) {}
+
+  private EventInputs(RatesToLearn rates, List<Event> events, double decayMs) {
     this.rates = rates;
-    this.inputs = inputs;
     this.decayMs = decayMs;
-    events = events(rates, inputs);
+    this.events = events;
     widths = affordable(new ResponseSharpness(rates).widthMs(SHORTEST_MS, LONGEST_MS));
+  }
+
+  /** Adds tiled inputs to a parameter file. {@code decayMs}: the time constant of the plastic current. */
+  public static String addTiled(String parameters, RatesToLearn rates, double decayMs) {
+    EventInputs inputs = new EventInputs(rates, events(rates, timeMs -> timeMs >= rates.rowMs()), decayMs);
+    return inputs.addTo(parameters, new Kind("tiled", inputs.tiles(inputs.widths), "stim_off", "0 Hz", TILED_PENALTY, NO_STIMULUS));
+  }
+
+  /** Adds cues to a parameter file. {@code decayMs}: the time constant of the plastic current. */
+  public static String addCues(String parameters, RatesToLearn rates, double decayMs) {
+    EventInputs inputs = new EventInputs(rates, events(rates, _ -> false), decayMs);
+    String leadIn = "min(stim_off, " + ParameterTexts.ms(Math.rint(LEAD_IN * decayMs)) + ")";
+    return inputs.addTo(parameters, new Kind("cues", inputs.cues(), leadIn, "5 Hz", CUE_PENALTY, ""));
+  }
+
+  /** Whether the input neurons of a network have these {@code responses} to events. */
+  public static boolean respondWith(ExperimentConfig config, String responses) {
+    PluginConfig rates = config.generators().feedForwardRates();
+    return config.population().feedForward() > 0 && rates.plugin().equals(EventResponses.class.getName())
+        && rates.text("responses").equals(responses);
   }
 
   /** Widths up to this one, or wider ones if that would take too many neurons. */
@@ -111,10 +126,11 @@ public final class EventInputs {
 
   /**
    * The events of the trials, and before them the beginning of the window, if something has to be told there: the condition, if the neurons
-   * already know it, or else the time, except with cues. In the second case it has one time for all tasks, because it does not tell the
-   * task.
+   * already know it, or else the time. In the second case it has one time for all tasks, because it does not tell the task.
+   *
+   * @param isLate whether a first event at this time, ms, is so late that the network must be told the time before it
    */
-  public static List<Event> events(RatesToLearn rates, Inputs inputs) {
+  public static List<Event> events(RatesToLearn rates, DoublePredicate isLate) {
     List<Event> events = rates.events();
     double[] ofEachTask = new double[rates.tasks()];
     if (events.isEmpty()) {
@@ -123,9 +139,8 @@ public final class EventInputs {
     if (rates.differBetweenTasks(events.getFirst().earliestMs())) {
       return Stream.concat(Stream.of(new Event(WINDOW_START, ofEachTask)), events.stream()).toList();
     }
-    boolean later =
-        Arrays.stream(events.getFirst().timesMs()).anyMatch(time -> inputs == Inputs.PULSES ? Math.rint(time) > 0 : time >= rates.rowMs());
-    return inputs != Inputs.CUES && later ? Stream.concat(Stream.of(new Event(WINDOW_START, 0)), events.stream()).toList() : events;
+    boolean late = Arrays.stream(events.getFirst().timesMs()).anyMatch(isLate);
+    return late ? Stream.concat(Stream.of(new Event(WINDOW_START, 0)), events.stream()).toList() : events;
   }
 
   /** The names and the times of events, for a template. {@code arguments}: the other arguments of the plugin. */
@@ -139,27 +154,23 @@ public final class EventInputs {
     return values;
   }
 
-  /** The part of the parameter file about these neurons. {@code recurrent}: the part about the others. */
-  public String parameters(String recurrent) {
+  private String addTo(String recurrent, Kind kind) {
     Map<String, String> values = placeholders(events, EventResponses.ARGUMENTS);
-    int responding = inputs == Inputs.TILED ? tiles(widths) : cues();
-    values.put("count", String.valueOf(responding + TONIC_NEURONS));
-    values.put("lead", inputs == Inputs.TILED ? "stim_off" : "min(stim_off, " + RecordedNetwork.ms(Math.rint(LEAD_IN * decayMs)) + ")");
-    values.put("responses", inputs.name().toLowerCase(Locale.ROOT));
-    values.put("narrowest", RecordedNetwork.ms(widths.narrowestMs()));
-    values.put("widest", RecordedNetwork.ms(widths.widestMs()));
-    values.put("base", inputs == Inputs.TILED ? "0 Hz" : "5 Hz");
+    values.put("count", String.valueOf(kind.neurons + TONIC_NEURONS));
+    values.put("lead", kind.leadIn);
+    values.put("responses", kind.responses);
+    values.put("narrowest", ParameterTexts.ms(widths.narrowestMs()));
+    values.put("widest", ParameterTexts.ms(widths.widestMs()));
+    values.put("base", kind.baseRate);
     values.put("penalty", "1");
-    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values), Path.of("")).experiment();
-    double factor = inputs == Inputs.TILED ? TILED_PENALTY : CUE_PENALTY;
-    values.put(
-        "penalty",
-        RecordedNetwork.rounded(factor * power(new EventResponses(config, config.generators().feedForwardRates()), config), 1));
-    return text(values);
+    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values, kind), Path.of("")).experiment();
+    double power = power(new EventResponses(config, config.generators().feedForwardRates()), config);
+    values.put("penalty", ParameterTexts.rounded(kind.penalty * power, 1));
+    return recurrent + text(values, kind);
   }
 
-  private String text(Map<String, String> values) {
-    return ConfigTemplate.EVENTS.text(values) + (inputs == Inputs.TILED ? NO_STIMULUS : "") + TONIC;
+  private static String text(Map<String, String> values, Kind kind) {
+    return ConfigTemplate.EVENTS.text(values) + kind.more + TONIC;
   }
 
   private int cues() {
@@ -196,7 +207,7 @@ public final class EventInputs {
         double trace = 0;
         for (int row = 0; row < rates.rows(); row++) {
           trace = kept * trace + (1 - kept) * rateHz.applyAsDouble((row + 0.5) * binMs);
-          sum += RecordedNetwork.power(trace, decayMs);
+          sum += RecurrentParameters.power(trace, decayMs);
         }
       }
     }
@@ -211,7 +222,7 @@ public final class EventInputs {
   }
 
   private static String times(Event event) {
-    List<String> times = Arrays.stream(event.timesMs()).mapToObj(time -> RecordedNetwork.ms(Math.rint(time))).toList();
+    List<String> times = Arrays.stream(event.timesMs()).mapToObj(time -> ParameterTexts.ms(Math.rint(time))).toList();
     return times.size() == 1 ? times.getFirst() : "[" + String.join(", ", times) + "]";
   }
 

@@ -2,7 +2,6 @@ package io.entrain.fit.network;
 
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.rates.RatesToLearn;
 import java.nio.file.Path;
 
@@ -26,6 +25,6 @@ public final class LongSteps {
   public static String addTo(String parameters, RatesToLearn rates, GivenSettings given, Path directory) {
     boolean fast = rates.undisturbed().table().all().anyMatch(rateHz -> rateHz > HIGHEST_HZ);
     String longer = parameters + ConfigTemplate.STEPS.text();
-    return !fast && RecordedNetwork.parse(longer, given, directory).isPresent() ? longer : parameters;
+    return !fast && ParameterTexts.parse(longer, given, directory).isPresent() ? longer : parameters;
   }
 }

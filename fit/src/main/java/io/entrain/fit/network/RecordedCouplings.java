@@ -2,7 +2,6 @@ package io.entrain.fit.network;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
@@ -10,11 +9,8 @@ import io.entrain.coupling.WeakenedLoops;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.data.TrainingTrials;
-import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
-import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.linalg.BitSets;
@@ -23,7 +19,6 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -34,7 +29,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,39 +79,41 @@ public final class RecordedCouplings {
     }
   }
 
-  /** Estimates couplings, and returns the parameters of the networks that may learn the rates, the usual one first. There are several
-   * only with cues, which most networks cannot bridge with the fast synapses of their couplings.
+  /** The number of neurons that the user has called excitatory; empty if the recording decides. */
+  public OptionalInt excitatoryCount() {
+    return excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
+  }
+
+  /** The number of neurons in the largest session. */
+  public int simultaneous() {
+    return simultaneous;
+  }
+
+  /**
+   * Estimates couplings, and returns the parameter file of a network that begins with them; empty if there is no such network.
+   *
+   * @param tauMs their time constant; empty: the best one
+   * @param allowsCouplings whether a parameter file still allows them with the settings of the user
    */
-  public List<String> candidates(
-      RatesToLearn rates, RecordedNetwork.Inputs inputs, GivenSettings settings, Path directory, DesignOverrides overrides) {
-    estimate(RecordedNetwork.requiredDecayMs(rates, inputs));
+  public Optional<String> parameters(OptionalDouble tauMs, Function<SessionCouplings, String> writer, Predicate<String> allowsCouplings) {
+    estimate(tauMs);
     if (determined.isEmpty() && excitatory == null) {
       outcomes.occurred(
           CouplingOutcome.SIGNS_UNKNOWN,
           "it is not known which neurons excite, so each may both excite and inhibit. If you know them, select them with `excitatory`");
     }
-    OptionalInt count =
-        excitatory == null ? OptionalInt.empty() : OptionalInt.of((int) Arrays.stream(signs).filter(sign -> sign > 0).count());
-    Optional<String> coupled = determined.map(_ -> RecordedNetwork.parameters(rates, inputs, determined, count, overrides));
-    if (coupled.isPresent() && !allowsCouplings(coupled.get(), settings, directory)) {
+    Optional<String> coupled = determined.map(writer);
+    if (coupled.isPresent() && !allowsCouplings.test(coupled.get())) {
       outcomes.occurred(
           CouplingOutcome.PREVENTED_BY_PARAMETERS,
           "a network with the parameters of `set` cannot begin with couplings; only mean responses are learned");
-      coupled = Optional.empty();
+      return Optional.empty();
     }
-    return inputs == RecordedNetwork.Inputs.CUES
-        ? Stream.concat(RecordedNetwork.bridgingCues(rates, count, overrides).stream(), coupled.stream()).toList()
-        : List.of(coupled.orElseGet(() -> RecordedNetwork.parameters(rates, inputs, Optional.empty(), count, overrides)));
+    return coupled;
   }
 
-  private boolean allowsCouplings(String parameters, GivenSettings settings, Path directory) {
-    return RecordedNetwork.parse(parameters, settings, directory).map(config -> CouplingStart.tauMs(config, simultaneous).isPresent())
-        .orElse(true); // the error is reported, with its place, when the file and the settings are read
-  }
-
-  /** Whether a network with these parameters can begin with couplings. They are estimated again if it has another time constant. */
-  public boolean estimateFor(ExperimentConfig config) {
-    OptionalDouble tauMs = CouplingStart.tauMs(config, simultaneous);
+  /** Whether the recording determines couplings with this time constant, for which they may be estimated again. Empty gives false. */
+  public boolean estimateFor(OptionalDouble tauMs) {
     if (tauMs.isPresent() && (!tried || determined.filter(found -> found.tauMs() != tauMs.getAsDouble()).isPresent())) {
       estimate(tauMs);
     }

@@ -32,13 +32,6 @@ import java.util.function.ToDoubleBiFunction;
  * all arrays are {@code [condition][bin]}.
  */
 final class HiddenTargets {
-  private static final double MEAN_RATE_HZ = 15;
-  /** The standard deviation of a target, in units of the threshold. It is so large that a neuron is silent for most of the time. */
-  private static final double AMPLITUDE = 2;
-  /** The fraction of the variance of a target that is noise. With a fifth, a network loses its way in long periods of rest. */
-  private static final double NOISE_FRACTION = 0.5;
-  /** The standard deviation of the Gaussian kernel that smooths the noise, in synaptic time constants. */
-  private static final double NOISE_WIDTH = 1.5;
   /** The times of the factors after that of a target, in synaptic time constants. Most are later, because synapses delay their effect. */
   private static final double[] LAGS = {-0.5, 0, 0.5, 1, 1.5};
   /** States are scaled to the same length, unless their squared length is below about this fraction of the mean one. */
@@ -48,6 +41,7 @@ final class HiddenTargets {
   private static final int OFFSET_ITERATIONS = 6;
 
   private final Draft draft;
+  private final HiddenDesign design;
   private final List<Stimulation> stimulations;
   private final int conditions;
   /** The number of conditions without a stimulation. */
@@ -58,8 +52,9 @@ final class HiddenTargets {
   private final double[][] signalled;
   private final RandomStream random;
 
-  HiddenTargets(Draft draft) {
+  HiddenTargets(Draft draft, HiddenDesign design) {
     this.draft = draft;
+    this.design = design;
     ExperimentConfig config = draft.network().config();
     stimulations = draft.network().stimulations();
     conditions = draft.rates().conditions();
@@ -84,7 +79,7 @@ final class HiddenTargets {
       int[] hidden = Arrays.stream(area).filter(neuron -> neuron >= first).toArray();
       if (hidden.length > 0) {
         RateTable recorded = draft.rates().ofNeurons(Arrays.copyOf(area, area.length - hidden.length));
-        double[][][] states = states(delayEmbedding(LatentFactors.of(recorded, controls)));
+        double[][][] states = states(delayEmbedding(LatentFactors.of(recorded, controls, design.maxFactors())));
         normalise(states);
         StimulatedArea stimulated = StimulatedArea.of(recorded, stimulations);
         Parallel.forEach(hidden.length, i -> inputs[hidden[i] - first] = input(hidden[i], states, stimulated));
@@ -152,11 +147,11 @@ final class HiddenTargets {
     double[] loadings = random.normals(neuron, 0, states[0][0].length);
     double[][] mixture = table((condition, bin) -> Vectors.dot(states[condition][bin], loadings));
     double variance = Vectors.variance(ofControls(mixture));
-    double mixtureScale = variance > 0 ? Math.sqrt((1 - NOISE_FRACTION) / variance) : 0;
+    double mixtureScale = variance > 0 ? Math.sqrt((1 - design.noiseFraction()) / variance) : 0;
     double[][] noise = noise(neuron, area.selectivities());
-    double noiseScale = Math.sqrt(NOISE_FRACTION);
+    double noiseScale = Math.sqrt(design.noiseFraction());
     double[][] input =
-        table((condition, bin) -> AMPLITUDE * (mixtureScale * mixture[condition][bin] + noiseScale * noise[condition][bin]));
+        table((condition, bin) -> design.amplitude() * (mixtureScale * mixture[condition][bin] + noiseScale * noise[condition][bin]));
     RicciardiTransfer cell = draft.cells()[neuron];
     setMeanRate(input, cell);
     for (Stimulation stimulation : stimulations) {
@@ -179,7 +174,7 @@ final class HiddenTargets {
       for (double value : ofControls(input)) {
         ratesHz.accept(cell.rate(value));
       }
-      shift(input, cell.meanInput(MEAN_RATE_HZ) - cell.meanInput(ratesHz.getAverage()));
+      shift(input, cell.meanInput(design.meanRateHz()) - cell.meanInput(ratesHz.getAverage()));
     }
   }
 
@@ -191,7 +186,7 @@ final class HiddenTargets {
 
   /** Smooth noise with a variance of 1, which becomes independent between conditions while their pulses pass. */
   private double[][] noise(int neuron, double[][] selectivities) {
-    double width = NOISE_WIDTH * binsPerTau;
+    double width = design.noiseWidth() * binsPerTau;
     int margin = (int) (KERNEL_WIDTHS * width);
     double[] gaussian = new double[2 * margin + 1];
     for (int lag = -margin; lag <= margin; lag++) {

@@ -12,7 +12,6 @@ import org.ejml.dense.row.CommonOps_DDRM;
  * partly whitened, so that weak components get hidden neurons, too.
  */
 final class LatentFactors {
-  private static final int MAX_FACTORS = 12;
   /** Added before the square root, so that changes between very low rates do not count. */
   private static final double OFFSET_HZ = 1;
 
@@ -22,7 +21,7 @@ final class LatentFactors {
    * Returns the factors, {@code [condition][bin][factor]}: the projections on the components, divided by the square roots of their singular
    * values. Only the conditions without a stimulation determine the components.
    */
-  static double[][][] of(RateTable area, int controlConditions) {
+  static double[][][] of(RateTable area, int controlConditions, int maxFactors) {
     int bins = area.bins();
     double[][] roots = area.toMatrix();
     for (double[] sample : roots) {
@@ -36,7 +35,7 @@ final class LatentFactors {
     for (double[] sample : roots) {
       Vectors.addScaled(sample, means, -1);
     }
-    TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(controlRoots), MAX_FACTORS);
+    TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(controlRoots), maxFactors);
     double[] powers = components.powers();
     double[] whitening = new double[powers.length];
     Arrays.setAll(whitening, factor -> powers[factor] > 0 ? 1 / Math.sqrt(Math.sqrt(powers[factor])) : 0);

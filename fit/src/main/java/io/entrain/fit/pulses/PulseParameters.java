@@ -2,36 +2,29 @@ package io.entrain.fit.pulses;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.NeuronValues;
-import io.entrain.config.PluginConfig;
-import io.entrain.config.SynapseConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
-import io.entrain.fit.RecordedNetwork;
-import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
-import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.network.EventInputs;
+import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.network.ParameterTexts;
+import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
-import io.entrain.metrics.RecordedUnits;
-import io.entrain.network.SharedPlasticWiring;
 import io.entrain.recording.TrialEvents.Event;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Chooses the parameters of a network that generates a recording after pulses, and refuses those with which it could not. */
+/** Chooses the parameters of a network that generates a recording after pulses. */
 public final class PulseParameters {
   /** The covariance P, and the time of training, grow with the square of the number of hidden neurons. */
   public static final int MAX_HIDDEN = 4096;
   /** Of a larger recording, only so many neurons have outputs, so that time and memory grow in proportion to its size. */
   private static final int MAX_SOURCES = 2000;
   /** Slower synapses could hold a memory without any spikes. */
-  private static final int MAX_DECAY_MS = 100;
+  public static final int MAX_DECAY_MS = 100;
   /** The time constant of the synapses, as a multiple of that of the responses. */
   private static final double RELATIVE_DECAY = 1.5;
 
@@ -46,28 +39,27 @@ public final class PulseParameters {
 
   private PulseParameters() {}
 
-  /** The parameter file. {@code hidden}: the number of hidden neurons; null: the default. */
-  public static String text(RatesToLearn all, @Nullable Integer hidden, DesignOverrides overrides) {
-    RatesToLearn rates = all.undisturbed();
-    FitDesign design = FitDesign.of(NetworkTraits.generated(RecordedNetwork.Inputs.PULSES, false), overrides);
-    double timescaleMs = RecordedNetwork.timescaleMs(rates);
+  public static String text(NetworkRequest request, FitDesign design) {
+    RatesToLearn rates = request.rates().undisturbed();
+    Integer hidden = request.hidden();
+    double timescaleMs = RecurrentParameters.timescaleMs(rates);
     double decayMs = Math.min(MAX_DECAY_MS, Math.rint(RELATIVE_DECAY * timescaleMs));
-    List<Event> events = EventInputs.events(rates, RecordedNetwork.Inputs.PULSES);
+    List<Event> events = EventInputs.events(rates, timeMs -> Math.rint(timeMs) > 0);
     Map<String, String> values = EventInputs.placeholders(events, EventPulses.ARGUMENTS);
     values.put("recorded", String.valueOf(rates.neurons()));
     values.put(
         "hidden",
         String.valueOf(hidden == null ? defaultHidden(rates.neurons(), rates.tasks() * rates.rows() * rates.rowMs(), decayMs) : hidden));
     values.put("sources", String.valueOf(Math.min(MAX_SOURCES, rates.neurons())));
-    values.put("duration", RecordedNetwork.ms(rates.rows() * rates.rowMs()));
-    values.put("bin", RecordedNetwork.ms(rates.rowMs()));
-    values.put("decay", RecordedNetwork.ms(decayMs));
+    values.put("duration", ParameterTexts.ms(rates.rows() * rates.rowMs()));
+    values.put("bin", ParameterTexts.ms(rates.rowMs()));
+    values.put("decay", ParameterTexts.ms(decayMs));
     values.put("count", String.valueOf(EventPulses.neurons(events.stream().map(Event::timesMs).toList())));
-    values.put("penalty", RecordedNetwork.rounded(design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs, 2));
+    values.put("penalty", ParameterTexts.rounded(design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs, 2));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.PULSES.text(values), Path.of("")).experiment();
-    values.put("external", RecordedNetwork.rounded(RecordedNetwork.externalInput(rates, config), 2));
-    return ConfigTemplate.PULSES.text(values) + RecordedNetwork.window(timescaleMs);
+    values.put("external", ParameterTexts.rounded(RecurrentParameters.externalInput(rates, config), 2));
+    return ConfigTemplate.PULSES.text(values) + RecurrentParameters.window(timescaleMs);
   }
 
   /** More and longer conditions need more hidden neurons. Many recorded units can do a part of their work. */
@@ -84,36 +76,5 @@ public final class PulseParameters {
     }
     double left = Math.max(needed / 2, needed - units / UNITS_PER_HIDDEN);
     return HIDDEN_STEP * (int) Math.round(left / HIDDEN_STEP);
-  }
-
-  /**
-   * Checks the parameters of a network with pulses, which a user may have changed.
-   *
-   * @throws ConfigException if they ask for something that such a network cannot have
-   */
-  public static void requireSupported(ExperimentConfig config) {
-    SynapseConfig synapses = config.dynamics().synapses();
-    PluginConfig wiring = config.generators().plasticWiring();
-    int hidden = RecordedUnits.of(config).hiddenCount();
-    refuse(config.dynamics().learning().bounds().exist(), "plastic_wiring.sign = dale, weight_bound", "has neither Dale's law nor bounds");
-    refuse(synapses.k() > 0, "K = " + synapses.k(), "has no static synapses");
-    refuse(hidden > MAX_HIDDEN, "Ni = " + hidden, "has at most " + MAX_HIDDEN + " hidden neurons");
-    refuse(
-        !(synapses.tauPlasMs() instanceof NeuronValues.Uniform(double tauMs) && tauMs <= MAX_DECAY_MS), "tau_plas",
-        "needs one value of at most " + MAX_DECAY_MS + " ms, because slower synapses would hold its memory");
-    refuse(
-        !wiring.plugin().equals(SharedPlasticWiring.class.getName()), "plastic_wiring.plugin = " + wiring.plugin(), "has its own wiring");
-    refuse(
-        wiring.integer("Linh") != hidden, "Linh = " + wiring.integer("Linh"),
-        "has synapses from all of its hidden neurons, of which there are " + hidden);
-    Stream.of("wpee", "wpie", "wpei", "wpii")
-        .forEach(key -> refuse(wiring.number(key) != 0, key, "begins with the weights of a regression"));
-  }
-
-  /** Refuses a setting if it is given. {@code rule}: the end of a sentence about the network. */
-  public static void refuse(boolean given, String setting, String rule) {
-    if (given) {
-      throw new ConfigException("%s: a network with `inputs` pulses %s; leave this out, or use `inputs` tiled".formatted(setting, rule));
-    }
   }
 }

@@ -38,10 +38,6 @@ import java.util.stream.IntStream;
  * <p>R has the mean spike traces of the presynaptic neurons, with a row for each sample. The prior of recorded neurons is 0.
  */
 public final class PulseStart {
-  /** The current of the uniform inhibition at the mean rate of the hidden neurons, in units of the threshold. */
-  private static final double INHIBITION = 12;
-  /** The ridge penalty, as a multiple of the variance that Poisson spikes would give a trace. */
-  private static final double RIDGE = 4;
   /** The ridge penalty on the weights from the inputs, 1/ms^2. */
   private static final double INPUT_RIDGE = 1e-6;
   /** Added to mean rates, so that nearly silent neurons get no large weights, 1/ms. */
@@ -53,6 +49,7 @@ public final class PulseStart {
   private static final double RESPONSE_DELAY_MS = 2;
 
   private final Draft draft;
+  private final HiddenDesign design;
   private final NetworkModel model;
   private final int firstHidden;
   private final int bins;
@@ -76,13 +73,14 @@ public final class PulseStart {
    *
    * @param draft a network whose hidden neurons have neither targets nor synapses
    */
-  public PulseStart(Draft draft, AttributeTable neurons) {
+  public PulseStart(Draft draft, AttributeTable neurons, HiddenDesign design) {
     this.draft = draft;
+    this.design = design;
     model = draft.network().model();
     firstHidden = RecordedUnits.of(draft.network().config()).count();
     bins = draft.rates().bins();
     tauMs = model.constants().synapses().tauPlasMs()[0];
-    hiddenInputs = new HiddenTargets(draft).inputs(neurons);
+    hiddenInputs = new HiddenTargets(draft, design).inputs(neurons);
     sources = sources();
     samples = samples();
 
@@ -160,7 +158,7 @@ public final class PulseStart {
   private double[] penalties(double[] meanTraces) {
     double[] penalties = new double[sources.length];
     for (int i = 0; i < penalties.length; i++) {
-      double perSample = i < model.feedForward() ? INPUT_RIDGE : RIDGE * (meanTraces[i] + MIN_RATE) / (2 * tauMs);
+      double perSample = i < model.feedForward() ? INPUT_RIDGE : design.ridge() * (meanTraces[i] + MIN_RATE) / (2 * tauMs);
       penalties[i] = samples.size() * perSample;
     }
     return penalties;
@@ -214,8 +212,8 @@ public final class PulseStart {
     int first = sources.length - hiddenInputs.size();
     double totalHiddenTrace = Vectors.sum(Arrays.copyOfRange(meanTraces, first, sources.length));
     double[] prior = new double[sources.length];
-    Arrays.fill(prior, first, prior.length, -INHIBITION / totalHiddenTrace);
-    prior[tonic] = INHIBITION / meanTraces[tonic];
+    Arrays.fill(prior, first, prior.length, -design.inhibition() / totalHiddenTrace);
+    prior[tonic] = design.inhibition() / meanTraces[tonic];
     double[] currentOfPrior = Vectors.dots(traces, traces.length, prior);
     Vectors.addScaled(prior, regression.apply(currentOfPrior), -1);
     return prior;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
+import io.entrain.fit.method.FitSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DesignOverridesTest {
   @Test
   void shouldNotDependOnOrderOrSpelling() {
-    assertThat(DesignOverrides.parse("max_loop_gain = 8e-1, calibration=false")).hasToString("calibration=false,max_loop_gain=0.8");
+    assertThat(FitSettings.parse("max_loop_gain = 8e-1, calibration=false")).hasToString("calibration=false,max_loop_gain=0.8");
   }
 
   @ParameterizedTest
@@ -25,10 +26,11 @@ class DesignOverridesTest {
       loops=2.5         | loops=2.5: must be a whole number above 0
       loops=0           | loops=0: must be a whole number above 0
       max_loop_gain=NaN | max_loop_gain=NaN: must be a number above 0
+      hidden_noise=1.5  | hidden_noise=1.5: must be a number from 0 to 1
       loops=2,loops=3   | loops=3: this setting is given twice
       """)
   void shouldNameTheRuleThatIsBroken(String text, String message) {
-    assertThatThrownBy(() -> DesignOverrides.parse(text)).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(() -> FitSettings.parse(text)).isInstanceOf(ConfigException.class)
         .hasMessageContainingAll(message, DesignOverrides.PROPERTY);
   }
 
@@ -40,11 +42,11 @@ class DesignOverridesTest {
     for (int i = 0; i < 3000; i++) {
       String text = random.ints(random.nextInt(2, 6), 0, words.size()).mapToObj(words::get).collect(Collectors.joining());
       try {
-        accepted.add(DesignOverrides.parse(text));
+        accepted.add(FitSettings.parse(text));
       } catch (ConfigException e) {
         assertThat(e).hasMessageContaining(DesignOverrides.PROPERTY);
       }
     }
-    assertThat(accepted).hasSizeGreaterThan(10).allMatch(overrides -> DesignOverrides.parse(overrides.toString()).equals(overrides));
+    assertThat(accepted).hasSizeGreaterThan(10).allMatch(overrides -> FitSettings.parse(overrides.toString()).equals(overrides));
   }
 }

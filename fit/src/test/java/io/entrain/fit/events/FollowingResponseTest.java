@@ -47,7 +47,8 @@ class FollowingResponseTest {
               trial % 2, 2 * trial / TRIALS, spikes.stream().mapToDouble(spike -> spike[0]).toArray(),
               spikes.stream().mapToInt(spike -> (int) spike[1]).toArray()));
     }
-    return FollowingResponse.exists(new TrainingTrials(SessionTrials.of(new SpikeTrains(NEURONS, 3000, trials)), heldOutFold, List.of()), times);
+    return FollowingResponse
+        .exists(new TrainingTrials(SessionTrials.of(new SpikeTrains(NEURONS, 3000, trials)), heldOutFold, List.of()), times);
   }
 
   @Test

@@ -9,10 +9,10 @@ import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
 import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.initialisation.InitialCouplings;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.learning.ChangePenalty;
@@ -39,10 +39,10 @@ class CouplingStartTest {
   private static final Couplings COUPLINGS = couplings(SparseMatrix.dense(COVARIANCE));
 
   private static final FitDesign DESIGN =
-      FitDesign.of(NetworkTraits.of(config(ALL_INPUTS), true, List.of()), OptionalInt.of(30), DesignOverrides.NONE);
+      FitMethod.named("none").design(NetworkTraits.of(config(ALL_INPUTS), true, List.of()), OptionalInt.of(30), DesignOverrides.NONE);
 
   private static final FitDesign TILED =
-      FitDesign.of(NetworkTraits.generated(RecordedNetwork.Inputs.TILED, true), OptionalInt.of(30), DesignOverrides.NONE);
+      FitMethod.named("tiled").design(NetworkTraits.generated(true), OptionalInt.of(30), DesignOverrides.NONE);
 
   private static Couplings couplings(SparseMatrix covariance) {
     return new Couplings(

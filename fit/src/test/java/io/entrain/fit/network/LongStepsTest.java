@@ -21,7 +21,8 @@ class LongStepsTest {
     table[123] = peakHz;
     GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), 10), rowMs);
     GivenSettings given = new GivenSettings("--set", List.of("seed = 2", setting));
-    String parameters = LongSteps.addTo(RecordedNetwork.parameters(rates, Inputs.TILED), rates, given, Path.of(""));
+    String parameters =
+        LongSteps.addTo(RecordedNetwork.method(Inputs.TILED).parameters(NetworkRequest.of(rates)), rates, given, Path.of(""));
     return ConfigLoader.parse(parameters + String.join("\n", given.lines()), Path.of("")).experiment().time().dtMs();
   }
 

@@ -14,6 +14,8 @@ import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.GivenRates;
 import io.entrain.input.EventResponses;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ten trials, aligned to a cue 1 s after their start, with a window from 0.5 s before the cue to 1.5 s after it. */
 class RecordedNetworkTest {
-  private static final DesignOverrides LONG_TRAINING = DesignOverrides.parse("regression=false");
+  private static final DesignOverrides LONG_TRAINING = FitSettings.parse("regression=false");
 
   private static final int TRIALS = 10;
 
@@ -64,7 +66,8 @@ class RecordedNetworkTest {
     new ConvertedRecording(
         AttributeTable.ofRows(neurons), trials, List.of("side=left", "side=right"), new Timing(-0.5, 0.02, 100), List.of(rates, rates),
         List.of(), spikes, List.of(), "{\"settings\": {\"align\": \"cue\"" + settings + "}}").write(file);
-    return "seed = 1\n" + RecordedNetwork.parameters(EstimatedRates.of(TrainingSet.of(new RecordingFile(file), 0, List.of())), inputs);
+    return "seed = 1\n" + RecordedNetwork.method(inputs)
+        .parameters(NetworkRequest.of(EstimatedRates.of(TrainingSet.of(new RecordingFile(file), 0, List.of()))));
   }
 
   private static ExperimentConfig config(String parameters) {
@@ -92,9 +95,12 @@ class RecordedNetworkTest {
     GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), 2), 20);
     Optional<SessionCouplings> couplings =
         Optional.of(couplings(1, -1));
-    assertThat(RecordedNetwork.parameters(rates, Inputs.CUES, couplings, OptionalInt.empty(), LONG_TRAINING))
+    assertThat(
+        RecordedNetwork.method(Inputs.CUES).parameters(new NetworkRequest(rates, couplings, OptionalInt.empty(), null, LONG_TRAINING)))
         .contains("penlambda = 0.0003 ");
-    assertThat(RecordedNetwork.parameters(rates, Inputs.TILED, couplings, OptionalInt.empty(), LONG_TRAINING)).contains("penlambda = 0.2 ");
+    assertThat(
+        RecordedNetwork.method(Inputs.TILED).parameters(new NetworkRequest(rates, couplings, OptionalInt.empty(), null, LONG_TRAINING)))
+        .contains("penlambda = 0.2 ");
   }
 
   /** Two neurons whose rates follow a sine around 10 Hz. */
@@ -104,7 +110,8 @@ class RecordedNetworkTest {
     SessionCouplings couplings = couplings(1, -1);
     GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), 2), 20);
     return "seed = 1\n"
-        + RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty(), LONG_TRAINING);
+        + RecordedNetwork.method(Inputs.TILED)
+            .parameters(new NetworkRequest(rates, Optional.of(couplings).filter(_ -> coupled), OptionalInt.empty(), null, LONG_TRAINING));
   }
 
   @Test
@@ -122,7 +129,9 @@ class RecordedNetworkTest {
     float[] table = new float[50 * 2];
     Arrays.fill(table, 20, 22, 100);
     ExperimentConfig config =
-        config("seed = 1\n" + RecordedNetwork.parameters(new GivenRates(RateTable.ofStored(Collections.nCopies(60, table), 2), 10), Inputs.TILED));
+        config(
+            "seed = 1\n" + RecordedNetwork.method(Inputs.TILED)
+                .parameters(NetworkRequest.of(new GivenRates(RateTable.ofStored(Collections.nCopies(60, table), 2), 10))));
     int tiles = config.population().feedForward() - 4;
     assertThat(tiles).isBetween(800, 1000);
     EventResponses responses = new EventResponses(config, config.generators().feedForwardRates());
@@ -143,7 +152,8 @@ class RecordedNetworkTest {
     Arrays.fill(table, 5);
     SessionCouplings couplings = couplings(new int[many]);
     GivenRates rates = new GivenRates(RateTable.ofStored(List.of(table), many), 20);
-    String parameters = RecordedNetwork.parameters(rates, Inputs.TILED, Optional.of(couplings), OptionalInt.empty(), LONG_TRAINING);
+    String parameters = RecordedNetwork.method(Inputs.TILED)
+        .parameters(new NetworkRequest(rates, Optional.of(couplings), OptionalInt.empty(), null, LONG_TRAINING));
     assertThat(CouplingStart.tauMs(config("seed = 1\n" + parameters), many)).hasValue(40);
   }
 
@@ -181,9 +191,9 @@ class RecordedNetworkTest {
 
   @Test
   void shouldKnowOnlyOfTiledInputsThatTheyTellTheTask() {
-    assertThat(RecordedNetwork.isToldTheTask(config(parameters(Inputs.TILED, "")))).isTrue();
-    assertThat(RecordedNetwork.isToldTheTask(config(parameters(Inputs.CUES, "")))).isFalse();
-    assertThat(RecordedNetwork.isToldTheTask(config("seed = 1\nLX = 4"))).isFalse();
+    assertThat(FitMethod.of(config(parameters(Inputs.TILED, ""))).signalsCondition()).isTrue();
+    assertThat(FitMethod.of(config(parameters(Inputs.CUES, ""))).signalsCondition()).isFalse();
+    assertThat(FitMethod.of(config("seed = 1\nLX = 4")).signalsCondition()).isFalse();
   }
 
   /** Number of feed-forward neurons that fire differently in both tasks at this time. */

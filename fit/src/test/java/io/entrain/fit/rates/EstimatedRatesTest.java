@@ -12,6 +12,7 @@ import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.events.AlignmentCheck;
+import io.entrain.fit.network.NetworkRequest;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TrialActivity;
@@ -68,7 +69,8 @@ class EstimatedRatesTest {
   }
 
   private static ExperimentConfig network(EstimatedRates rates) {
-    return ConfigLoader.parse("seed = 1\n" + RecordedNetwork.parameters(rates, Inputs.TILED), Path.of("")).experiment();
+    return ConfigLoader.parse("seed = 1\n" + RecordedNetwork.method(Inputs.TILED).parameters(NetworkRequest.of(rates)), Path.of(""))
+        .experiment();
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.network.NetworkRequest;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.recording.TargetSource;
@@ -66,7 +67,7 @@ class GivenRatesTest {
 
   @Test
   void shouldGiveParametersForANetworkThatKnowsTheTimeAndTheTask() {
-    String parameters = RecordedNetwork.parameters(GivenRates.read(source(true), 20), Inputs.TILED);
+    String parameters = RecordedNetwork.method(Inputs.TILED).parameters(NetworkRequest.of(GivenRates.read(source(true), 20)));
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + parameters, Path.of("")).experiment();
     assertThat(config.population().neurons()).isEqualTo(NEURONS);
     assertThat(config.time().trainDurationMs()).isEqualTo(1000);

@@ -119,7 +119,8 @@ class ResponseEstimateTest {
   void shouldFindWhereNeuronsFireMoreThanExpected() {
     float[] expected = new float[ROWS * NEURONS];
     Arrays.fill(expected, 5);
-    List<float[]> excess = ResponseEstimate.excess(spikes(200), RateTable.ofStored(List.of(expected, expected), NEURONS), BIN_MS, 0).stored();
+    List<float[]> excess =
+        ResponseEstimate.excess(spikes(200), RateTable.ofStored(List.of(expected, expected), NEURONS), BIN_MS, 0).stored();
     List<float[]> rates = excess.stream().map(table -> {
       float[] sum = table.clone();
       for (int i = 0; i < sum.length; i++) {

@@ -1,11 +1,19 @@
-package io.entrain.fit.design;
+package io.entrain.fit.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.data.RateTable;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.DesignSetting;
+import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.FitDesign.Correction;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.rates.GivenRates;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -15,13 +23,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FitDesignTest {
+class FitMethodTest {
   private static final Stimulation LIGHT = new Stimulation(1, 0, "light", 0, 100, new BitSet(), true);
 
   private static FitDesign design(Inputs inputs, boolean coupled, String parameters, String overrides) {
-    return FitDesign.of(NetworkTraits.of(config(inputs, parameters), coupled, List.of()), DesignOverrides.parse(overrides));
+    return RecordedNetwork.method(inputs)
+        .design(NetworkTraits.of(config(inputs, parameters), coupled, List.of()), FitSettings.parse(overrides));
   }
 
   private static ExperimentConfig config(Inputs inputs, String parameters) {
@@ -56,12 +66,12 @@ class FitDesignTest {
   @CsvSource({"false, true, 50", "false, false, 20", "true, true, 20"})
   void shouldTrainLongerOnlyIfAStimulationIsTrained(boolean coupled, boolean learned, int loops) {
     NetworkTraits traits = NetworkTraits.of(config(Inputs.TILED, ""), coupled, List.of(LIGHT.with(learned)));
-    assertThat(FitDesign.of(traits, DesignOverrides.NONE).training().plannedLoopsPerTask()).isEqualTo(loops);
+    assertThat(new Tiled(true).design(traits, DesignOverrides.NONE).training().plannedLoopsPerTask()).isEqualTo(loops);
   }
 
   @Test
   void shouldPlanForALimitButKeepTheDefaultForALaterFitWithoutOne() {
-    FitDesign design = FitDesign.of(NetworkTraits.generated(Inputs.TILED, true), OptionalInt.of(3), DesignOverrides.NONE);
+    FitDesign design = FitMethod.named("tiled").design(NetworkTraits.generated(true), OptionalInt.of(3), DesignOverrides.NONE);
     assertThat(design.training().plannedLoopsPerTask()).isEqualTo(3);
     assertThat(design.trainOptions(2, null).loops()).isEqualTo(40);
   }
@@ -73,23 +83,38 @@ class FitDesignTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("io.entrain.fit.method.FitSettings#all")
   void shouldDependOnEverySetting(DesignSetting setting) {
-    String override = setting.key() + "=" + (setting.defaultText().equals("true") ? "false" : "7");
+    String value = switch (setting.rule()) {
+      case SWITCH -> "false";
+      case FRACTION -> "0.7";
+      default -> "7";
+    };
+    assertThat(decisions(FitSettings.parse(setting.key() + "=" + value))).isNotEqualTo(decisions(DesignOverrides.NONE));
+  }
+
+  private static List<Object> decisions(DesignOverrides settings) {
     List<NetworkTraits> networks = List.of(
-        NetworkTraits.generated(Inputs.TILED, true), NetworkTraits.generated(Inputs.TILED, false),
-        NetworkTraits.generated(Inputs.CUES, false), NetworkTraits.generated(Inputs.PULSES, false),
-        new NetworkTraits(Inputs.NONE, false, true, false, 0, false, true, List.of()),
-        NetworkTraits.of(config(Inputs.TILED, ""), true, List.of(LIGHT)));
-    assertThat(networks)
-        .anyMatch(network -> !FitDesign.of(network, DesignOverrides.parse(override)).equals(FitDesign.of(network, DesignOverrides.NONE)));
+        NetworkTraits.generated(true), NetworkTraits.generated(false), new NetworkTraits(true, false, 0, false, true, List.of()),
+        new NetworkTraits(false, false, 0, true, false, List.of(LIGHT)));
+    List<FitDesign> designs =
+        FitMethod.all().stream().flatMap(method -> networks.stream().map(network -> method.design(network, settings))).toList();
+    return List.of(designs, Pulses.hiddenDesign(settings));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldRecogniseItsOwnParameters(Inputs inputs) {
+    FitMethod method = RecordedNetwork.method(inputs);
+    String parameters = method.parameters(NetworkRequest.of(new GivenRates(RateTable.of(2, 20, 4, (_, bin, _) -> 5 + bin), 20)));
+    assertThat(FitMethod.of(ConfigLoader.parse("seed = 1\n" + parameters, Path.of("")).experiment())).isEqualTo(method);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldLimitTheGainAtHighRatesAndRestoreOnlyLearnedEffects(boolean learned) {
     NetworkTraits traits = NetworkTraits.of(config(Inputs.TILED, ""), true, List.of(LIGHT.with(learned)));
-    FitDesign.Start start = FitDesign.of(traits, DesignOverrides.NONE).start();
+    FitDesign.Start start = new Tiled(true).design(traits, DesignOverrides.NONE).start();
     assertThat(start.maxLoopGain().atHighRates()).isEqualTo(1);
     assertThat(start.stimulations()).isEqualTo(learned);
   }
