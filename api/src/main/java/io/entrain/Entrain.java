@@ -219,7 +219,7 @@ public final class Entrain {
   public InitialRates init(InitOptions options) {
     InitReport report = InitJob.run(InitJob.Request.of(directory(), options.sources(directory())), context()).report();
     experiment.set(LocalExperiment.open(directory()));
-    report.notes().stream().filter(note -> !InitReport.isWarning(note)).forEach(progress::notice);
+    report.details().forEach(progress::notice);
     return new InitialRates(report.excitatoryRateHz(), report.inhibitoryRateHz());
   }
 

@@ -14,13 +14,21 @@ import io.entrain.perturbation.GroupEffect;
  *     the recorded ones. It does not cover the errors of the model, so the true effect often lies outside of it
  * @param highHz upper end of this interval
  * @param explanation the reason in a few words
+ * @param learned whether the effect is supported by trials that the network has learned, so that it is reproduced, not predicted
  */
 public record EffectVerdict(
     String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, Verdict verdict, Reason reason,
-    String explanation) {
+    String explanation, boolean learned) {
   private static final double STANDARD_ERRORS = 1.96;
   private static final String LEARNED_SIZE = "it has about their size, which is no independent test";
   private static final String LEARNED_SIGN = "it has their sign, which is no independent test";
+
+  /** An effect that the network has not learned. */
+  public EffectVerdict(
+      String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, Verdict verdict, Reason reason,
+      String explanation) {
+    this(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, explanation, false);
+  }
 
   /** {@code fitErrorHz}: the standard error that the finite number of recorded trials adds. */
   static EffectVerdict of(GroupEffect effect, Reason reason, double fitErrorHz) {
@@ -40,13 +48,7 @@ public record EffectVerdict(
   /** The same for a network that has learned the trials that decide the verdict. */
   EffectVerdict asLearned() {
     String words = reason == Reason.SIGN_ONLY ? LEARNED_SIGN : LEARNED_SIZE;
-    return verdict == Verdict.SUPPORTED ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words) : this;
-  }
-
-  /** Whether the effect is supported by trials that the network has learned, so that it is reproduced, not predicted. */
-  @JsonProperty(value = "learned", access = JsonProperty.Access.READ_ONLY)
-  public boolean learned() {
-    return explanation.equals(LEARNED_SIZE) || explanation.equals(LEARNED_SIGN);
+    return verdict == Verdict.SUPPORTED ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words, true) : this;
   }
 
   /** The verdict in words for people. */

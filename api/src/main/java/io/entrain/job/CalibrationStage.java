@@ -33,7 +33,6 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
-import io.entrain.simulation.Backend;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
@@ -241,9 +240,9 @@ public final class CalibrationStage {
   public record PilotListener(Reporter reporter) implements JobListener {
     /** The exception is the loss of GPUs that the user insists on. */
     @Override
-    public void warn(Warning warning) {
-      if (reporter.context().insistsOnGpus() && warning.message().startsWith(Backend.PROCESSORS_USED)) {
-        reporter.warn(warning);
+    public void processorsUsed(String reason) {
+      if (reporter.context().insistsOnGpus()) {
+        reporter.processorsUsed(reason);
       }
     }
 

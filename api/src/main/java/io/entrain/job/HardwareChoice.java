@@ -39,7 +39,7 @@ record HardwareChoice(int gpus, String obstacle) {
     } else if (gpus > 0) {
       throw new ConfigException("`gpu`=" + gpus + ": " + choice.obstacle());
     }
-    context.listener().warn(Backend.PROCESSORS_USED + choice.obstacle());
+    context.listener().processorsUsed(choice.obstacle());
     return Backend.processors();
   }
 
@@ -83,7 +83,7 @@ record HardwareChoice(int gpus, String obstacle) {
       if (context.insistsOnGpus()) {
         throw e;
       }
-      context.listener().warn(Backend.PROCESSORS_USED + e.getMessage() + ".");
+      context.listener().processorsUsed(e.getMessage() + ".");
       return work.apply(Backend.processors());
     }
   }

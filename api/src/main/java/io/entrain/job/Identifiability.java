@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -127,11 +126,6 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
         : read(network).warning(loop);
   }
 
-  /** The finding of such a warning, and then its rule and its advice. */
-  public static List<String> paragraphs(Warning warning) {
-    return List.of(warning.message().split("(?<=" + Pattern.quote(DO_NOT_RELY) + ") "));
-  }
-
   /** Whether a network has learned recorded rates. */
   static boolean learnedRecording(Path directory) {
     return Files.exists(directory.resolve(ExperimentFiles.RATES));
@@ -154,7 +148,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
 
   private Optional<Warning> warning(int loop) {
     String advice = scoreOf(loop).map(score -> score.rule() + " ").orElse("") + NEXT_STEP;
-    return finding(loop).map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, String.join(" ", text, DO_NOT_RELY, advice)));
+    return finding(loop).map(text -> Warning.ofParagraphs(Warning.Kind.UNDETERMINED_WEIGHTS, text + " " + DO_NOT_RELY, advice));
   }
 
   private Optional<String> finding(int loop) {

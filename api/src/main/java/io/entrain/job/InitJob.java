@@ -229,8 +229,10 @@ public final class InitJob {
   public static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
     Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
     InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, reporter, writer));
-    report.notes().stream().filter(InitReport::isWarning)
-        .forEach(note -> reporter.warn(InitReport.isAboutSynchrony(note) ? Warning.Kind.SYNCHRONY : Warning.Kind.SILENT_NETWORK, note));
+    report.problems().forEach((problem, note) -> reporter.warn(switch (problem) {
+      case SYNCHRONY -> Warning.Kind.SYNCHRONY;
+      case SILENCE -> Warning.Kind.SILENT_NETWORK;
+    }, note));
     return new Result(report, reporter.warnings());
   }
 }

@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.provenance.NetworkReleases;
+import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +50,12 @@ public final class Reporter implements JobListener {
   public void warn(Warning warning) {
     warnings.add(warning);
     listener.warn(warning);
+  }
+
+  @Override
+  public void processorsUsed(String reason) {
+    warnings.add(new Warning(Warning.Kind.RUN, Backend.PROCESSORS_USED + reason));
+    listener.processorsUsed(reason);
   }
 
   /** Warns if several releases have made these networks. Java clients of earlier releases would refuse a new kind of warning. */

@@ -84,6 +84,11 @@ public final class TrainJob implements TrainingListener {
   }
 
   @Override
+  public void processorsUsed(String reason) {
+    reporter.processorsUsed(reason);
+  }
+
+  @Override
   public boolean stopRequested() {
     return reporter.stopRequested();
   }

@@ -1,12 +1,20 @@
 package io.entrain.job;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Something that users must know before they rely on a result. The job has continued.
  *
  * @param kind what it is about; programs decide by this, because the wording of messages may change
  * @param message a line of text, in which the names of options stand between backticks
+ * @param paragraphs the same text, divided for a screen. The division is neither stored nor compared
  */
-public record Warning(Kind kind, String message) {
+public record Warning(Kind kind, String message, @JsonIgnore List<String> paragraphs) {
   /** What a warning is about. Later releases may add kinds. */
   public enum Kind {
     /** Parameters, files, hardware or the course of the training, such as a damaged checkpoint for which an earlier one is used. */
@@ -50,5 +58,30 @@ public record Warning(Kind kind, String message) {
 
   public Warning {
     message = OptionNames.neutral(message);
+    paragraphs = paragraphs.stream().map(OptionNames::neutral).toList();
+  }
+
+  @JsonCreator
+  public Warning(@JsonProperty("kind") Kind kind, @JsonProperty("message") String message) {
+    this(kind, message, List.of(message));
+  }
+
+  static Warning ofParagraphs(Kind kind, String... paragraphs) {
+    return new Warning(kind, String.join(" ", paragraphs), List.of(paragraphs));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Warning warning && kind == warning.kind && message.equals(warning.message);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(kind, message);
+  }
+
+  @Override
+  public String toString() {
+    return "Warning[kind=" + kind + ", message=" + message + "]";
   }
 }

@@ -94,7 +94,7 @@ final class IdentifiabilityTest {
   @Test
   void shouldSayWhyThereIsNoScore() {
     new Identifiability(List.of(), "it is a test").write(directory);
-    List<String> paragraphs = Identifiability.paragraphs(warning(50).orElseThrow());
+    List<String> paragraphs = warning(50).orElseThrow().paragraphs();
     assertThat(paragraphs.getFirst()).endsWith(": it is a test. Do not rely on such effects.");
     assertThat(paragraphs.getLast()).contains("about 40 trials", "`stimulations`");
   }

@@ -6,7 +6,6 @@ import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
-import io.entrain.job.Identifiability;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitJob;
 import io.entrain.linalg.Quantiles;
@@ -139,7 +138,7 @@ final class FitSummary {
       screen.line("Connectivity check: " + ConnectivityCheck.of(score.isPresent(), doubt.isPresent(), failedFit).text());
     }
     if (doubt.isPresent()) {
-      Identifiability.paragraphs(doubt.get()).forEach(paragraph -> screen.text("  " + Screen.withFlags(paragraph)));
+      doubt.get().paragraphs().forEach(paragraph -> screen.text("  " + Screen.withFlags(paragraph)));
     } else if (score.isPresent() && failedFit) {
       screen.line("  The weights say nothing about a network that does not reproduce the responses.");
     } else if (score.isPresent()) {

@@ -7,7 +7,6 @@ import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;
 import io.entrain.initialisation.InitReport;
-import io.entrain.job.Identifiability;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -85,7 +84,7 @@ class JobConsole implements JobListener, AutoCloseable {
     String message = Screen.withFlags(warning.message());
     switch (warning.kind()) {
       case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
-      case UNDETERMINED_WEIGHTS -> Identifiability.paragraphs(warning).stream().map(Screen::withFlags).forEach(screen::text);
+      case UNDETERMINED_WEIGHTS -> warning.paragraphs().stream().map(Screen::withFlags).forEach(screen::text);
       default -> screen.text("note: " + message);
     }
   }
@@ -128,7 +127,7 @@ class JobConsole implements JobListener, AutoCloseable {
     printRate("excitatory", report.excitatoryRateHz());
     printRate("inhibitory", report.inhibitoryRateHz());
     endStep();
-    List<String> details = report.notes().stream().filter(note -> !InitReport.isWarning(note)).toList();
+    List<String> details = report.details();
     if (!details.isEmpty()) {
       screen.detail("for experts, on how the network was made:");
       details.forEach(note -> screen.detail("note: " + note));

@@ -112,9 +112,9 @@ public final class ExperimentInitializer {
       files.writeStatic(staticSynapses);
     }
     InitialActivity activity = initialPass(constants, staticSynapses, options.threads());
-    SynchronyCheck
-        .warning(config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony())
-        .ifPresent(notes::add);
+    Optional<String> synchrony = SynchronyCheck
+        .warning(config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony());
+    synchrony.ifPresent(notes::add);
     SynapseTable plasticSynapses = wiring.plasticSynapses(plan, activity, notes);
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
     shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
@@ -153,7 +153,7 @@ public final class ExperimentInitializer {
     }
     files.writeInitial(activity, config.population());
     files.writeParameters(directory.loaded());
-    return InitReport.of(config, activity, plan.tasks(), notes);
+    return InitReport.of(config, activity, plan.tasks(), notes, synchrony);
   }
 
   /** {@code inputTables}: number of tables with rates of feed-forward neurons. */

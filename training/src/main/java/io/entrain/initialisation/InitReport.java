@@ -1,14 +1,29 @@
 package io.entrain.initialisation;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.metrics.FiringRate;
 import io.entrain.network.InitialActivity;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
-/** Result of an initialisation: mean rates in the initial pass, number of tasks, and notes for the user, one line each. */
-public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int tasks, List<String> notes) {
+/**
+ * Result of an initialisation: mean rates in the initial pass, number of tasks, and notes for the user, one line each.
+ *
+ * @param problems the notes which say that training would fail, by their cause
+ */
+public record InitReport(
+    double excitatoryRateHz, double inhibitoryRateHz, int tasks, List<String> notes, @JsonIgnore Map<Problem, String> problems) {
+  /** Why a network will not learn. */
+  public enum Problem {
+    SYNCHRONY, SILENCE
+  }
+
   /** Mean rate below which the user is told that the neurons hardly fire. */
   private static final double LOW_RATE_HZ = 0.5;
 
@@ -17,12 +32,32 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
 
   private static final String HARDLY_FIRE = "the neurons hardly fire";
 
-  /** Whether a note says that training would fail. The others explain details. */
+  /** A report without problems. */
+  public InitReport(double excitatoryRateHz, double inhibitoryRateHz, int tasks, List<String> notes) {
+    this(excitatoryRateHz, inhibitoryRateHz, tasks, notes, Map.of());
+  }
+
+  /** The notes that are no problems. */
+  public List<String> details() {
+    return notes.stream().filter(note -> !problems.containsValue(note)).toList();
+  }
+
+  /**
+   * Whether a note says that training would fail.
+   *
+   * @deprecated use {@link #problems}
+   */
+  @Deprecated
   public static boolean isWarning(String note) {
     return note.startsWith(HARDLY_FIRE) || isAboutSynchrony(note);
   }
 
-  /** Whether a note says that the neurons fire in synchrony. */
+  /**
+   * Whether a note says that the neurons fire in synchrony.
+   *
+   * @deprecated use {@link #problems}
+   */
+  @Deprecated
   public static boolean isAboutSynchrony(String note) {
     return note.startsWith(SynchronyCheck.BEGINNING);
   }
@@ -37,8 +72,10 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
     return notes;
   }
 
-  /** Adds a note to {@code notes} if the neurons hardly fired. */
-  static InitReport of(ExperimentConfig config, InitialActivity activity, int tasks, List<String> notes) {
+  /** Adds a note to {@code notes} if the neurons hardly fired. {@code synchrony}: the one of them that warns of synchrony. */
+  static InitReport of(ExperimentConfig config, InitialActivity activity, int tasks, List<String> notes, Optional<String> synchrony) {
+    Map<Problem, String> problems = new EnumMap<>(Problem.class);
+    synchrony.ifPresent(note -> problems.put(Problem.SYNCHRONY, note));
     List<String> all = new ArrayList<>(notes);
 
     int[] counts = activity.spikeCounts();
@@ -50,7 +87,8 @@ public record InitReport(double excitatoryRateHz, double inhibitoryRateHz, int t
           ? "use a larger X_bale and X_bali, or more static inputs (pree)"
           : noisy ? "use a larger X_bale and X_bali" : "add noise (sig = 0.65)";
       all.add(String.format(Locale.ROOT, HARDLY_FIRE + " (%.2f Hz), and a silent network does not learn; %s", rateHz, remedy));
+      problems.put(Problem.SILENCE, all.getLast());
     }
-    return new InitReport(activity.excitatoryRateHz(), activity.inhibitoryRateHz(), tasks, all);
+    return new InitReport(activity.excitatoryRateHz(), activity.inhibitoryRateHz(), tasks, all, Collections.unmodifiableMap(problems));
   }
 }

@@ -17,6 +17,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
@@ -87,7 +88,8 @@ public final class SharedInitialisation {
       otherFiles.accept(files);
       files.writeInitial(activity, tasks);
       files.writeParameters(directory.loaded());
-      return InitReport.of(config, activity, tasks, SynchronyCheck.warning(config, activity.synchrony(), null).stream().toList());
+      Optional<String> synchrony = SynchronyCheck.warning(config, activity.synchrony(), null);
+      return InitReport.of(config, activity, tasks, synchrony.stream().toList(), synchrony);
     });
     removeParts();
     return report;

@@ -1,5 +1,7 @@
 package io.entrain.training;
 
+import io.entrain.simulation.Backend;
+
 /** Callbacks of a training run or a test, called on the thread that started it. */
 public interface TrainingListener {
   /** Called after each loop. */
@@ -21,6 +23,11 @@ public interface TrainingListener {
 
   /** Called with a warning for the user, one line of text. The run continues. */
   default void warn(String message) {}
+
+  /** Called if processors take over from GPUs. By default, this is a warning. */
+  default void processorsUsed(String reason) {
+    warn(Backend.PROCESSORS_USED + reason);
+  }
 
   /** Called between loops; true ends the run after a last checkpoint. */
   default boolean stopRequested() {

@@ -26,7 +26,7 @@ class InitReportTest {
   }
 
   private static List<String> warnings(InitReport report) {
-    return report.notes().stream().filter(InitReport::isWarning).toList();
+    return List.copyOf(report.problems().values());
   }
 
   @ParameterizedTest

@@ -15,6 +15,7 @@ import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.TrainingEvent;
 import io.entrain.cluster.training.TrainingSupervisor;
 import io.entrain.initialisation.InitReport;
+import io.entrain.simulation.Backend;
 import io.entrain.training.LoopView;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -125,6 +126,7 @@ final class ActiveRun {
         queue.recordStatus(entry);
         event(Kind.CHECKPOINT, Cause.PROGRESS, "checkpoint of loop " + loop + " is complete");
       }
+      case TrainingEvent.ProcessorsUsed(String reason) -> event(Kind.WARNING, Cause.PROGRESS, Backend.PROCESSORS_USED + reason);
       case TrainingEvent.Warned(String message, Cause cause) -> {
         if (cause == Cause.INPUT) {
           queue.warned(entry, message);

@@ -13,7 +13,6 @@ import io.entrain.cluster.placement.SingleNodeDirectory;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
-import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunOptions;
@@ -76,8 +75,7 @@ public final class ActorTrainer {
             PluginLoader.ofAnySource(),
             Map::of);
     BlockingQueue<TrainingEvent> events = new LinkedBlockingQueue<>();
-    NodeHardware hardware =
-        NodeHardware.of(backend, threads, reason -> events.add(new TrainingEvent.Warned(Backend.PROCESSORS_USED + reason, Cause.PROGRESS)));
+    NodeHardware hardware = NodeHardware.of(backend, threads, reason -> events.add(new TrainingEvent.ProcessorsUsed(reason)));
     ShardOpener opener = new DataDirectoryShards(null, hardware, PluginLoader.ofAnySource());
     ForkJoinPool actorThreads = threads(events);
     ActorSystem<TrainingSupervisor.Command> system =
@@ -162,6 +160,7 @@ public final class ActorTrainer {
           listener.loopCompleted(summary);
         }
         case TrainingEvent.CheckpointSaved(int loop) -> listener.checkpointSaved(loop);
+        case TrainingEvent.ProcessorsUsed(String reason) -> listener.processorsUsed(reason);
         case TrainingEvent.Warned(String message, var _) -> listener.warn(message);
         case TrainingEvent.StoppedEarly(String why) -> listener.stoppedEarly(why);
         case TrainingEvent.Recovering(Failure failure, Duration after) ->

@@ -28,6 +28,9 @@ public sealed interface TrainingEvent {
   /** The nodes have initialised the data directory. */
   record Initialised(InitReport report) implements TrainingEvent {}
 
+  /** The processors of this process have taken over from its GPUs. */
+  record ProcessorsUsed(String reason) implements TrainingEvent {}
+
   /** Training ends before the last loop because it no longer improves. {@link Ended} follows. */
   record StoppedEarly(String why) implements TrainingEvent {}
 
