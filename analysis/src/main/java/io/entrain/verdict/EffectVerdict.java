@@ -48,7 +48,9 @@ public record EffectVerdict(
   /** The same for a network that has learned the trials that decide the verdict. */
   EffectVerdict asLearned() {
     String words = reason == Reason.SIGN_ONLY ? LEARNED_SIGN : LEARNED_SIZE;
-    return verdict == Verdict.SUPPORTED ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words, true) : this;
+    return verdict == Verdict.SUPPORTED
+        ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words, true)
+        : this;
   }
 
   /** The verdict in words for people. */

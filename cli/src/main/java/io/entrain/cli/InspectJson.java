@@ -11,6 +11,7 @@ import io.entrain.job.convert.InspectJob;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.Stimulation;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.format.ReadingLog.Part;
 import java.util.List;
@@ -74,7 +75,7 @@ final class InspectJson {
         entry.put("reason", part.reason());
       }
     }
-    texts(json, "notes", source.notes());
+    texts(json, "notes", Note.texts(source.notes()));
     return json;
   }
 

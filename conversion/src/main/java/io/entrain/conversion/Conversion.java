@@ -5,6 +5,7 @@ import io.entrain.files.SafeText;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
+import io.entrain.session.Note;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param activityChecksum identifies the unsmoothed activity of the neurons in the trials that were used
  */
 public record Conversion(
-    ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, int[] trialsOfTask, List<String> notes,
+    ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, int[] trialsOfTask, List<Note> notes,
     String activityChecksum) {
   /** Number of dropped units or trials that a message names. */
   public static final int MAX_NAMED = 10;
@@ -29,7 +30,7 @@ public record Conversion(
   }
 
   /** The same with other notes before its own. */
-  Conversion withNotes(List<String> others) {
+  Conversion withNotes(List<Note> others) {
     return new Conversion(
         result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList(), activityChecksum);
   }

@@ -7,6 +7,7 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.Stimulation;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param content empty if the session is left out
  */
-record ConvertedSession(String name, Rows units, Rows trials, List<String> notes, Optional<Content> content) {
+record ConvertedSession(String name, Rows units, Rows trials, List<Note> notes, Optional<Content> content) {
   /** Units or trials. {@code positions}: where they are among those of all sessions. */
   record Rows(AttributeTable table, Choice choice, int[] positions) {
     private Rows after(int others) {
@@ -72,7 +73,7 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
     Recording recording =
         read.withUnits(SessionLabels.spelledAsIn(filters, read.units()))
             .withTrialTable(SessionLabels.spelledAsIn(filters, read.trials().table()));
-    List<String> notes = new ArrayList<>();
+    List<Note> notes = new ArrayList<>();
     AttributeTable table = recording.trials().table();
     List<StimulatedTrials> stimulations = settings.stimulations().stream().filter(each -> {
       boolean[] matching = table.matching(each.option(), each.trials());
@@ -118,7 +119,8 @@ record ConvertedSession(String name, Rows units, Rows trials, List<String> notes
 
   /** Its only note gives the reason. */
   ConvertedSession leftOut(String reason) {
-    return new ConvertedSession(name, units.dropped(), trials.dropped(), List.of("left-out-session: " + reason), Optional.empty());
+    return new ConvertedSession(
+        name, units.dropped(), trials.dropped(), List.of(Note.finding("left-out-session: " + reason)), Optional.empty());
   }
 
   ConvertedSession withTables(AttributeTable ofUnits, AttributeTable ofTrials) {

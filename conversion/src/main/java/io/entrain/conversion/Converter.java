@@ -13,6 +13,7 @@ import io.entrain.recording.TrialActivity;
 import io.entrain.recording.TrialRates;
 import io.entrain.recording.TrialSpikes;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.TrialSupport;
@@ -147,18 +148,19 @@ final class Converter {
             table.select(kept), trials(), plan.tasks(), timing, tables(rates, kept, _ -> true), folds, activity(rates, kept, used, windows),
             stimulations(table.select(kept)), provenance);
     int[] trials = IntStream.range(0, plan.tasks().size()).map(plan::trials).toArray();
-    List<String> notes = new ArrayList<>(plan.notes());
-    notes.addAll(foldNotes());
+    List<Note> notes = new ArrayList<>(Note.findings(plan.notes()));
+    notes.addAll(Note.findings(foldNotes()));
     notes.addAll(observation.notes());
-    windows.flatMap(this::silence).ifPresent(notes::add);
+    windows.flatMap(this::silence).map(Note::finding).ifPresent(notes::add);
     if (recording instanceof SpikeRecording spikes && !settings.keepSilence()) {
-      shortTrials(spikes, kept, used).ifPresent(notes::add);
+      shortTrials(spikes, kept, used).map(Note::finding).ifPresent(notes::add);
     }
     long partly = Arrays.stream(kept).filter(unit -> rates[unit].observed < 1).count();
     if (partly > 0) {
       notes.add(
-          partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
-              + (partly < kept.length ? ". --keep-units \"observed == 1\" leaves them out" : ""));
+          Note.finding(
+              partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
+                  + (partly < kept.length ? ". --keep-units \"observed == 1\" leaves them out" : "")));
     }
     return new Conversion(
         result, table, choice, plan.choice(), trials, notes, ActivityChecksum.of(recording, observation, plan, kept, timing));

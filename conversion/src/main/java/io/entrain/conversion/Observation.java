@@ -2,6 +2,7 @@ package io.entrain.conversion;
 
 import io.entrain.conversion.SilentRuns.Run;
 import io.entrain.files.SafeText;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class Observation {
   private final BitSet doubtfulUnits = new BitSet();
   private final Set<String> doubtfulConditions = new TreeSet<>();
   private final BitSet emptyTrials = new BitSet();
-  private final List<String> notes = new ArrayList<>();
+  private final List<Note> notes = new ArrayList<>();
 
   /** Looks for gaps in the trials that a plan uses, unless the settings say that silence is real. */
   Observation(Recording recording, TrialPlan plan, ConversionSettings settings) {
@@ -87,24 +88,26 @@ final class Observation {
     }
     if (!lost.isEmpty()) {
       notes.add(
-          ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, as after drift or "
-              + "in pooled sessions: %s. If the silence is real: --keep-silence")
-              .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable)));
+          Note.finding(
+              ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, as after drift or "
+                  + "in pooled sessions: %s. If the silence is real: --keep-silence")
+                  .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable))));
     }
   }
 
-  private String doubt() {
+  private Note doubt() {
     String who = doubtfulUnits.isEmpty()
         ? "no unit fires"
         : "the units " + SafeText.list(
             doubtfulUnits.stream().boxed().toList(), MAX_NAMED,
             unit -> SafeText.printable(recording.units().textOr("id", unit, Integer.toString(unit + 1)))) + " do not fire";
-    return Readings.IN_DOUBT + who + " in some or all of " + doubtfulTrials.cardinality()
-        + " trials. This silence is kept as data, because it "
-        + (doubtfulConditions.isEmpty()
-            ? "is short or recurs"
-            : "goes with " + SafeText.printableWords(String.join(", ", doubtfulConditions)))
-        + ". If nothing was recorded there: --drop-silence. If it is real, --keep-silence turns this note off";
+    return Note.doubt(
+        who + " in some or all of " + doubtfulTrials.cardinality()
+            + " trials. This silence is kept as data, because it "
+            + (doubtfulConditions.isEmpty()
+                ? "is short or recurs"
+                : "goes with " + SafeText.printableWords(String.join(", ", doubtfulConditions)))
+            + ". If nothing was recorded there: --drop-silence. If it is real, --keep-silence turns this note off");
   }
 
   /** The gaps that several units have in common, as those of one session do; the most frequent first. */
@@ -249,7 +252,7 @@ final class Observation {
   }
 
   /** What the user should know of the gaps, one line each. */
-  List<String> notes() {
+  List<Note> notes() {
     return notes;
   }
 

@@ -17,6 +17,7 @@ import io.entrain.recording.RecordedActivity;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
+import io.entrain.session.Note;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -158,7 +159,8 @@ final class PooledRecording {
     Arrays.stream(trials.table().numbers(ConvertedRecording.TASK)).filter(task -> task > 0).forEach(task -> counts[(int) task - 1]++);
     String checksum = contents.stream().map(Content::activityChecksum).collect(Collectors.joining());
     return RecordingIdentity.addTo(
-        new Conversion(result, units.table(), units.choice(), trials.choice(), counts, missingConditions(parts, tasks), checksum),
+        new Conversion(
+            result, units.table(), units.choice(), trials.choice(), counts, Note.findings(missingConditions(parts, tasks)), checksum),
         provenance, settings);
   }
 

@@ -3,6 +3,7 @@ package io.entrain.conversion;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeGrid;
@@ -25,15 +26,15 @@ final class Preparation {
 
   private final ConversionSettings settings;
   private final String event;
-  private final Consumer<String> notes;
+  private final Consumer<Note> notes;
 
-  private Preparation(ConversionSettings settings, Consumer<String> notes) {
+  private Preparation(ConversionSettings settings, Consumer<Note> notes) {
     this.settings = settings;
     this.notes = notes;
     event = settings.alignment();
   }
 
-  static Recording of(Recording recording, ConversionSettings settings, Consumer<String> notes) {
+  static Recording of(Recording recording, ConversionSettings settings, Consumer<Note> notes) {
     Preparation preparation = new Preparation(settings, notes);
     return switch (preparation.withUsableEvent(recording)) {
       case SpikeRecording spikes -> preparation.binnedIfRounded(preparation.withinTrials(spikes));
@@ -46,13 +47,14 @@ final class Preparation {
     Optional<Trials> cleared = found.filter(_ -> !mayBeZero(recording.trials()));
     if (found.isPresent() && cleared.isEmpty()) {
       notes.accept(
-          Readings.IN_DOUBT + event
-              + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials "
-              + SafeText.shellWord(event + " > 0"));
+          Note.doubt(
+              event
+                  + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials "
+                  + SafeText.shellWord(event + " > 0")));
     }
-    cleared.ifPresent(_ -> notes.accept("placeholders: where " + event + " is 0 or less, it is taken not to have happened"));
+    cleared.ifPresent(_ -> notes.accept(Note.finding("placeholders: where " + event + " is 0 or less, it is taken not to have happened")));
     Optional<Trials> moved = cleared.orElse(recording.trials()).withBeginnings(event);
-    moved.ifPresent(_ -> notes.accept(event + " counts from the beginning of each trial, so " + Trials.START + " is added"));
+    moved.ifPresent(_ -> notes.accept(Note.finding(event + " counts from the beginning of each trial, so " + Trials.START + " is added")));
     return moved.or(() -> cleared).<Recording>map(trials -> switch (recording) {
       case SpikeRecording spikes -> new SpikeRecording(spikes.units(), trials, spikes.times(), spikes.offsets(), spikes.observed());
       case BinnedRecording binned -> binned.with(trials);
@@ -77,8 +79,9 @@ final class Preparation {
       return spikes;
     }
     notes.accept(
-        "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
-            + "that cover it. If the silence is real: --keep-silence");
+        Note.finding(
+            "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
+                + "that cover it. If the silence is real: --keep-silence"));
     return spikes.observedOnly(support.get());
   }
 
@@ -98,7 +101,8 @@ final class Preparation {
   private Recording binnedIfRounded(SpikeRecording spikes) {
     Optional<SpikeGrid> grid = SpikeGrid.of(spikes).filter(found -> !found.divides(COUPLING_BIN_S) || !found.divides(settings.binWidthS()));
     grid.ifPresent(
-        found -> notes.accept("rounded-times: all spike times lie on a grid of " + found.stepText() + " ms, so they are taken as bins"));
+        found -> notes.accept(
+            Note.finding("rounded-times: all spike times lie on a grid of " + found.stepText() + " ms, so they are taken as bins")));
     return grid.<Recording>map(found -> {
       BinnedRecording binned = found.binned(spikes, MARGIN_S);
       // Without trials, the session is one. The margins are no part of it.
@@ -119,7 +123,7 @@ final class Preparation {
       double[] times = binned.trials().event(column);
       return IntStream.range(0, times.length).allMatch(trial -> Math.abs(times[trial] - starts[trial] + binned.firstS()) < SAME_S);
     }).findFirst().orElse(event);
-    notes.accept("the time axis begins before 0, and is taken to count from " + zero);
+    notes.accept(Note.finding("the time axis begins before 0, and is taken to count from " + zero));
     return binned.trials().table().has(zero) ? binned.withZero(zero) : binned;
   }
 }

@@ -3,12 +3,12 @@ package io.entrain.conversion;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.Doubt;
 import io.entrain.session.format.MissingOption;
-import io.entrain.session.format.ReadingLog;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * stand and only one other is plausible, that one is taken. Otherwise the user chooses.
  */
 public final class Readings {
-  /** The beginning of a note which says that the data stay as they are, although they could be read in another way. */
-  public static final String IN_DOUBT = ReadingLog.IN_DOUBT;
-
   private static final int MAX_READINGS = 8;
   private static final double MIN_DURATION_S = 0.05;
   private static final double MAX_RATE_HZ = 500;
@@ -99,7 +96,7 @@ public final class Readings {
   }
 
   /** The decision: the reading that is taken in place of the usual one, if any, and a note for the user. */
-  record Decision(Optional<Doubt.Reading> taken, String note) {}
+  record Decision(Optional<Doubt.Reading> taken, Note note) {}
 
   /**
    * Decides among the readings.
@@ -118,14 +115,15 @@ public final class Readings {
     Optional<Summary> standing = usual.map(Summary::of).filter(summary -> summary.isPlausible() && !doubt.needsChoice());
     if (standing.isPresent()) {
       return Optional.of(
-          new Decision(Optional.empty(), IN_DOUBT + doubt.reason() + ". It is read as " + standing.get().text() + "; " + list(plausible)));
+          new Decision(Optional.empty(), Note.doubt(doubt.reason() + ". It is read as " + standing.get().text() + "; " + list(plausible))));
     }
     if (plausible.size() > 1 || !attempts.incomplete().isEmpty() || doubt.readings().size() > MAX_READINGS) {
       String choices = Stream.concat(attempts.incomplete().stream(), described(plausible)).collect(Collectors.joining("; "));
       throw new ConfigException(doubt.reason() + "; choose how to read it: " + choices + others(doubt));
     }
     Doubt.Reading only = plausible.keySet().iterator().next();
-    return Optional.of(new Decision(Optional.of(only), doubt.reason() + "; it is read in the only plausible way: " + list(plausible)));
+    return Optional
+        .of(new Decision(Optional.of(only), Note.finding(doubt.reason() + "; it is read in the only plausible way: " + list(plausible))));
   }
 
   /** Lists the plausible readings, and takes none of them. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.config.ConfigException;
+import io.entrain.config.UnknownColumnException;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
@@ -15,6 +16,7 @@ import io.entrain.files.Sha256;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Misreading;
+import io.entrain.session.Note;
 import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
@@ -44,7 +46,7 @@ import java.util.stream.Stream;
  * @param parts what each part of the recording was read as
  */
 public record RecordingSource(
-    Path path, String format, Recording recording, List<Path> files, List<String> notes, List<ReadingLog.Part> parts) {
+    Path path, String format, Recording recording, List<Path> files, List<Note> notes, List<ReadingLog.Part> parts) {
   /** The window in the settings if none was given. */
   static final String SHORTEST_TRIAL = "to the end of the shortest trial";
 
@@ -55,7 +57,7 @@ public record RecordingSource(
   }
 
   /** A recording whose parts are not known. */
-  public RecordingSource(Path path, String format, Recording recording, List<Path> files, List<String> notes) {
+  public RecordingSource(Path path, String format, Recording recording, List<Path> files, List<Note> notes) {
     this(path, format, recording, files, notes, List.of());
   }
 
@@ -123,17 +125,18 @@ public record RecordingSource(
     if (decision.flatMap(Readings.Decision::taken).isPresent()) {
       RecordingSource taken =
           readFiles(format, path, trials, decision.get().taken().get().change().apply(options), unitGiven, progress, onMisreading);
-      List<String> notes = Stream.concat(Stream.of(decision.get().note()), taken.notes.stream()).toList();
+      List<Note> notes = Stream.concat(Stream.of(decision.get().note()), taken.notes.stream()).toList();
       return new RecordingSource(path, taken.format, taken.recording, taken.files, notes, taken.parts);
     }
     Recording recording = usual.orElseThrow();
     boolean unitKnown = unitGiven || recording instanceof BinnedRecording && options.binWidthS().isPresent();
-    List<String> notes = new ArrayList<>();
+    List<Note> notes = new ArrayList<>();
     decision.map(Readings.Decision::note).ifPresent(notes::add);
     Misreading.of(recording, unitKnown, log.assumed()).map(finding -> withReadings(finding, recording, other)).map(onMisreading)
+        .map(Note::finding)
         .ifPresent(notes::add);
     notes.addAll(log.notes());
-    PlausibilityChecks.of(recording).forEach(finding -> notes.add(finding.toString()));
+    PlausibilityChecks.of(recording).forEach(finding -> notes.add(Note.finding(finding.toString())));
     progress.advanced("reading", 1, 1);
     return new RecordingSource(path, format.nameOf(path), recording, log.files(), notes, log.parts());
   }
@@ -207,9 +210,9 @@ public record RecordingSource(
 
   /** Returns this source with the column {@code session} for its units and trials, if other columns divide them into sessions. */
   public RecordingSource withSessions(ConversionSettings settings, Identifiers given) {
-    List<String> all = new ArrayList<>(notes);
+    List<Note> all = new ArrayList<>(notes);
     try {
-      Recording divided = new SessionColumns(recording, settings, given).resolve(all::add);
+      Recording divided = new SessionColumns(recording, settings, given).resolve(text -> all.add(Note.finding(text)));
       return new RecordingSource(path, format, divided, files, all, parts);
     } catch (ConfigException e) {
       throw failure("", e);
@@ -228,8 +231,8 @@ public record RecordingSource(
    */
   public Conversion convert(String program, ConversionSettings settings, ProgressListener progress) {
     try {
-      List<String> found = new ArrayList<>();
-      SessionRows.whyUnused(recording).ifPresent(found::add);
+      List<Note> found = new ArrayList<>();
+      SessionRows.whyUnused(recording).map(Note::finding).ifPresent(found::add);
       Recording prepared = Preparation.of(recording, settings, found::add);
       ObjectNode provenance = provenance(program, settings);
       Conversion conversion = Converter.convert(prepared, settings, Json.pretty(provenance), progress);
@@ -241,9 +244,9 @@ public record RecordingSource(
 
   /** Adds the name of the source to a refusal, and the notes that may explain it: doubts, and columns that could not be read. */
   ConfigException failure(String place, ConfigException cause) {
-    boolean missing = cause.getMessage().contains("column");
-    String hints = notes.stream().filter(note -> note.startsWith(Readings.IN_DOUBT) || missing && ReadingLog.isOmission(note))
-        .map(note -> ". " + note).collect(Collectors.joining());
+    boolean missing = UnknownColumnException.isCauseOf(cause);
+    String hints = notes.stream().filter(note -> note.kind() == Note.Kind.DOUBT || missing && note.kind() == Note.Kind.OMISSION)
+        .map(note -> ". " + note.text()).collect(Collectors.joining());
     return new ConfigException(path + ": " + place + cause.getMessage() + hints, cause);
   }
 }

@@ -3,6 +3,7 @@ package io.entrain.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.EqualValues;
 import io.entrain.config.ConfigException;
+import io.entrain.config.UnknownColumnException;
 import io.entrain.files.SafeText;
 import io.entrain.recording.SessionPart;
 import io.entrain.session.KeyColumns;
@@ -90,7 +91,8 @@ final class SessionColumns {
     if (found.isEmpty() && !(trials.has(name) && Set.copyOf(trials.texts(name)).size() == 1)) {
       throw new ConfigException(
           "--session-id %s: must be a column of both the units and the trials, with the same values; the units have %s, and the trials %s"
-              .formatted(name, units.columns(), trials.columns()));
+              .formatted(name, units.columns(), trials.columns()),
+          new UnknownColumnException(name));
     }
     return found.stream();
   }

@@ -12,6 +12,7 @@ import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
@@ -46,7 +47,7 @@ public record SessionPool(
 
   /** A converted input. {@code startsS}: the beginnings of its trials, if they have one clock. {@code digest}: of all activity. */
   private record Converted(
-      Input input, ObjectNode provenance, List<String> notes, double[] startsS, boolean hasTrials,
+      Input input, ObjectNode provenance, List<Note> notes, double[] startsS, boolean hasTrials,
       List<Integer> digest, List<ConvertedSession> sessions) {
     Stream<AttributeTable> trials() {
       return sessions.stream().map(session -> session.trials().table());
@@ -75,13 +76,14 @@ public record SessionPool(
     sessions.forEach(session -> session.notes().forEach(note -> notes.add(session.name(), note)));
     if (sessions.stream().allMatch(session -> session.content().isEmpty())) {
       ConvertedSession one = sessions.getFirst();
-      throw new ConfigException("no session is left; " + one.notes().getFirst() + " (session " + SafeText.printable(one.name()) + ")");
+      throw new ConfigException(
+          "no session is left; " + one.notes().getFirst().text() + " (session " + SafeText.printable(one.name()) + ")");
     }
     PooledRecording pooled = new PooledRecording(sessions, settings, inputs.getFirst().name.isEmpty());
     if (!imputeConditions) {
       pooled.requireCommonConditions();
     }
-    return pooled.join(provenance(all)).withNotes(notes.lines());
+    return pooled.join(provenance(all)).withNotes(notes.merged());
   }
 
   /** A recording without trials counts as one trial, which is not what is meant if other sessions have trials. */
@@ -179,23 +181,25 @@ public record SessionPool(
   }
 
   /** Finds inputs with the same activity, or with trials at the same, irregular times. */
-  private static Optional<String> doubt(List<Converted> all) {
+  private static Optional<Note> doubt(List<Converted> all) {
     Map<List<Integer>, String> originals = new HashMap<>();
     Map<DoubleBuffer, String> known = new HashMap<>();
     for (Converted each : all) {
       String original = originals.putIfAbsent(each.digest, each.input.name);
       if (original != null) {
         return Optional.of(
-            Readings.IN_DOUBT + "the sources of the sessions " + SessionNotes.names(List.of(original, each.input.name))
-                + " have the same activity; check whether a file was copied by mistake");
+            Note.doubt(
+                "the sources of the sessions " + SessionNotes.names(List.of(original, each.input.name))
+                    + " have the same activity; check whether a file was copied by mistake"));
       }
       double[] starts = each.startsS;
       long intervals = IntStream.range(1, starts.length).mapToLong(i -> Math.round(1000 * (starts[i] - starts[i - 1]))).distinct().count();
       String other = known.putIfAbsent(DoubleBuffer.wrap(starts), each.input.name);
       if (other != null && intervals > 2) {
         return Optional.of(
-            Readings.IN_DOUBT + "the sessions " + SessionNotes.names(List.of(other, each.input.name)) + " have trials at the same times. "
-                + "If they were recorded together, say so with --simultaneous, or give them one name in the table of --sessions");
+            Note.doubt(
+                "the sessions " + SessionNotes.names(List.of(other, each.input.name)) + " have trials at the same times. "
+                    + "If they were recorded together, say so with --simultaneous, or give them one name in the table of --sessions"));
       }
     }
     return Optional.empty();

@@ -1,6 +1,7 @@
 package io.entrain.conversion;
 
 import io.entrain.config.ConfigException;
+import io.entrain.config.UnknownColumnException;
 import io.entrain.config.expression.Expression;
 import io.entrain.config.expression.Quantity;
 import io.entrain.config.expression.ValueException;
@@ -117,7 +118,8 @@ final class StimulatedGroups {
     throw new ConfigException(
         place + text
             + ": must be a time after the event that trials are aligned to, such as 500ms, or after one in a column of the trials, "
-            + "such as cue+500ms; the columns are " + String.join(", ", trials.table().columns()));
+            + "such as cue+500ms; the columns are " + String.join(", ", trials.table().columns()),
+        new UnknownColumnException(text));
   }
 
   private @Nullable Quantity event(int trial, String name) {

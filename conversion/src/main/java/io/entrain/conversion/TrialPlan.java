@@ -2,6 +2,7 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.config.UnknownColumnException;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
@@ -141,7 +142,8 @@ record TrialPlan(
   private static void requireColumn(AttributeTable table, String option, String name) {
     if (!table.has(name)) {
       String columns = table.columns().isEmpty() ? "none" : String.join(", ", table.columns());
-      throw new ConfigException(option + " " + name + ": the trials have no such column; they have " + columns);
+      throw new ConfigException(
+          option + " " + name + ": the trials have no such column; they have " + columns, new UnknownColumnException(name));
     }
   }
 

@@ -12,6 +12,7 @@ import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.SmoothingKernel.Shape;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
@@ -81,7 +82,8 @@ class ConverterTest {
   }
 
   private static List<String> notes(Recording session, Window window) {
-    return Converter.convert(session, settings(Optional.of(window), Optional.empty(), List.of(), 1), "{}", ProgressListener.NONE).notes();
+    return Note.texts(
+        Converter.convert(session, settings(Optional.of(window), Optional.empty(), List.of(), 1), "{}", ProgressListener.NONE).notes());
   }
 
   @Test

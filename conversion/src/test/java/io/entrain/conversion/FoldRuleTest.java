@@ -7,6 +7,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.SmoothingKernel;
+import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.nio.file.Path;
@@ -73,13 +74,13 @@ class FoldRuleTest {
   void shouldSayWhichValueOfAColumnCalledFoldBecameWhichFold() {
     Conversion conversion = convert(trials("fold", "0,0,1,1,"), new FoldRule(1, false, "fold"));
     assertThat(folds(conversion)).isEqualTo("1,1,2,2,");
-    assertThat(conversion.notes()).containsExactly("--fold-column fold: fold 1 is '0' (2 trials), fold 2 is '1' (2 trials)");
+    assertThat(Note.texts(conversion.notes())).containsExactly("--fold-column fold: fold 1 is '0' (2 trials), fold 2 is '1' (2 trials)");
     assertThat(conversion.omissions()).containsExactly("1 of 5 trials dropped, no fold: 5");
   }
 
   @Test
   void shouldSayThatAColumnCalledFoldIsNotUsed() {
-    assertThat(convert(trials("fold", "0,0,1,1"), FoldRule.interleaved(2)).notes()).containsExactly(
+    assertThat(Note.texts(convert(trials("fold", "0,0,1,1"), FoldRule.interleaved(2)).notes())).containsExactly(
         "the column fold of the trials is not used for cross-validation, and the new folds replace it; --fold-column fold uses it");
   }
 
@@ -88,7 +89,7 @@ class FoldRuleTest {
     Conversion conversion = convert(trials("a,a,b,b,a,a,b,b,a,a", "block", "1,1,1,1,2,2,2,2,3,3"), BLOCK);
     assertThat(conversion.result().folds().getLast().fitted().getLast()).containsOnly(2);
     assertThat(conversion.result().folds().getLast().heldOut().getLast()[0]).isNaN();
-    assertThat(conversion.notes()).last().asString().endsWith("fewer than two trials in it: side=b in fold 3");
+    assertThat(Note.texts(conversion.notes())).last().asString().endsWith("fewer than two trials in it: side=b in fold 3");
   }
 
   @Test

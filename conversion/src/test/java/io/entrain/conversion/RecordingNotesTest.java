@@ -6,6 +6,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.SmoothingKernel;
+import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ class RecordingNotesTest {
     ConversionSettings settings =
         new ConversionSettings(
             Trials.START, Optional.of(new Window(0, 2)), 0.05, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(), 1);
-    return Converter.convert(recording, settings, "{}", ProgressListener.NONE).notes();
+    return Note.texts(Converter.convert(recording, settings, "{}", ProgressListener.NONE).notes());
   }
 
   @Test

@@ -113,7 +113,8 @@ public final class ExperimentInitializer {
     }
     InitialActivity activity = initialPass(constants, staticSynapses, options.threads());
     Optional<String> synchrony = SynchronyCheck
-        .warning(config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony());
+        .warning(
+            config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony());
     synchrony.ifPresent(notes::add);
     SynapseTable plasticSynapses = wiring.plasticSynapses(plan, activity, notes);
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);

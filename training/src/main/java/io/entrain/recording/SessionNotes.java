@@ -1,6 +1,7 @@
 package io.entrain.recording;
 
 import io.entrain.files.SafeText;
+import io.entrain.session.Note;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,25 +15,34 @@ public final class SessionNotes {
   private static final int MAX_NAMED = 3;
   private static final Pattern NUMBERS = Pattern.compile("-?\\d[-\\d.,\\s]*+");
 
-  private record Note(String text, SequencedSet<String> sessions) {}
+  private record Entry(Note first, SequencedSet<String> sessions) {}
 
-  private final Map<String, Note> notes = new LinkedHashMap<>();
+  private final Map<String, Entry> notes = new LinkedHashMap<>();
 
   /** {@code session}: its name; empty if there are no others. */
   public void add(String session, String text) {
+    add(session, Note.finding(text));
+  }
+
+  public void add(String session, Note note) {
+    String text = note.text();
     String kind = NUMBERS.matcher(session.isEmpty() ? text : text.replace(session, "0")).replaceAll("0");
     boolean repeated = notes.containsKey(kind) && notes.get(kind).sessions.contains(session);
-    notes.computeIfAbsent(repeated ? text : kind, _ -> new Note(text, new LinkedHashSet<>())).sessions.add(session);
+    notes.computeIfAbsent(repeated ? text : kind, _ -> new Entry(note, new LinkedHashSet<>())).sessions.add(session);
   }
 
   /** One line for each kind of note, with the numbers of the first session that has it. */
   public List<String> lines() {
-    return notes.values().stream().map(note -> {
-      String first = note.sessions.getFirst();
-      List<String> others = note.sessions.stream().skip(1).toList();
-      return first.isEmpty()
-          ? note.text
-          : note.text + " (session " + SafeText.printable(first) + (others.isEmpty() ? "" : "; similarly " + names(others)) + ")";
+    return Note.texts(merged());
+  }
+
+  /** The {@link #lines} with their causes. */
+  public List<Note> merged() {
+    return notes.values().stream().map(entry -> {
+      String first = entry.sessions.getFirst();
+      List<String> others = entry.sessions.stream().skip(1).toList();
+      String place = " (session " + SafeText.printable(first) + (others.isEmpty() ? "" : "; similarly " + names(others)) + ")";
+      return first.isEmpty() ? entry.first : new Note(entry.first.kind(), entry.first.text() + place);
     }).toList();
   }
 

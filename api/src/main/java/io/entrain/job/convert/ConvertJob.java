@@ -5,7 +5,6 @@ import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
-import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.conversion.SessionPool;
@@ -19,6 +18,7 @@ import io.entrain.job.Warning;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.SmoothingKernel.Shape;
 import io.entrain.provenance.Release;
+import io.entrain.session.Note;
 import io.entrain.session.format.RecordingFormat;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Cuts recordings into trials, and writes their spikes and mean rates to a file that networks can learn. */
@@ -118,11 +119,10 @@ public final class ConvertJob {
     }
   }
 
-  private static Result write(Request request, String format, Conversion conversion, List<String> readingNotes, Reporter reporter) {
-    Consumer<String> note = text -> reporter.warn(warning(text));
+  private static Result write(Request request, String format, Conversion conversion, List<Note> readingNotes, Reporter reporter) {
+    Consumer<String> note = text -> reporter.warn(warning(Note.finding(text)));
     conversion.omissions().forEach(note);
-    readingNotes.forEach(note);
-    conversion.notes().forEach(note);
+    Stream.concat(readingNotes.stream(), conversion.notes().stream()).map(ConvertJob::warning).forEach(reporter::warn);
     Path target = request.target();
     if (target != null) {
       reporter.advanced("writing", 0, 1);
@@ -133,8 +133,8 @@ public final class ConvertJob {
   }
 
   /** A note on a recording as a warning. */
-  static Warning warning(String note) {
-    return new Warning(note.startsWith(Readings.IN_DOUBT) ? Warning.Kind.AMBIGUOUS_RECORDING : Warning.Kind.RECORDING, note);
+  static Warning warning(Note note) {
+    return new Warning(note.kind() == Note.Kind.DOUBT ? Warning.Kind.AMBIGUOUS_RECORDING : Warning.Kind.RECORDING, note.text());
   }
 
   private static Window window(String text) {

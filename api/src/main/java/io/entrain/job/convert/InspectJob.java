@@ -85,10 +85,10 @@ public final class InspectJob {
       return new EntrainFile(datasets.get(), ConvertedRecording.session(path));
     }
     ReadingOptions options = hints.resolve();
-    Consumer<String> note = text -> reporter.warn(ConvertJob.warning(text));
+    Consumer<String> note = text -> reporter.warn(Warning.Kind.RECORDING, text);
     try {
       RecordingSource source = RecordingSource.inspect(path, options, hints.givesUnit(), reporter);
-      source.notes().forEach(note);
+      source.notes().stream().map(ConvertJob::warning).forEach(reporter::warn);
       return new RecordedSession(source, source.recording() instanceof SpikeRecording spikes ? ratesHz(spikes) : new double[0]);
     } catch (ConfigException | DataFileException e) {
       if (RecordingFormat.isTable(path)) {

@@ -7,9 +7,9 @@ import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
 import io.entrain.recording.SessionPart;
 import io.entrain.session.Meaning;
+import io.entrain.session.Note;
 import io.entrain.session.SimultaneousRecordings;
 import io.entrain.session.Spelling;
-import io.entrain.session.format.ReadingLog;
 import io.entrain.session.format.SourceFile;
 import io.entrain.session.format.SourceOption;
 import java.io.File;
@@ -86,7 +86,7 @@ final class SessionTable {
   }
 
   /** Names the columns that only describe units, although they have a word of an option in their name, or times as their values. */
-  Optional<String> note() {
+  Optional<Note> note() {
     Set<String> words = Stream.concat(Stream.of(SourceOption.values()).map(SourceOption::column), Stream.of("align window by keep"))
         .flatMap(name -> Spelling.of(name).words().stream()).filter(word -> !Set.of("id", "number").contains(word))
         .collect(Collectors.toSet());
@@ -96,8 +96,9 @@ final class SessionTable {
         .toList();
     String options = Stream.of(SourceOption.values()).map(SourceOption::column).collect(Collectors.joining(", "));
     return Optional.of(
-        ReadingLog.IN_DOUBT + "these columns of the table of sessions only describe the units: " + String.join(", ", columns)
-            + ". How a source is read is set by the columns " + options)
+        Note.doubt(
+            "these columns of the table of sessions only describe the units: " + String.join(", ", columns)
+                + ". How a source is read is set by the columns " + options))
         .filter(_ -> !columns.isEmpty());
   }
 

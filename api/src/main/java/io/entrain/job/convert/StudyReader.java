@@ -6,6 +6,7 @@ import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.parallel.Lazy;
+import io.entrain.session.Note;
 import io.entrain.session.format.Identifiers;
 import io.entrain.session.format.ReadingLog;
 import io.entrain.session.format.ReadingOptions;
@@ -64,11 +65,11 @@ final class StudyReader {
   }
 
   /** What the user should know about the table of sessions. */
-  List<String> notes() {
+  List<Note> notes() {
     Optional<String> unused =
         Optional.ofNullable(request.trials()).filter(_ -> sessions.stream().noneMatch(each -> each.trials().isEmpty()))
             .map(file -> "`trials` " + file + " has no effect: the table of sessions names the trials of each session");
-    return Stream.concat(table.flatMap(SessionTable::note).stream(), unused.stream()).toList();
+    return Stream.concat(table.flatMap(SessionTable::note).stream(), unused.map(Note::finding).stream()).toList();
   }
 
   RecordingSource read(SessionSource session, ProgressListener progress) {

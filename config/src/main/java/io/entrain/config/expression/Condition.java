@@ -1,5 +1,6 @@
 package io.entrain.config.expression;
 
+import io.entrain.config.UnknownColumnException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -226,7 +227,9 @@ public final class Condition {
         return new Operand.Numeral(name.equals("true") ? "1" : "0");
       }
       String known = columns.columns().isEmpty() ? "there are none" : "columns are " + String.join(", ", columns.columns());
-      throw scanner.error("'" + name + "' is not a column (" + known + "); texts need quotation marks", position);
+      ValueException unknown = scanner.error("'" + name + "' is not a column (" + known + "); texts need quotation marks", position);
+      unknown.initCause(new UnknownColumnException(name));
+      throw unknown;
     }
     return new Operand.Column(name);
   }

@@ -13,6 +13,7 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,7 +138,7 @@ class ClockTest {
     RecordingSource source = files.read(phy);
 
     assertTrueRates(source);
-    assertThat(source.notes()).anyMatch(note -> note.contains("spike_times_sec_adj.npy, which were aligned"));
+    assertThat(Note.texts(source.notes())).anyMatch(note -> note.contains("spike_times_sec_adj.npy, which were aligned"));
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
+import io.entrain.session.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ class ObservedTimeTest {
     Conversion conversion = convertNwb(nwb(truth.session(0)));
 
     assertRates(conversion, truth.ratesHz(_ -> true));
-    assertThat(conversion.notes()).anyMatch(note -> note.startsWith("lost-units: 2 units") && note.contains(": 4, 5."));
+    assertThat(Note.texts(conversion.notes())).anyMatch(note -> note.startsWith("lost-units: 2 units") && note.contains(": 4, 5."));
   }
 
   @Test
@@ -146,7 +147,7 @@ class ObservedTimeTest {
 
     Conversion conversion = convert(files.read(files.write(nwb(truth.session(0)), "session.nwb"), trials, ReadingOptions.DEFAULT), byBlock);
 
-    assertThat(conversion.notes()).isEmpty();
+    assertThat(Note.texts(conversion.notes())).isEmpty();
     assertThat(conversion.result().neurons().rows()).isEqualTo(KnownRates.UNITS);
   }
 

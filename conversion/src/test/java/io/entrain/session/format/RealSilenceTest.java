@@ -8,10 +8,10 @@ import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
-import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.metrics.SmoothingKernel;
+import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ class RealSilenceTest {
     Conversion dropped = KnownFiles.convert(source, settings(1, 0.1, SmoothingKernel.NONE, true));
 
     KnownFiles.assertRates(kept, new KnownRates(truth.samples(), NO_GAPS).ratesHz(_ -> true));
-    assertThat(kept.notes()).singleElement().asString().startsWith(Readings.IN_DOUBT).contains("goes with drug", "--drop-silence");
+    assertThat(Note.texts(kept.notes())).singleElement().asString().startsWith("in-doubt: ").contains("goes with drug", "--drop-silence");
     assertThat(dropped.result().neurons().numbers("observed")).containsExactly(0.6, 0.6, 1, 1, 1, 1);
   }
 

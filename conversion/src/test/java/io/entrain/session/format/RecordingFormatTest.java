@@ -13,6 +13,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.metrics.SmoothingKernel;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.format.ReadingOptions.Values;
 import java.io.IOException;
@@ -88,7 +89,8 @@ class RecordingFormatTest {
     Files.writeString(temporary.resolve("clusters.metrics.pqt"), "PAR1\u0015 cut off");
     ReadingLog log = new ReadingLog();
     RecordingFormat.of(temporary).open(temporary, ReadingOptions.DEFAULT, log);
-    assertThat(log.notes()).singleElement().asString().contains("read_parquet", temporary.resolve("clusters.metrics.csv").toString());
+    assertThat(Note.texts(log.notes())).singleElement().asString()
+        .contains("read_parquet", temporary.resolve("clusters.metrics.csv").toString());
     Files.writeString(temporary.resolve("clusters.metrics.csv"), "cluster_id,ks2_label\n4,good\n");
     Recording recording = RecordingFormat.of(temporary).open(temporary, ReadingOptions.DEFAULT, new ReadingLog());
     assertThat(recording.units().text("quality", 0)).isEmpty();

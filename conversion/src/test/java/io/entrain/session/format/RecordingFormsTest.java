@@ -10,6 +10,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
@@ -173,7 +174,7 @@ class RecordingFormsTest {
       })
   void shouldSayWhyAColumnIsNotUsed(String source, String column, String reason) {
     assertThat(spikes(source).trials().count()).isEqualTo(3);
-    assertThat(log.notes()).anySatisfy(note -> assertThat(note).contains(column).contains(reason));
+    assertThat(Note.texts(log.notes())).anySatisfy(note -> assertThat(note).contains(column).contains(reason));
   }
 
   @ParameterizedTest
@@ -204,7 +205,7 @@ class RecordingFormsTest {
   @Test
   void shouldTakeFractionsInPhyAsSeconds() {
     assertThat(spikes("phy-seconds").times()).containsExactly(0.5, 1.25);
-    assertThat(log.notes()).singleElement().asString().contains("taken as seconds");
+    assertThat(Note.texts(log.notes())).singleElement().asString().contains("taken as seconds");
   }
 
   @Test
@@ -225,13 +226,14 @@ class RecordingFormsTest {
   @Test
   void shouldTakeTheOnlyIntervalsAsTrials() {
     assertThat(column(spikes("location.nwb").trials().table(), "start_time")).isEqualTo("0,5,10");
-    assertThat(log.notes()).anySatisfy(note -> assertThat(note).contains("/intervals/stimuli"));
+    assertThat(Note.texts(log.notes())).anySatisfy(note -> assertThat(note).contains("/intervals/stimuli"));
   }
 
   @Test
   void shouldListIntervalsIfThereAreSeveral() {
     assertThat(spikes("observed.nwb").trials().count()).isZero();
-    assertThat(log.notes()).anySatisfy(note -> assertThat(note).contains("--trials").contains("/intervals/epochs, /intervals/stimuli"));
+    assertThat(Note.texts(log.notes()))
+        .anySatisfy(note -> assertThat(note).contains("--trials").contains("/intervals/epochs, /intervals/stimuli"));
   }
 
   @Test
@@ -284,7 +286,7 @@ class RecordingFormsTest {
     double[] counts = new double[10];
     recording.count(0, 0, 0, 0.1, counts);
     assertThat(counts).containsExactly(0, 1.5, 0, 0, 0.5, 0, 0, 0, 0, 0);
-    assertThat(log.notes()).anySatisfy(note -> assertThat(note).contains("scaled to a mean of 2 Hz"));
+    assertThat(Note.texts(log.notes())).anySatisfy(note -> assertThat(note).contains("scaled to a mean of 2 Hz"));
   }
 
   @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingSource;
+import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ class SeveralReadingsTest {
     RecordingSource source = KnownFiles.readAlone(array("8, 30, 60", counts), ReadingOptions.DEFAULT.withBin(0.02));
 
     assertThat(source.recording().trials().count()).isEqualTo(30);
-    assertThat(source.notes().getFirst()).contains("--axes unit,trial,time gives 8 units, 30 trials, 1.2 s");
+    assertThat(Note.texts(source.notes()).getFirst()).contains("--axes unit,trial,time gives 8 units, 30 trials, 1.2 s");
   }
 
   @Test
@@ -62,7 +62,7 @@ class SeveralReadingsTest {
     RecordingSource source = KnownFiles.readAlone(array("8, 5000", counts), ReadingOptions.DEFAULT.withBin(0.001));
 
     assertThat(source.recording().units().rows()).isEqualTo(8);
-    assertThat(source.notes().getFirst()).doesNotStartWith(Readings.IN_DOUBT)
+    assertThat(Note.texts(source.notes()).getFirst()).doesNotStartWith("in-doubt: ")
         .endsWith("--axes unit,time gives 8 units, 1 trial, 5 s, 10 Hz");
   }
 
@@ -171,7 +171,7 @@ class SeveralReadingsTest {
     RecordingSource source =
         files.read(files.npz(new KnownRates(samples, truth.gaps()), time -> time, Map.of()), files.trials(trials), ReadingOptions.DEFAULT);
 
-    assertThat(source.notes()).noneMatch(note -> note.startsWith("time-unit"));
+    assertThat(Note.texts(source.notes())).noneMatch(note -> note.startsWith("time-unit"));
   }
 
   @Test
@@ -185,6 +185,6 @@ class SeveralReadingsTest {
 
     RecordingSource source = KnownFiles.readAlone(files.matlab(Map.of("D", trials)), ReadingOptions.DEFAULT.withBin(0.001));
 
-    assertThat(source.notes().getFirst()).contains("gives 4 units, 12 trials, 0.5 s, 10 Hz");
+    assertThat(Note.texts(source.notes()).getFirst()).contains("gives 4 units, 12 trials, 0.5 s, 10 Hz");
   }
 }

@@ -5,6 +5,7 @@ import io.entrain.attributes.CalciumImaging;
 import io.entrain.config.ConfigException;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Misreading.Assumed;
+import io.entrain.session.Note;
 import io.entrain.session.Segments;
 import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
@@ -95,9 +96,11 @@ record BinnedTable(String name, long[] shape, double[] values) {
     double driftS = Math.abs(frameS - 1 / hz) * frames;
     if (Math.rint(1000 / hz) / 1000 == frameS && driftS > frameS) {
       log.note(
-          ReadingLog.IN_DOUBT + String.format(
-              Locale.ROOT, "if frames of %.0f ms stand for %.0f Hz, the last one is misplaced by %.2f s; --sampling-rate %2$.0f is exact",
-              1000 * frameS, hz, driftS));
+          Note.doubt(
+              String.format(
+                  Locale.ROOT,
+                  "if frames of %.0f ms stand for %.0f Hz, the last one is misplaced by %.2f s; --sampling-rate %2$.0f is exact",
+                  1000 * frameS, hz, driftS)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import io.entrain.session.Misreading.Assumed;
+import io.entrain.session.Note;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,13 +15,8 @@ import java.util.Set;
 
 /** Which files were read, what each part of them was read as, and what the user should know. */
 public final class ReadingLog {
-  /** The beginning of a note which says that the data stay as they are, although they could be read in another way. */
-  public static final String IN_DOUBT = "in-doubt: ";
-
-  private static final String NOT_USED = " is not used: ";
-
   private final Set<Path> files = new LinkedHashSet<>();
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<Note> notes = new LinkedHashSet<>();
   private final Map<String, Part> parts = new LinkedHashMap<>();
   private final Map<SourceOption, String> contradictions = new EnumMap<>(SourceOption.class);
   private boolean labelledSpikes;
@@ -43,7 +39,11 @@ public final class ReadingLog {
 
   /** Adds a note for the user. */
   public void note(String text) {
-    notes.add(text);
+    note(Note.finding(text));
+  }
+
+  public void note(Note note) {
+    notes.add(note);
   }
 
   /** Says what a part is read as. */
@@ -54,7 +54,7 @@ public final class ReadingLog {
   /** Says why a part is not used that seems to belong to the recording. The user gets a note. */
   public void leaveOut(String part, String reason) {
     parts.put(part, new Part(part, Role.NOT_USED, reason));
-    note(part + NOT_USED + reason);
+    note(new Note(Note.Kind.OMISSION, part + " is not used: " + reason));
   }
 
   /** Says why parts are not used, if they have no role yet. */
@@ -118,11 +118,6 @@ public final class ReadingLog {
     return assumed;
   }
 
-  /** Whether a note says that something which seems to belong to the recording was left out. */
-  public static boolean isOmission(String note) {
-    return note.contains(NOT_USED);
-  }
-
   /** Adds what was read from another file. */
   public void addAll(ReadingLog other) {
     files.addAll(other.files);
@@ -141,7 +136,7 @@ public final class ReadingLog {
   }
 
   /** Notes for the user, one line each. */
-  public List<String> notes() {
+  public List<Note> notes() {
     return List.copyOf(notes);
   }
 

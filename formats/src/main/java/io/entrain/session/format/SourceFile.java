@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,8 +108,9 @@ public record SourceFile(Path path, AttributeTable attributes, Set<SourceOption>
   /** A column {@code dataset} may also name the study from which a source comes. */
   private Optional<Attempt> withoutOwnDataset(ReadingOptions options, ReadingLog log) {
     log.note(
-        ReadingLog.IN_DOUBT + "%s has no activity called %s, so the column dataset only describes its units"
-            .formatted(path.getFileName(), SafeText.quoted(values.dataset().orElseThrow())));
+        Note.doubt(
+            "%s has no activity called %s, so the column dataset only describes its units"
+                .formatted(path.getFileName(), SafeText.quoted(values.dataset().orElseThrow()))));
     return Optional.of(attempt(options)).filter(attempt -> !attempt.lacksData);
   }
 

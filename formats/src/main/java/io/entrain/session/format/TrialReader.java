@@ -1,5 +1,6 @@
 package io.entrain.session.format;
 
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.TrialAgreement;
 import io.entrain.session.Trials;
@@ -29,7 +30,7 @@ public interface TrialReader {
     }
     TrialAgreement.difference(own.trials(), joined.trials(), options.ids()::isCondition)
         .ifPresent(
-            text -> log.note(ReadingLog.IN_DOUBT + "the recording and its table of trials disagree, and the table is used: " + text));
+            text -> log.note(Note.doubt("the recording and its table of trials disagree, and the table is used: " + text)));
     return TrialAgreement.withColumns(joined, own.trials(), options.ids()::isCondition);
   }
 }

@@ -7,6 +7,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import java.io.IOException;
@@ -202,7 +203,7 @@ class ArrayLayoutTest {
     with("spike_times", TIMES).with("spike_clusters", UNITS).with("trial_start_time", new double[] {0, 5})
         .with("mystery", new double[] {7, 8});
     with("waveforms", grid(7, 4, new double[28])).read();
-    assertThat(log.notes())
+    assertThat(Note.texts(log.notes()))
         .containsExactly("mystery is not used: it has a value for each trial, but its name does not say so; call it trial_mystery");
     assertThat(log.parts()).extracting(ReadingLog.Part::role)
         .containsExactly(Role.SPIKE_TIMES, Role.SPIKE_UNITS, Role.TRIAL_COLUMN, Role.NOT_USED, Role.NOT_USED);

@@ -3,6 +3,7 @@ package io.entrain.session.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class CsvFormatTest {
   @Test
   void shouldNotTakeTheNumbersOfNeuronsAsSpikes() throws IOException {
     assertThat(read("0 0.5 1.5\n1 2.5\n2 3.5 4 7\n")).isEqualTo("0 0.5 1.5; 1 2.5; 2 3.5 4.0 7.0");
-    assertThat(log.notes()).singleElement().asString().contains("that of the neuron");
+    assertThat(Note.texts(log.notes())).singleElement().asString().contains("that of the neuron");
   }
 
   @Test
@@ -80,13 +81,13 @@ class CsvFormatTest {
   void shouldLeaveOutWhatDiffersBetweenTheSpikesOfAUnit() throws IOException {
     Path file = Files.writeString(directory.resolve("s.csv"), "spike_time,unit,area,size\n0.5,1,ALM,3\n1.5,1,ALM,4\n");
     assertThat(RecordingFormat.of(file).open(file, ReadingOptions.DEFAULT, log).units().columns()).containsExactly("id", "area");
-    assertThat(log.notes()).containsExactly("size is not used: it differs between the spikes of a unit");
+    assertThat(Note.texts(log.notes())).containsExactly("size is not used: it differs between the spikes of a unit");
   }
 
   @Test
   void shouldLeaveOutColumnsWithoutNumbersBesideRates() throws IOException {
     Path file = Files.writeString(directory.resolve("r.csv"), "time,a,b,c,remarks\n0,5.5,1,,checked\n0.1,6,2.5,,\n0.2,4,3,,checked\n");
     assertThat(RecordingFormat.of(file).open(file, ReadingOptions.DEFAULT, log).units().rows()).isEqualTo(2);
-    assertThat(log.notes()).contains("c is not used: it has no numbers", "remarks is not used: it has no numbers");
+    assertThat(Note.texts(log.notes())).contains("c is not used: it has no numbers", "remarks is not used: it has no numbers");
   }
 }
