@@ -89,7 +89,8 @@ final class Observation {
     if (!lost.isEmpty()) {
       notes.add(
           Note.finding(
-              ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, as after drift or "
+              ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, "
+                  + "as after drift or "
                   + "in pooled sessions: %s. If the silence is real: --keep-silence")
                   .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable))));
     }

@@ -32,8 +32,8 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   /** The number of training loops of each task after a regression. With half as many, strong couplings can run away in some trials. */
   private static final DesignSetting LOOPS_AFTER_REGRESSION = DesignSetting.count("loops_after_regression", 20);
   /**
-   * The ridge penalty for {@link CommonSettings#LOOPS} loops if the weights begin with couplings, and tiled inputs can carry the mean responses. With the
-   * usual one, training would weaken the couplings along these responses, where they amplify perturbations most.
+   * The ridge penalty for {@link CommonSettings#LOOPS} loops if the weights begin with couplings, and tiled inputs can carry the mean
+   * responses. With the usual one, training would weaken the couplings along these responses, where they amplify perturbations most.
    */
   private static final DesignSetting COUPLED_PENALTY = DesignSetting.number("coupled_penalty", 1000);
   /**
