@@ -12,18 +12,37 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import io.entrain.attributes.NeuronRole;
+import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.config.PopulationConfig;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.coupling.HeldOutTrials;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.data.RateTable;
+import io.entrain.fit.data.TrainingTrials;
+import io.entrain.fit.events.AlignmentCheck;
+import io.entrain.fit.network.EventInputs;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.input.EventPulses;
 import io.entrain.job.JobContext;
 import io.entrain.provenance.InitSources;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.TrialRates;
 import io.entrain.report.PageServer;
 import io.entrain.training.LocalExperiment;
 import java.io.Console;
@@ -37,6 +56,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The allowed dependencies of all packages. Their order is that of the table in docs/development/code-tour.md. */
 @AnalyzeClasses(packages = "io.entrain", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -59,6 +79,12 @@ final class ArchitectureTest {
     "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
     "io.entrain.fit..", "io.entrain.migration", "io.entrain.provenance", "io.entrain.table", "io.entrain.report", "io.entrain.sweep",
     "io.entrain"
+  };
+
+  /** The packages that compute, store or show means over neurons. */
+  private static final String[] RESULTS = {
+    "io.entrain.metrics", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.analysis", "io.entrain.verdict",
+    "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain.job..", "io.entrain.plot", "io.entrain.cli"
   };
 
   /** Commands that write no results: they show parameters, check or measure this machine, or hand the Java API to the user. */
@@ -180,7 +206,55 @@ final class ArchitectureTest {
   static final ArchRule shouldHaveNoPackageForMiscellaneousClasses =
       noClasses().should().resideInAnyPackage("..util..", "..utils..", "..common..", "..impl..", "..helper..", "..helpers..", "..misc..");
 
+  /** The two exceptions judge a recording and a network, and change neither. */
+  @ArchTest
+  static final ArchRule shouldShowTheStepsOfAFitOnlyTheTrainingSet =
+      noClasses().that().resideInAnyPackage("io.entrain.fit.*", "io.entrain.coupling").and().resideOutsideOfPackage("io.entrain.fit.data")
+          .and().doNotBelongToAnyOf(AlignmentCheck.class, HeldOutTrials.class)
+          .should().dependOnClassesThat().belongToAnyOf(RecordingFile.class, SessionTrials.class, TrialRates.class)
+          .orShould().accessTargetWhere(member(SpikeTrains.Trial.class, "fold").or(member(SpikeTrains.class, "read")))
+          .orShould().accessTargetWhere(member(ConvertedRecording.class, ".*"));
+
+  @ArchTest
+  static final ArchRule shouldReadPredictedTrialsOnlyForTheirOwnRates =
+      noClasses().that().doNotHaveSimpleName("PseudoPopulation")
+          .should().accessTargetWhere(member(TrainingTrials.class, "readWithPredicted"));
+
+  @ArchTest
+  static final ArchRule shouldPassRatesAsTables =
+      ArchRuleDefinition.noMembers().that().areDeclaredInClassesThat(resideInAPackage("io.entrain.fit.."))
+          .and().areNotDeclaredIn(RateTable.class).should(ArchConditions.have(flatArrayInSignature()));
+
+  /** Below the module fit, only the code that simulates pulses or lays out hidden neurons may ask for them. */
+  @ArchTest
+  static final ArchRule shouldAskOnlyTheMethodForTheKindOfAFit =
+      noClasses().that().resideOutsideOfPackage("io.entrain.fit.method").and().doNotBelongToAnyOf(RecordedNetwork.class)
+          .and().haveNameNotMatching(".*\\.(RecordedUnits|HiddenNeurons|ExperimentInitializer|PlannedPerturbation|AblatedTrials)")
+          .should().accessTargetWhere(member(RecordedNetwork.Inputs.class, "[A-Z]+|ordinal"))
+          .orShould().accessTargetWhere(member(EventPulses.class, "areInputsOf").or(member(EventInputs.class, "respondWith")));
+
+  /** Control sets replace each chosen neuron by another one of its own population, so they never mix the two. */
+  @ArchTest
+  static final ArchRule shouldTakeRecordedUnitsUnlessAllNeuronsAreAskedForByName =
+      noClasses().that(resideInAnyPackage(RESULTS).or(nameMatching(".*\\.(TestRunner|OverviewRecorder|ChoosableNeurons|UnitNames)")))
+          .and().haveNameNotMatching(".*\\.(RecordedUnits|ControlSets)")
+          .should().accessTargetWhere(member(PopulationConfig.class, "neurons").or(member(NeuronRole.class, "isHidden")));
+
   private ArchitectureTest() {}
+
+  private static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String names) {
+    return DescribedPredicate.describe(
+        owner.getSimpleName() + "." + names, access -> access.getTargetOwner().isEquivalentTo(owner) && access.getName().matches(names));
+  }
+
+  private static DescribedPredicate<JavaMember> flatArrayInSignature() {
+    return DescribedPredicate.describe("float[] in their signature", member -> {
+      Stream<JavaType> types = member instanceof JavaCodeUnit code
+          ? Stream.concat(code.getParameterTypes().stream(), Stream.of(code.getReturnType()))
+          : Stream.of(((JavaField) member).getType());
+      return types.map(JavaType::getName).anyMatch(name -> name.equals(float[].class.getName()) || name.contains("<float[]>"));
+    });
+  }
 
   @ArchTest
   static void shouldUseOnlyPackagesThatAreListedBefore(JavaClasses classes) throws IOException {
