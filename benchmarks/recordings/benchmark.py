@@ -34,7 +34,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--no-variability", dest="variability", action="store_false", help="fits without trial currents")
     parser.add_argument(
         "--design", nargs="+", default=[], metavar="NAME=VALUE",
-        help="an ablation, such as calibration=false or max_loop_gain=0.8; the class DesignSetting lists the names")
+        help="an ablation, such as calibration=false or max_loop_gain=0.8; CommonSettings and each FitMethod list the names")
     parser.add_argument("--against", type=Path, help="the table to compare with (default: the committed one)")
     parser.add_argument("--entrain", type=Path, default=ROOT / "entrain", help="the command (default: that of this checkout)")
     parser.add_argument("--processes", type=int, default=1, help="fits at a time, each on one thread (default: %(default)s)")
