@@ -164,7 +164,7 @@ class HardwareChoiceTest {
     Reporter reporter = new Reporter(new JobContext(1, 1, JobContext.Trainer.LOCAL, JobListener.NONE));
     JobListener pilot = new CalibrationStage.PilotListener(reporter);
     pilot.warn("the rates are low");
-    pilot.warn("processors are used: GPU 0 has failed.");
+    pilot.processorsUsed("GPU 0 has failed.");
     assertThat(reporter.warnings()).extracting(Warning::message).containsExactly("processors are used: GPU 0 has failed.");
   }
 }
