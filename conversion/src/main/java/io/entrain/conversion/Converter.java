@@ -157,10 +157,7 @@ final class Converter {
     }
     long partly = Arrays.stream(kept).filter(unit -> rates[unit].observed < 1).count();
     if (partly > 0) {
-      notes.add(
-          Note.finding(
-              partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
-                  + (partly < kept.length ? ". --keep-units \"observed == 1\" leaves them out" : "")));
+      notes.add(partlyObserved(partly, kept.length));
     }
     return new Conversion(
         result, table, choice, plan.choice(), trials, notes, ActivityChecksum.of(recording, observation, plan, kept, timing));
@@ -438,5 +435,11 @@ final class Converter {
       }
       return settings.smoothing().smooth(mean, timing.binWidthS());
     }
+  }
+
+  private static Note partlyObserved(long partly, int units) {
+    return Note.finding(
+        partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
+            + (partly < units ? ". --keep-units \"observed == 1\" leaves them out" : ""));
   }
 }
