@@ -140,7 +140,9 @@ final class FitMethods {
 
   private String withoutCouplings() {
     return when(had(CouplingOutcome.NOT_DETERMINED), "single trials did not determine couplings, so ")
-        + "the recurrent weights were fitted to mean responses only";
+        + (stored.design().keepsOnlyStimulationWeights()
+            ? "the recurrent weights from unstimulated neurons were kept near 0"
+            : "the recurrent weights were fitted to mean responses only");
   }
 
   private String parameter(String key) {

@@ -131,7 +131,7 @@ final class EffectReview {
 
   /** Estimates the couplings again as the network's were, because it has stored only the weakened ones. */
   private Optional<WeakenedLoops> weakenedLoops() {
-    if (!network.directory().files().hasCouplings()) {
+    if (!StoredDesign.of(network).design().start().couplings()) {
       return Optional.empty();
     }
     Provenance provenance = network.provenance();

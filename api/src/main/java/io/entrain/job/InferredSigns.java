@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.provenance.InitSources;
+import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ final class InferredSigns {
   /** The warning for results that tell excitatory from inhibitory neurons; empty if these are what the user has declared. */
   static Optional<Warning> warning(StoredNetwork network) {
     boolean hidden = FitMethod.of(network.config()).hasHiddenPopulation();
-    boolean coupled = network.directory().files().hasCouplings();
+    boolean coupled = StoredDesign.of(network).design().start().couplings();
     InitSources sources = network.provenance().sources();
     if ((sources != null && sources.excitatory() != null) || !(hidden || coupled || network.provenance().fit() != null)) {
       return Optional.empty();

@@ -218,7 +218,7 @@ public final class ExperimentFiles {
     return plasticSynapses().rows(range, config.digest());
   }
 
-  /** Whether the network began with couplings of a recording, which it keeps while it learns. */
+  /** Whether the network keeps its initial recurrent weights while it learns: couplings, or only weights from stimulated neurons. */
   public boolean hasCouplings() {
     return Files.exists(path(CHANGE_PENALTY));
   }

@@ -99,7 +99,11 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     Integer loops = plan.spec().loops();
     int conditions = recording.session().undisturbedTasks();
     OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
-    return FitMethod.of(config).design(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
+    FitMethod method = FitMethod.of(config);
+    FitDesign design = method.design(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
+    // Training would mix stimulated conditions into their controls. If weights can be set and kept like couplings, it is not needed.
+    boolean keepsWeights = !coupled && design.start().stimulations() && method.couplingTauMs(config, rates.neurons()).isPresent();
+    return keepsWeights ? design(config, true, rates).withoutCouplings() : design;
   }
 
   private record Draft(InitJob.Result result, FitDesign design) {}

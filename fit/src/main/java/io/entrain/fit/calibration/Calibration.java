@@ -53,6 +53,8 @@ public final class Calibration {
   /** The fraction of the trials in the first run after a regression. */
   private static final double SHORT_RUN = 0.25;
 
+  /** If stimulations are trained, the first run corrects their effects, and the others what that has done to the control conditions. */
+  private static final int MIN_RUNS_WITH_STIMULATIONS = 3;
   private static final int MAX_CORRECTIONS = 4;
 
   private static final int MIN_TRIALS_PER_TASK = 20;
@@ -159,7 +161,8 @@ public final class Calibration {
       PilotErrors left = pilot.apply(new Round(2, "none", 1, () -> once));
       return new Result(TargetCorrection.ofMeanRates(draft, left).applyTo(once), 2);
     }
-    int minRuns = beginsWithRegression ? 2 : 1;
+    boolean trainsStimulations = draft.network().trainedTasks().size() > draft.controlRates().conditions();
+    int minRuns = trainsStimulations ? MIN_RUNS_WITH_STIMULATIONS : beginsWithRegression ? 2 : 1;
     CouplingFallback.Pilot calibrate = removal -> corrections(minRuns, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, calibrate)

@@ -77,7 +77,9 @@ public final class SharedSteps {
   }
 
   private TargetCorrection correction(PilotErrors errors, Step.Feedback before) {
-    return hasFrozenPilots() ? TargetCorrection.ofFrozen(draft, errors, recurrentSynapses(before)) : TargetCorrection.of(draft, errors);
+    return hasFrozenPilots()
+        ? TargetCorrection.ofFrozen(draft, errors, recurrentSynapses(before))
+        : TargetCorrection.of(draft, errors, before.errors().isEmpty());
   }
 
   /** Adds the currents of a {@link VariabilityFit}, which lowers the targets, and then the tonic weights for these targets. */

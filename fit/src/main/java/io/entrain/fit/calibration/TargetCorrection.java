@@ -3,11 +3,15 @@ package io.entrain.fit.calibration;
 import io.entrain.experiment.Experiment;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * The change of the targets that one pilot run leads to: a step of a damped fixed-point iteration.
@@ -49,9 +53,55 @@ final class TargetCorrection {
     return cell.meanInputNear(Math.min(rateHz, cell.rate(needed + MAX_CHANGE / STEP_SIZE)), needed);
   }
 
-  /** The correction after a pilot run that was trained. */
-  static TargetCorrection of(Draft draft, PilotErrors errors) {
-    return new TargetCorrection(draft, enlargedExcess(draft, errors));
+  /** The correction after a pilot run that was trained. {@code ofEffects}: whether the effects of stimulations are corrected, too. */
+  static TargetCorrection of(Draft draft, PilotErrors errors, boolean ofEffects) {
+    TargetCorrection correction = new TargetCorrection(draft, enlargedExcess(draft, errors));
+    Map<Integer, List<Stimulation>> byControl = draft.network().trainedTasks().stream().flatMap(task -> task.stimulation().stream())
+        .collect(Collectors.groupingBy(Stimulation::undisturbed));
+    for (List<Stimulation> stimulations : byControl.values()) {
+      for (int neuron = 0; neuron < draft.rates().neurons(); neuron++) {
+        correction.tieToControl(neuron, stimulations, draft.binMs(), ofEffects);
+      }
+    }
+    return correction;
+  }
+
+  /**
+   * Gives the n trained stimulations of a control condition the change of this condition. All have the same inputs, so a network learns
+   * their mean target well, and only a part of their differences. Separate changes would cancel in this mean, and leave the control wrong.
+   *
+   * <pre>control = change - sum_s effect_s / (n + 1);  stimulated_s = control + effect_s</pre>
+   *
+   * <p>The correction of an effect is constant during its stimulation, and leaves the mean target as it is.
+   */
+  private void tieToControl(int neuron, List<Stimulation> stimulations, double binMs, boolean ofEffects) {
+    float[][] control = changes[stimulations.getFirst().undisturbed()];
+    int bins = control.length;
+    double[][] effects = new double[stimulations.size()][bins];
+    double[] meanEffect = new double[bins];
+    for (int s = 0; s < effects.length; s++) {
+      Stimulation stimulation = stimulations.get(s);
+      if (ofEffects && !stimulation.stimulates(neuron)) {
+        int first = stimulation.firstRow(binMs, bins);
+        int end = stimulation.endRow(binMs, bins);
+        double missing = 0;
+        for (int bin = first; bin < end; bin++) {
+          missing += changes[stimulation.task()][bin][neuron] - control[bin][neuron] / STEP_SIZE;
+        }
+        Arrays.fill(effects[s], first, end, missing / (end - first));
+        Vectors.addScaled(meanEffect, effects[s], 1.0 / (effects.length + 1));
+      }
+    }
+    for (int bin = 0; bin < bins; bin++) {
+      control[bin][neuron] -= (float) meanEffect[bin];
+      for (int s = 0; s < effects.length; s++) {
+        Stimulation stimulation = stimulations.get(s);
+        boolean held = stimulation.stimulates(neuron) && bin >= stimulation.firstRow(binMs, bins) && bin < stimulation.endRow(binMs, bins);
+        if (!held) {
+          changes[stimulation.task()][bin][neuron] = (float) (control[bin][neuron] + effects[s][bin]);
+        }
+      }
+    }
   }
 
   /**

@@ -137,6 +137,17 @@ public record FitDesign(
         inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, weakResponseFactor);
   }
 
+  /** The same design for a network whose couplings are all 0, so that it keeps only the weights from stimulated neurons. */
+  public FitDesign withoutCouplings() {
+    Start uncoupled = new Start(false, start.maxLoopGain, start.inputsCarryResponses, start.regression, start.stimulations);
+    return new FitDesign(inputs, uncoupled, penalties, pilot, training, testTrials, weakResponseFactor);
+  }
+
+  /** Whether training keeps the initial weights from stimulated neurons, although there are no couplings. */
+  public boolean keepsOnlyStimulationWeights() {
+    return !start.couplings && start.stimulations && training.toLastLoop;
+  }
+
   /** Whether the parameters of the network allow pilot runs and trial currents. */
   public boolean allowsCalibration() {
     return pilot.correction != Correction.NOT_POSSIBLE;

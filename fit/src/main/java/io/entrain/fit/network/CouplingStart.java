@@ -44,6 +44,9 @@ import java.util.stream.Stream;
  * directions.
  */
 public final class CouplingStart {
+  /** Without couplings, the penalty is that for independent neurons at this rate, which few recorded ones exceed. */
+  private static final double ASSUMED_RATE_HZ = 100;
+
   private CouplingStart() {}
 
   /**
@@ -111,6 +114,18 @@ public final class CouplingStart {
         Arrays.stream(weights.columns()).map(row -> shared.computeIfAbsent(IntBuffer.wrap(row), _ -> BitSets.of(Arrays.stream(row))))
             .toList();
     return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
+  }
+
+  /** Weights of 0 between all neurons, with a penalty that keeps whatever the calibration adds to them. */
+  static InitialCouplings none(ExperimentConfig config, FitDesign design, int tasks, double tauMs, BitSet excitatory) {
+    int neurons = config.population().neurons();
+    double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
+    double penalty = design.penalties().fluctuation() * updates * RecurrentParameters.power(ASSUMED_RATE_HZ, tauMs);
+    int[][] diagonal = new int[neurons][];
+    Arrays.setAll(diagonal, neuron -> new int[] {neuron});
+    return new InitialCouplings(
+        SparseMatrix.zeros(new int[neurons][0]), new ChangePenalty(SparseMatrix.zeros(diagonal).map((_, _, _) -> penalty)), excitatory,
+        InputGroups.all(neurons));
   }
 
   /** The synapses within a session. The stored elements of {@code weights} are the plastic inputs. */

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +127,13 @@ public final class RecordedCouplings {
    * @param ofNetwork is told if couplings are weakened
    */
   public InitOptions addTo(InitOptions options, ExperimentConfig config, FitDesign design, CouplingOutcome.Listener ofNetwork) {
+    if (design.keepsOnlyStimulationWeights()) {
+      BitSet types = excitatory == null
+          ? config.population().excitatoryNeurons()
+          : BitSets.of(IntStream.range(0, signs.length).filter(neuron -> signs[neuron] > 0));
+      double tauMs = CouplingStart.tauMs(config, signs.length).orElseThrow();
+      return options.with(WiringOptions.of(CouplingStart.none(config, design, tasks, tauMs, types)));
+    }
     if (!design.start().couplings()) {
       return excitatory == null ? options : options.with(WiringOptions.excitatory(excitatory));
     }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /**
  * Estimates the rates in the trials of a stimulation, which are few as a rule. Only their difference to the undisturbed rates comes from
  * these trials. It is smoothed, but not across the beginning or the end of the stimulation, which would make its effect smaller. For the
- * same reason, it is not shrunk as responses are.
+ * same reason, its mean during the stimulation is not shrunk as responses are.
  */
 public final class StimulatedRates {
   /** The standard deviation of the Gaussian kernel. */
@@ -43,6 +43,63 @@ public final class StimulatedRates {
       smoothedHz[bin] = bin < end ? smoothed(during, bin - first, WIDTH_MS / binMs) : smoothed(after, bin - end, WIDTH_MS / binMs);
     }
     return expected.withValues((_, bin, neuron) -> smoothedHz[bin][neuron]);
+  }
+
+  /**
+   * As {@link #excess}, without the noise that a network would mix into the control condition.
+   *
+   * <pre>effect = gain model + reliability (measured effect - gain model)</pre>
+   *
+   * <p>In the gain model, each rate changes by a constant factor during the stimulation, and not at all after it. Both phases have their
+   * own split-half reliability. The stimulated neurons keep their measured rates while they are stimulated.
+   */
+  static RateTable denoisedEffect(SpikeTrains trials, Stimulation stimulation, RateTable control, double binMs) {
+    int first = stimulation.firstRow(binMs, control.bins());
+    int end = stimulation.endRow(binMs, control.bins());
+    List<SpikeTrains.Trial> stimulated = trials.select(trial -> trial.task() == stimulation.task()).trials();
+    List<RateTable> halves = new ArrayList<>();
+    for (int parity = 0; parity < 2 && stimulated.size() > 1; parity++) {
+      List<SpikeTrains.Trial> half = IntStream.iterate(parity, i -> i < stimulated.size(), i -> i + 2).mapToObj(stimulated::get).toList();
+      RateTable effect = excess(new SpikeTrains(trials.neurons(), trials.periodMs(), trials.binMs(), half), stimulation, control, binMs);
+      halves.add(residual(effect, control, stimulation, binMs));
+    }
+    double during = halves.isEmpty() ? 0 : reliability(halves.getFirst(), halves.getLast(), first, end);
+    double after = halves.isEmpty() ? 0 : reliability(halves.getFirst(), halves.getLast(), end, control.bins());
+    RateTable measured = excess(trials, stimulation, control, binMs);
+    RateTable residual = residual(measured, control, stimulation, binMs);
+    return measured
+        .withValues((_, bin, neuron) -> measured.hz(0, bin, neuron) - (1 - (bin < end ? during : after)) * residual.hz(0, bin, neuron));
+  }
+
+  /** An effect minus the gain model with the same mean. It is 0 for neurons while they are stimulated. */
+  private static RateTable residual(RateTable effect, RateTable control, Stimulation stimulation, double binMs) {
+    int first = stimulation.firstRow(binMs, control.bins());
+    int end = stimulation.endRow(binMs, control.bins());
+    RateTable residual = effect.withValues(effect::hz);
+    for (int neuron = 0; neuron < effect.neurons(); neuron++) {
+      double[] effectHz = effect.timeCourse(neuron);
+      double[] controlHz = control.timeCourse(neuron);
+      double gain = Vectors.sum(Arrays.copyOfRange(effectHz, first, end)) / Vectors.sum(Arrays.copyOfRange(controlHz, first, end));
+      for (int bin = first; bin < end; bin++) {
+        residual.set(0, bin, neuron, stimulation.stimulates(neuron) ? 0 : effectHz[bin] - gain * controlHz[bin]);
+      }
+    }
+    return residual;
+  }
+
+  /** The fraction of the power of the mean of two halves that both have in common, in the bins from {@code first} to {@code end - 1}. */
+  private static double reliability(RateTable odd, RateTable even, int first, int end) {
+    double common = 0;
+    double total = 0;
+    for (int bin = first; bin < end; bin++) {
+      for (int neuron = 0; neuron < odd.neurons(); neuron++) {
+        double oddHz = odd.hz(0, bin, neuron);
+        double evenHz = even.hz(0, bin, neuron);
+        common += oddHz * evenHz;
+        total += (oddHz + evenHz) * (oddHz + evenHz) / 4;
+      }
+    }
+    return common > 0 ? common / total : 0;
   }
 
   /** The kernel is reflected at the ends of a phase, so that the mean of each phase stays as it is. */
@@ -74,7 +131,7 @@ public final class StimulatedRates {
     List<RateTable> all = new ArrayList<>(List.of(control));
     for (Stimulation stimulation : session.stimulations()) {
       int condition = stimulation.undisturbed();
-      RateTable effect = excess(trials, stimulation, atCentres.condition(condition), 1000 * session.timing().binWidthS());
+      RateTable effect = denoisedEffect(trials, stimulation, atCentres.condition(condition), 1000 * session.timing().binWidthS());
       RateTable sum = effect.withValues((_, bin, neuron) -> effect.hz(0, bin, neuron) + control.hz(condition, bin, neuron));
       all.add(ResponseEstimate.limited(sum));
     }
