@@ -59,6 +59,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     }
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates);
     String denoising = rates.denoise(reporter).orElse("none");
+    rates.rareConditions().ifPresent(note -> reporter.warn(Warning.Kind.RECORDING, note));
     AlignmentCheck alignment = spec.events().isEmpty() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
     CouplingOutcome.Listener listener = (outcome, message) -> {
       plan.addOutcome(outcome);

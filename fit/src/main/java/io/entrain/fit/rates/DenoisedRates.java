@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class DenoisedRates {
   private final Supplier<SpikeTrains> reader;
+  private final int conditions;
   private final int rows;
   private final double rowMs;
   private @Nullable ResponseEstimate filtered;
   private Denoiser.@Nullable Result denoised;
 
-  /** {@code reader}: returns at least two trials of each task, none with a stimulation. */
-  DenoisedRates(Supplier<SpikeTrains> reader, int rows, double rowMs) {
+  /** {@code reader}: returns the trials of the conditions without a stimulation. */
+  DenoisedRates(Supplier<SpikeTrains> reader, int conditions, int rows, double rowMs) {
     this.reader = reader;
+    this.conditions = conditions;
     this.rows = rows;
     this.rowMs = rowMs;
   }
@@ -33,17 +35,25 @@ final class DenoisedRates {
   /** The estimate of the Wiener filter alone, which takes far less time. */
   synchronized ResponseEstimate filtered() {
     if (filtered == null) {
-      filtered = new ResponseEstimate(reader.get(), rows, rowMs);
+      SpikeTrains trials = reader.get();
+      RareConditions rare = new RareConditions(trials, conditions, rows, rowMs);
+      filtered = rare.exist()
+          ? new ResponseEstimate(rare.estimate(others -> new Denoiser.Result(wienerHz(others), "")).ratesHz(), rows, rowMs)
+          : new ResponseEstimate(trials, rows, rowMs);
     }
     return filtered;
   }
 
   private synchronized Denoiser.Result denoised() {
     if (denoised == null) {
-      SpikeTrains trials = reader.get();
-      denoised = Denoiser.denoise(trials, rows, rowMs, some -> new ResponseEstimate(some, rows, rowMs).rates(0).toMatrix());
+      RareConditions rare = new RareConditions(reader.get(), conditions, rows, rowMs);
+      denoised = rare.estimate(others -> Denoiser.denoise(others, rows, rowMs, this::wienerHz));
     }
     return denoised;
+  }
+
+  private double[][] wienerHz(SpikeTrains trials) {
+    return new ResponseEstimate(trials, rows, rowMs).rates(0).toMatrix();
   }
 
   ResponseEstimate responses() {

@@ -7,6 +7,7 @@ import io.entrain.comparison.Baseline;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Json;
+import io.entrain.files.SafeText;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.events.EarlyDifference;
@@ -14,13 +15,16 @@ import io.entrain.fit.events.SessionEvents;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialEvents.Event;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rates that a network shall learn from a converted recording: computed again from its spikes, as {@link DenoisedRates} instead of
- * with a fixed smoothing. If the noise is unknown, because a task has a single trial, they are the rates in the file.
+ * with a fixed smoothing. If the noise is unknown, because no condition has two trials, they are the rates in the file.
  */
 public final class EstimatedRates implements RatesToLearn {
   /** Rates that change within fewer rows than this need shorter ones. */
@@ -44,6 +48,8 @@ public final class EstimatedRates implements RatesToLearn {
 
   /** The time step of generated networks, of which a row must be a multiple. */
   private static final double STEP_MS = 0.1;
+
+  private static final int MAX_NAMED = 8;
 
   private final TrainingSet training;
   private final Session session;
@@ -71,6 +77,27 @@ public final class EstimatedRates implements RatesToLearn {
         populations, each -> each.denoised(session).method(),
         done -> progress.advanced("estimating the recorded rates", done, populations.size()));
     return methods.stream().findFirst().map(first -> methods.size() == 1 ? first : "an estimate for each session, such as " + first);
+  }
+
+  /** Names the conditions whose rates are unreliable, because they have too few training trials; empty if there are none. */
+  public Optional<String> rareConditions() {
+    Map<Integer, List<String>> sessionsOfTasks = new TreeMap<>();
+    for (PseudoPopulation population : populations) {
+      for (PseudoPopulation.Member member : population.members()) {
+        member.rare().forEach(task -> sessionsOfTasks.computeIfAbsent(task, _ -> new ArrayList<>()).add(member.trials().part().name()));
+      }
+    }
+    if (sessionsOfTasks.isEmpty()) {
+      return Optional.empty();
+    }
+    String names = SafeText.list(List.copyOf(sessionsOfTasks.entrySet()), MAX_NAMED, rare -> {
+      String sessions = SessionNotes.names(rare.getValue());
+      return "\"" + SafeText.printableWords(session.tasks().get(rare.getKey())) + "\""
+          + (sessions.isEmpty() ? "" : " (session " + sessions + ")");
+    });
+    return Optional.of(
+        "these conditions have fewer than two training trials, so their rates are unreliable: " + names
+            + ". The other conditions are denoised as usual. To leave rare ones out, convert with `keep_trials`");
   }
 
   /** The denoised baseline of a session, in the bins in which it is compared with a network; empty if the rates are those of the file. */

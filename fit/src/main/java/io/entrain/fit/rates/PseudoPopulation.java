@@ -27,8 +27,13 @@ final class PseudoPopulation {
   /** Sessions are joined up to this number of neurons. */
   private static final int MAX_NEURONS = 500;
 
-  /** A session, and the width of the bins of its activity; 0 for spike times. */
-  record Member(TrainingTrials trials, double binMs) {
+  /**
+   * A session.
+   *
+   * @param binMs the width of the bins of its activity; 0 for spike times
+   * @param rare the tasks of which it has too few training trials to know their noise
+   */
+  record Member(TrainingTrials trials, double binMs, List<Integer> rare) {
     private int[] neurons() {
       return trials.part().neurons();
     }
@@ -46,22 +51,30 @@ final class PseudoPopulation {
     part = new SessionPart(first.name(), first.group(), neurons, first.trials(), first.tasks());
   }
 
-  /** Divides all sessions of a recording. The result is empty if a task has a single trial, because its noise is then unknown. */
+  /** Divides all sessions of a recording. The result is empty if no control condition was repeated, because no noise is known then. */
   static List<PseudoPopulation> of(TrainingSet training) {
-    List<Optional<Member>> sessions = SessionPart.map(training.sessions(), session -> {
+    int controls = training.description().undisturbedTasks();
+    List<Member> sessions = SessionPart.map(training.sessions(), session -> {
       SpikeTrains trials = session.readWithPredicted();
-      boolean repeated =
-          Arrays.stream(session.part().tasks()).allMatch(task -> trials.select(trial -> trial.task() == task).trials().size() > 1);
-      return Optional.of(new Member(session, trials.binMs())).filter(_ -> repeated);
+      List<Integer> rare = Arrays.stream(session.part().tasks())
+          .filter(task -> trials.select(trial -> trial.task() == task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
+      return new Member(session, trials.binMs(), rare);
     });
-    return sessions.contains(Optional.empty()) ? List.of() : group(sessions.stream().flatMap(Optional::stream).toList());
+    boolean repeated = sessions.stream()
+        .anyMatch(member -> Arrays.stream(member.trials.part().tasks()).anyMatch(task -> task < controls && !member.rare.contains(task)));
+    return repeated ? group(sessions, controls) : List.of();
   }
 
-  private static List<PseudoPopulation> group(List<Member> sessions) {
+  List<Member> members() {
+    return members;
+  }
+
+  private static List<PseudoPopulation> group(List<Member> sessions, int controls) {
     List<List<Member>> all = new ArrayList<>();
     Map<List<Object>, List<Member>> growing = new HashMap<>();
     for (Member session : sessions) {
-      List<Object> kind = List.of(IntBuffer.wrap(session.trials.part().tasks()), session.binMs);
+      List<Integer> rareControls = session.rare.stream().filter(task -> task < controls).toList();
+      List<Object> kind = List.of(IntBuffer.wrap(session.trials.part().tasks()), session.binMs, rareControls);
       List<Member> alike = growing.get(kind);
       if (alike == null || alike.stream().mapToInt(member -> member.neurons().length).sum() + session.neurons().length > MAX_NEURONS) {
         alike = new ArrayList<>();
@@ -96,9 +109,10 @@ final class PseudoPopulation {
 
   /** The estimate for its tasks without a stimulation, in the rows of a recording. */
   DenoisedRates denoised(Session recording) {
+    int controls = (int) Arrays.stream(part.tasks()).filter(task -> task < recording.undisturbedTasks()).count();
     return estimates.computeIfAbsent(
         recording.timing().rows(),
-        rows -> new DenoisedRates(() -> trials(recording.undisturbedTasks()), rows, 1000 * recording.timing().binWidthS()));
+        rows -> new DenoisedRates(() -> trials(recording.undisturbedTasks()), controls, rows, 1000 * recording.timing().binWidthS()));
   }
 
   /** Reads the training trials of the first {@code tasks} tasks of the recording. They get its own numbers of tasks. */
@@ -111,7 +125,7 @@ final class PseudoPopulation {
         ? first
         : new SpikeTrains(
             part.neurons().length, first.periodMs(), first.binMs(),
-            IntStream.range(0, first.tasks()).boxed().flatMap(task -> pseudoTrials(sessions, task)).toList());
+            IntStream.range(0, part.tasks().length).boxed().flatMap(task -> pseudoTrials(sessions, task)).toList());
   }
 
   private Stream<Trial> pseudoTrials(List<SpikeTrains> sessions, int task) {

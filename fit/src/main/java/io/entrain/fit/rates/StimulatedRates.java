@@ -57,6 +57,9 @@ public final class StimulatedRates {
     int first = stimulation.firstRow(binMs, control.bins());
     int end = stimulation.endRow(binMs, control.bins());
     List<SpikeTrains.Trial> stimulated = trials.select(trial -> trial.task() == stimulation.task()).trials();
+    if (stimulated.isEmpty()) {
+      return control.withValues((_, _, _) -> 0);
+    }
     List<RateTable> halves = new ArrayList<>();
     for (int parity = 0; parity < 2 && stimulated.size() > 1; parity++) {
       List<SpikeTrains.Trial> half = IntStream.iterate(parity, i -> i < stimulated.size(), i -> i + 2).mapToObj(stimulated::get).toList();
@@ -118,7 +121,7 @@ public final class StimulatedRates {
   /**
    * The rates of all tasks of a session.
    *
-   * @param reader returns the trials of all tasks, at least two of each; it is called only if there are stimulations
+   * @param reader returns the trials of all tasks; it is called only if there are stimulations
    * @param afterMs time of each rate after the centre of its row
    */
   static RateTable appendTo(ResponseEstimate undisturbed, Supplier<SpikeTrains> reader, Session session, double afterMs) {
