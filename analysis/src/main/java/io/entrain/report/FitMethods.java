@@ -1,5 +1,6 @@
 package io.entrain.report;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
@@ -13,6 +14,7 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.input.TimeCourse;
 import io.entrain.metrics.RecordedUnits;
+import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
@@ -22,6 +24,7 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import io.entrain.verdict.ConnectivityCheck;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -61,7 +64,26 @@ final class FitMethods {
   }
 
   boolean isDenoised() {
-    return has(ProvenanceFile.ESTIMATED_RATES);
+    Provenance.Refinement calibration = provenance.pilotRun();
+    return calibration != null && calibration.afterMs() > 0; // only an estimate can be shifted within its bins
+  }
+
+  /** Whether the network has a noise-corrected score. It has none if the recording has only the mean rates of each condition. */
+  boolean isScored() {
+    return hasVerdict(directory.resolve(ProvenanceFile.FIT_SUMMARY));
+  }
+
+  private static boolean hasVerdict(Path summary) {
+    try {
+      return new ObjectMapper().readTree(summary.toFile()).hasNonNull("verdict");
+    } catch (IOException _) {
+      return false; // the summary is damaged, and the report shows no score either
+    }
+  }
+
+  String scoredTrials() {
+    boolean paired = TrialCurrentsFile.read(files).filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+    return when(paired, "the simulated trials of the score came in antithetic pairs, which had opposite trial currents");
   }
 
   /** The steps up to the end of the training. All fits have equally many clauses, which are empty if they do not apply. */
@@ -72,6 +94,8 @@ final class FitMethods {
     RecordedUnits units = RecordedUnits.of(config);
     FitMethod.Description method = FitMethod.of(config).describe(stored.design(), units, parameter("tau_plas"));
     Optional<String> imaging = NeuronAttributes.imaging(directory);
+    List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
+    List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
@@ -79,7 +103,7 @@ final class FitMethods {
             "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         recording(),
-        when(has("comparison-sessions.csv"), "the units of several sessions were pooled"),
+        when(isPooled(), "the units of several sessions were pooled"),
         imaging.orElse(""),
         method.inputs(),
         method.hiddenNeurons(),
@@ -96,16 +120,21 @@ final class FitMethods {
         when(spec.excitatory() != null, "the units with " + spec.excitatory() + " were taken to be excitatory"),
         when(parameter("plastic_wiring.sign").equals("dale"), "the weights obeyed Dale's law"),
         method.initialWeights(),
-        when(ExperimentFiles.stimulations(directory).stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
+        when(stimulations.stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
         when(
             stored.design().start().stimulations(),
             "the weights from the stimulated neurons were adjusted to reproduce the recorded changes of the mean rates of the others"),
-        when(!spec.predict().isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", spec.predict())),
+        when(!predicted.isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", predicted)),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)"
             + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
         method.caveat(),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
+  }
+
+  private boolean isPooled() {
+    return has("comparison-sessions.csv") || Objects.requireNonNullElse(provenance.sources(), InitSources.GENERATED).targetFiles().stream()
+        .flatMap(file -> ConvertedRecording.session(file).stream()).anyMatch(session -> SessionPart.of(session).size() > 1);
   }
 
   /** The size of the recording, which the estimated rates describe, too. */

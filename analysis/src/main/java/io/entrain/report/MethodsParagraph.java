@@ -20,7 +20,7 @@ final class MethodsParagraph {
     }
     List<String> clauses = merged(fits.stream().map(FitMethods::training).toList());
     clauses.add(scoring(fits));
-    clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.scoredBins())).toList()));
+    clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.scoredBins(), fit.scoredTrials())).toList()));
     if (fits.getFirst().heldOutFold() > 0) {
       clauses.add("held-out trials that are interleaved with training trials do not test for drift during a session");
     }
@@ -59,6 +59,9 @@ final class MethodsParagraph {
   private static String scoring(List<FitMethods> fits) {
     if (fits.getFirst().heldOutFold() == 0) {
       return "no trials were held out, so the scores are not cross-validated";
+    }
+    if (fits.stream().noneMatch(FitMethods::isScored)) {
+      return "trials were held out, but there were too few single trials for a noise-corrected score";
     }
     long folds = fits.stream().map(FitMethods::heldOutFold).distinct().count();
     String seeds = fits.size() > folds ? " with " + fits.size() / folds + " seeds" : "";

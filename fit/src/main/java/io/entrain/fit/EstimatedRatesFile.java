@@ -5,6 +5,7 @@ import io.entrain.fit.data.RateTable;
 import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialEvents;
 import io.entrain.recording.TrialRates;
 import java.nio.file.Path;
@@ -21,10 +22,10 @@ import java.util.stream.Collectors;
 public final class EstimatedRatesFile {
   private EstimatedRatesFile() {}
 
-  /** Writes the file and returns true, unless the rates are those of the recording. */
+  /** Writes the file and returns true, unless the recording itself says what is to be learned. */
   public static boolean write(Path file, EstimatedRates rates, RecordingFile recording, AlignmentCheck alignment) {
     Optional<RateTable> targets = rates.targets();
-    if (targets.isEmpty()) {
+    if (targets.isEmpty() && rates.stimulations().stream().allMatch(Stimulation::learned)) {
       return false;
     }
     Map<String, String> settings = new HashMap<>();
@@ -33,7 +34,7 @@ public final class EstimatedRatesFile {
     ConvertedRecording.Session session = rates.session();
     new ConvertedRecording(
         session.neurons(), session.trials(), session.tasks(), session.timing(), shown(rates, recording.path()).stored(), List.of(),
-        Optional.empty(), session.stimulations(), rates.provenance(settings)).write(file, targets.get().stored());
+        Optional.empty(), session.stimulations(), rates.provenance(settings)).write(file, targets.orElseGet(rates::table).stored());
     return true;
   }
 

@@ -194,8 +194,13 @@ public record ConvertedRecording(
 
   /** The rates to be learned in a file that {@code entrain convert} wrote, Hz, a table for each task. */
   public static List<float[]> rates(Path path) {
+    return rates(path, 0);
+  }
+
+  /** The rates in the trials outside of a fold, from 1. If the file has no such fold, these are all trials. */
+  public static List<float[]> rates(Path path, int heldOutFold) {
     try (Hdf5File file = Hdf5File.open(path)) {
-      String name = file.textAttribute("/", TARGETS);
+      String name = file.exists(fold(heldOutFold)) ? fold(heldOutFold) : file.textAttribute("/", TARGETS);
       int tasks = Math.toIntExact(file.shape(name)[0]);
       float[] all = file.floats(name);
       int size = all.length / tasks;

@@ -67,12 +67,17 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     };
     RecordedCouplings couplings =
         new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), reporter, listener);
-    if (!Files.exists(parameterFile())) {
+    boolean userParameters = Files.exists(parameterFile());
+    if (!userParameters) {
       chooseParameters(rates, couplings, listener);
       reportParameters(rates, alignment);
     }
     CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), plan.overrides(), reporter);
     Continuation.requireHidden(spec, calibration.config(), directory);
+    if (!spec.events().isEmpty() && (userParameters || calibration.config().population().feedForward() == 0)) {
+      String reason = userParameters ? parameterFile() + " sets the inputs" : "the network has no input neurons";
+      reporter.warn(Warning.Kind.EVENTS, "`events` only chooses the events that figures mark, because " + reason);
+    }
     Draft draft = writeDraft(calibration, rates, alignment, couplings, listener);
     Map<String, Object> decisions = Map.of(
         PARAMETERS, calibration.config().digest(), "couplings", draft.design.start().couplings(), "denoising", denoising, "events",

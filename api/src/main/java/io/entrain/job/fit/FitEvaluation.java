@@ -8,6 +8,7 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -34,6 +35,7 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialEvents;
 import io.entrain.training.TestOptions;
 import java.nio.file.Files;
@@ -61,6 +63,7 @@ record FitEvaluation(
 
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
+    warnIfLearned(prepared.plan().spec().predict());
     FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
@@ -69,6 +72,15 @@ record FitEvaluation(
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
     return scored;
+  }
+
+  /** Releases before 0.8.0 learned all stimulations of a recording with a rare condition or without single trials. */
+  private void warnIfLearned(List<String> toPredict) {
+    ExperimentFiles.stimulations(directory.path()).stream().filter(Stimulation::learned).map(Stimulation::name).distinct()
+        .filter(toPredict::contains).forEach(
+            name -> reporter.warn(
+                "`predict` " + SafeText.printableWords(name) + ": an earlier release has let this network learn the stimulation all the "
+                    + "same, so its effect is no prediction; fit again in a new directory"));
   }
 
   private List<String> trialChecksums() {

@@ -78,8 +78,8 @@ public final class TrainingSet {
         .filter(trial -> heldOutFold == 0 || trials.number("fold", trial) != heldOutFold).count();
   }
 
-  /** The smoothed PSTHs that the conversion has stored. */
+  /** The smoothed PSTHs that the conversion has stored for the trials outside of the held-out fold. */
   public RateTable smoothedPsths() {
-    return RateTable.ofStored(ConvertedRecording.rates(path()), description.neurons().rows());
+    return RateTable.ofStored(ConvertedRecording.rates(path(), heldOutFold), description.neurons().rows());
   }
 }

@@ -120,7 +120,9 @@ record Tiled(boolean signalsCondition) implements FitMethod {
 
   @Override
   public Description describe(FitDesign design, RecordedUnits units, String decay) {
-    String inputs = "input neurons that fired in sequence throughout the trial signalled the time and the condition";
+    String inputs = signalsCondition
+        ? "input neurons that fired in sequence throughout the trial signalled the time and the condition"
+        : "the network had custom input neurons, which its parameter file describes";
     if (!design.start().regression()) {
       return Description.ofInputs(inputs);
     }
