@@ -64,7 +64,7 @@ public final class NetworkAnalyser {
     List<MeanActivity> activity = halves.stream().map(half -> half[0].mean(half[1])).toList();
     double[] rates = meanRates(activity);
     PopulationConfig population = experiment.config().population();
-    TargetShapes targets = TargetShapes.of(experiment.tasks().stream().map(TaskTables::targets).toList());
+    TargetShapes targets = TargetShapes.of(experiment.tasks().stream().map(TaskTables::targets).toList()).withoutHidden(units);
     long seed = experiment.config().seed();
     InputBalance balance = InputBalance.of(experiment.model(), restored.network().learned().weights(), rates);
     WeightMatrix matrix = new WeightMatrix(experiment.model().staticSynapses(), plastic);
@@ -73,10 +73,11 @@ public final class NetworkAnalyser {
         new NetworkAnalysis.Neurons(
             excitatory(population),
             IntStream.range(0, units.allNeurons()).map(neuron -> plastic.end(neuron) - plastic.begin(neuron)).toArray(),
-            balance.excitation(), balance.inhibition(), learned.fixedDirections(restored.loop()), inputDimensions(halves, plastic)),
+            balance.excitation(), balance.inhibition(), learned.fixedDirections(restored.loop()), inputDimensions(halves, plastic),
+            units.hiddenCount()),
         WeightSimilarity.of(plastic, targets, population::isExcitatory, rates, seed),
         WeightSimilarity.of(plastic, targets, neuron -> !population.isExcitatory(neuron), rates, seed),
-        WeightQuantiles.of(plastic, population::isExcitatory),
+        WeightQuantiles.among(units, plastic, population::isExcitatory),
         LeadingEigenvalues.of(units.allNeurons(), matrix::multiply),
         currents(plastic, activity, groups),
         TuningWeights.of(plastic, targets, population::isExcitatory), components(activity));
@@ -181,7 +182,7 @@ public final class NetworkAnalyser {
       if (neuron >= units.allNeurons()) {
         groupOf[neuron] = "feed-forward";
       } else if (attributes.has(column)) {
-        groupOf[neuron] = attributes.textOr(column, neuron, "unknown");
+        groupOf[neuron] = units.group(attributes, column, neuron);
       } else {
         groupOf[neuron] = HiddenNeurons.population(experiment.config(), neuron);
       }

@@ -1,5 +1,7 @@
 package io.entrain.analysis;
 
+import io.entrain.metrics.RecordedUnits;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -38,9 +40,25 @@ public record NetworkAnalysis(
    * @param inhibition mean current from synapses with negative weights, at most 0
    * @param fixedDirections how many directions of its weights the data have fixed; NaN if the network does not store P
    * @param inputDimensions how many dimensions its plastic inputs have; NaN also for neurons that were left out to save time
+   * @param hidden the number of hidden neurons. They come last, and are neither excitatory nor inhibitory
    */
   public record Neurons(
-      boolean[] excitatory, int[] inputs, double[] excitation, double[] inhibition, double[] fixedDirections, double[] inputDimensions) {}
+      boolean[] excitatory, int[] inputs, double[] excitation, double[] inhibition, double[] fixedDirections, double[] inputDimensions,
+      int hidden) {
+    /** The measures of a network without hidden neurons. */
+    public Neurons(
+        boolean[] excitatory, int[] inputs, double[] excitation, double[] inhibition, double[] fixedDirections, double[] inputDimensions) {
+      this(excitatory, inputs, excitation, inhibition, fixedDirections, inputDimensions, 0);
+    }
+
+    /** The same measures without the hidden neurons. */
+    public Neurons recorded() {
+      RecordedUnits units = RecordedUnits.of(inputs.length, hidden);
+      return new Neurons(
+          Arrays.copyOf(excitatory, units.count()), Arrays.copyOf(inputs, units.count()), units.select(excitation),
+          units.select(inhibition), units.select(fixedDirections), units.select(inputDimensions));
+    }
+  }
 
   /** Magnitude of the largest eigenvalue, ms; NaN if none was found. */
   public double largestEigenvalue() {

@@ -1,6 +1,8 @@
 package io.entrain.analysis;
 
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.NeuronTable;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,10 @@ public final class TargetShapes {
       shapes[neuron] = normalised(shape) ? shape : null;
     }
     return new TargetShapes(shapes);
+  }
+
+  TargetShapes withoutHidden(RecordedUnits units) {
+    return new TargetShapes(Arrays.copyOf(shapes, units.count()));
   }
 
   /** Removes mean and size; false if there are none. */

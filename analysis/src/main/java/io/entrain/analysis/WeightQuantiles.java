@@ -1,6 +1,7 @@
 package io.entrain.analysis;
 
 import io.entrain.linalg.Quantiles;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -17,16 +18,21 @@ public record WeightQuantiles(double[] excitatory, double[] inhibitory) {
 
   /** Sorts the weights of {@code table}, which is in order of the postsynaptic neuron. */
   public static WeightQuantiles of(SynapseTable table, IntPredicate excitatory) {
-    int neurons = table.rows().size();
-    return new WeightQuantiles(
-        quantiles(table, source -> source < neurons && excitatory.test(source)),
-        quantiles(table, source -> source < neurons && !excitatory.test(source)));
+    return among(RecordedUnits.of(table.rows().size(), 0), table, excitatory);
   }
 
-  private static double[] quantiles(SynapseTable table, IntPredicate sources) {
+  /** The same without the synapses from and onto hidden neurons. */
+  static WeightQuantiles among(RecordedUnits units, SynapseTable table, IntPredicate excitatory) {
+    int neurons = units.count();
+    return new WeightQuantiles(
+        quantiles(table, neurons, source -> source < neurons && excitatory.test(source)),
+        quantiles(table, neurons, source -> source < neurons && !excitatory.test(source)));
+  }
+
+  private static double[] quantiles(SynapseTable table, int neurons, IntPredicate sources) {
     Quantiles weights =
         Quantiles.of(
-            IntStream.range(0, table.synapses()).filter(synapse -> sources.test(table.partners()[synapse]))
+            IntStream.range(0, table.offsets()[neurons]).filter(synapse -> sources.test(table.partners()[synapse]))
                 .mapToDouble(table.weights()::get).toArray());
     double[] percentiles = new double[weights.count() == 0 ? 0 : PERCENT + 1];
     Arrays.setAll(percentiles, percent -> weights.at((double) percent / PERCENT));

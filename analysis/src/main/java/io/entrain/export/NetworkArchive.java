@@ -1,5 +1,6 @@
 package io.entrain.export;
 
+import io.entrain.attributes.NeuronRole;
 import io.entrain.cell.GlifModel;
 import io.entrain.cell.WhiteNoise;
 import io.entrain.config.TimeConfig;
@@ -7,6 +8,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.hdf5.ElementType;
 import io.entrain.linalg.RealArray;
 import io.entrain.metrics.NpzWriter;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Writes a network as an archive of arrays for NumPy. docs/reference/files.md lists the arrays. */
@@ -53,6 +56,10 @@ final class NetworkArchive {
     int[] excitatory = IntStream.range(0, network.neurons()).map(i -> network.config().population().isExcitatory(i) ? 1 : 0).toArray();
     npz.begin("excitatory", ElementType.INT32, excitatory.length);
     npz.put(excitatory);
+    Optional<List<String>> roles = RecordedUnits.of(network.config()).roles();
+    if (roles.isPresent()) {
+      npz.texts(NeuronRole.COLUMN, roles.get());
+    }
     writeCells(network.cell());
     numbers("tau_plastic", network.constants().synapses().tauPlasMs());
     numbers("external", network.constantInput());

@@ -2,6 +2,7 @@ package io.entrain.export;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
 import io.entrain.cell.GlifModel;
 import io.entrain.config.PopulationConfig;
 import io.entrain.files.AtomicFile;
@@ -10,6 +11,7 @@ import io.entrain.files.Json;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.synapse.SynapseConstants;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,10 +70,10 @@ final class SonataNetwork {
     PopulationConfig population = network.config().population();
     List<String> rows = new ArrayList<>(List.of("node_type_id population model_type model_template dynamics_params ei"));
     for (int type = 1; type <= TYPES.size(); type++) {
-      String name = TYPES.get(type - 1);
       boolean excitatory = type == 1;
       OptionalInt first = IntStream.range(0, network.neurons()).filter(i -> population.isExcitatory(i) == excitatory).findFirst();
       if (first.isPresent()) {
+        String name = RecordedUnits.of(network.config()).isHidden(first.getAsInt()) ? NeuronRole.HIDDEN : TYPES.get(type - 1);
         json("components/" + name + ".json", constants(first.getAsInt()));
         rows.add("%d %s point_neuron %s %s.json %s".formatted(type, NETWORK, MODEL, name, name.charAt(0)));
       }

@@ -5,6 +5,8 @@ import io.entrain.analysis.GroupCurrents;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.PrincipalComponents;
 import io.entrain.analysis.WeightSimilarity;
+import io.entrain.attributes.NeuronRole;
+import io.entrain.metrics.RecordedUnits;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,11 +41,12 @@ public final class AnalysisTables {
   private static CsvTable neurons(NetworkAnalysis.Neurons neurons) {
     CsvTable table =
         new CsvTable("neuron", "plastic_inputs", "excitation", "inhibition", "fixed_directions", "input_dimensions", "population");
-    for (int neuron = 0; neuron < neurons.inputs().length; neuron++) {
+    RecordedUnits units = RecordedUnits.of(neurons.inputs().length, neurons.hidden());
+    for (int neuron = 0; neuron < units.allNeurons(); neuron++) {
       table.add(
           neuron + 1, neurons.inputs()[neuron], neurons.excitation()[neuron], neurons.inhibition()[neuron],
           neurons.fixedDirections()[neuron], neurons.inputDimensions()[neuron],
-          neurons.excitatory()[neuron] ? "excitatory" : "inhibitory");
+          units.isHidden(neuron) ? NeuronRole.HIDDEN : neurons.excitatory()[neuron] ? "excitatory" : "inhibitory");
     }
     return table;
   }

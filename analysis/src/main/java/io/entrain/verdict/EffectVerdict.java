@@ -7,7 +7,8 @@ import io.entrain.perturbation.GroupEffect;
 /**
  * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks, and whether it can be believed.
  *
- * @param group an area without its perturbed neurons, {@code driven}, or {@code others} or {@code all} if there is one area
+ * @param group an area without its perturbed neurons, {@code driven}, {@code driven hidden}, or {@code others} or {@code all}
+ *     if there is one area
  * @param neurons number of neurons in the group
  * @param rateHz without the perturbation
  * @param lowHz lower end of the 95 % interval of sampling noise: that of the simulated trials and, if the recording was analysed, that of

@@ -11,6 +11,7 @@ import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +22,13 @@ public final class PerturbationTrials {
   private static final double MIN_SILENCING = 0.8;
 
   private final SessionPart session;
+  private final List<Stimulation> ofNetwork;
   private final List<Stimulation> stimulations;
   private final Lazy<List<StimulationResponse>> responses;
 
   /** {@code ofNetwork}: its stimulations, which say whether it has learned them. */
   public PerturbationTrials(SessionTrials trials, List<Stimulation> ofNetwork) {
+    this.ofNetwork = ofNetwork;
     session = trials.part();
     stimulations = session.stimulations(ofNetwork);
     responses = new Lazy<>(() -> stimulations.isEmpty() ? List.of() : StimulationResponse.of(trials.read(), stimulations));
@@ -34,7 +37,7 @@ public final class PerturbationTrials {
   /** The verdict on a group; empty if it was not recorded in the session, or if no trials decide it. */
   public Optional<EffectVerdict> judge(PerturbationResults results, GroupEffect group) {
     int[] own = inSession(group.neurons());
-    if (own.length < Arrays.stream(group.neurons()).filter(neuron -> neuron < results.recordedNeurons()).count()) {
+    if (own.length < group.neurons().length) {
       return Optional.empty();
     }
     return responses.get().stream().filter(response -> isSame(results, response))
@@ -66,11 +69,11 @@ public final class PerturbationTrials {
     return shared / Math.max(toMs - fromMs, stimulation.toMs() - stimulation.fromMs());
   }
 
-  /** Whether the same recorded neurons were silenced, or driven in the same direction, for at least half of the same time. */
+  /** Whether the same neurons were silenced, or driven in the same direction, for at least half of the same time. */
   private boolean isSame(PerturbationResults results, StimulationResponse response) {
     int[] neurons = inSession(results.perturbed().neurons());
     if (neurons.length == 0 || !Arrays.equals(neurons, response.stimulation().neurons().stream().toArray())
-        || overlap(results, response.stimulation()) < 0.5) {
+        || overlap(results, response.stimulation()) < 0.5 || !reachesSameHidden(results, response.stimulation())) {
       return false;
     }
     double changeHz = response.changeHz(neurons).mean();
@@ -79,5 +82,11 @@ public final class PerturbationTrials {
     return results.choice().change() instanceof Change.Drive(var _, double current)
         ? changeHz * current > 0
         : changeHz <= -MIN_SILENCING * rateHz;
+  }
+
+  private boolean reachesSameHidden(PerturbationResults results, Stimulation inSession) {
+    BitSet different = Stimulation.in(ofNetwork, inSession.task()).orElseThrow().neurons();
+    Arrays.stream(results.perturbed().neurons()).forEach(different::flip);
+    return different.length() <= results.recordedNeurons();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.ChangedRates;
 import io.entrain.perturbation.PerturbationResultsFile;
 import java.io.IOException;
@@ -26,7 +27,7 @@ class AgreementTest {
         .array("change_hz", new double[][][] {{{1, 9, 3}, {5, 9, 7}}})
         .array("change_error_hz", new double[][][] {{{1, 0, 1}, {1, 0, 1}}})
         .write(folder.resolve("perturbations/silenced.h5"));
-    Map<String, ChangedRates> effects = PerturbationResultsFile.changedRates(folder, _ -> true);
+    Map<String, ChangedRates> effects = PerturbationResultsFile.changedRates(folder, RecordedUnits.of(3, 0), _ -> true);
     assertThat(effects).containsOnlyKeys("silenced");
     assertThat(effects.get("silenced").changes()).containsExactly(1, Double.NaN, 3, 5, Double.NaN, 7);
     assertThat(effects.get("silenced").reliability()).isCloseTo(1 - 1 / 5.0, within(1e-12));
@@ -34,6 +35,6 @@ class AgreementTest {
 
   @Test
   void shouldFindNoEffectsIfNothingWasPerturbed() {
-    assertThat(PerturbationResultsFile.changedRates(folder, _ -> true)).isEmpty();
+    assertThat(PerturbationResultsFile.changedRates(folder, RecordedUnits.of(3, 0), _ -> true)).isEmpty();
   }
 }

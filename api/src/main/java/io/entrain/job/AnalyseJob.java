@@ -6,6 +6,7 @@ import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.ChangedRates;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredNetwork;
@@ -81,7 +82,8 @@ public final class AnalyseJob {
   /** The effects of the stored perturbations of the weights that were analysed. */
   private static Map<String, ChangedRates> changedRates(Network network) {
     StoredResults results = StoredResults.in(network.directory());
-    return PerturbationResultsFile.changedRates(network.directory(), file -> {
+    RecordedUnits units = RecordedUnits.of(StoredNetwork.in(network.directory()).config());
+    return PerturbationResultsFile.changedRates(network.directory(), units, file -> {
       StoredResult result = results.perturbation(file);
       return result.state() != StoredResult.State.STALE && result.checkpointLoop() == network.analysis().loop();
     });

@@ -34,7 +34,7 @@ final class InferredSigns {
             Warning.Kind.COUPLINGS,
             "The labels excitatory and inhibitory of this network are not cell types. "
                 + (hidden
-                    ? "They stand for its recorded and its hidden neurons."
+                    ? "All recorded neurons are called excitatory, and the hidden ones are neither."
                     : origin + " If you know the types, fit with `excitatory`.")));
   }
 }

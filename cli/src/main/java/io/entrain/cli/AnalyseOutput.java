@@ -61,7 +61,7 @@ final class AnalyseOutput extends JobConsole {
   /** The result as JSON. Numbers that each neuron has are medians over neurons. */
   private static Map<String, @Nullable Object> fields(AnalyseJob.Network network) {
     NetworkAnalysis analysis = network.analysis();
-    NetworkAnalysis.Neurons neurons = analysis.neurons();
+    NetworkAnalysis.Neurons neurons = analysis.neurons().recorded();
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("directory", network.directory().toString());
     fields.put("checkpoint_loop", analysis.loop());
@@ -77,7 +77,7 @@ final class AnalyseOutput extends JobConsole {
   }
 
   private void print(Path directory, NetworkAnalysis analysis) {
-    NetworkAnalysis.Neurons neurons = analysis.neurons();
+    NetworkAnalysis.Neurons neurons = analysis.neurons().recorded();
     screen.line(directory + ", " + (analysis.loop() == 0 ? "untrained" : "loop " + analysis.loop()) + "; medians over neurons:");
     screen.line("  excitation " + median("%.2f", neurons.excitation()) + ", inhibition " + median("%.2f", neurons.inhibition()));
     double[] inputs = Arrays.stream(neurons.inputs()).filter(count -> count > 0).asDoubleStream().toArray();
@@ -88,6 +88,9 @@ final class AnalyseOutput extends JobConsole {
     screen.line(
         "    from excitatory neurons " + text(analysis.fromExcitatory()) + ", from inhibitory ones " + text(analysis.fromInhibitory()));
     screen.line("  largest eigenvalue of all weights " + RunText.number("%.2f", analysis.largestEigenvalue()) + " ms");
+    if (analysis.neurons().hidden() > 0) {
+      screen.line("  the medians and correlations leave out the " + analysis.neurons().hidden() + " hidden neurons");
+    }
     if (!analysis.components().isEmpty()) {
       printComponents(analysis.components());
     }

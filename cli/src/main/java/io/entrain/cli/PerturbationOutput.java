@@ -11,6 +11,7 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
@@ -182,10 +183,13 @@ final class PerturbationOutput extends JobConsole {
     NeuronSet neurons = results.perturbed();
     int all = results.ratesHz().length;
     long hidden = Arrays.stream(neurons.neurons()).filter(neuron -> neuron >= results.recordedNeurons() && neuron < all).count();
+    int[] recorded = Arrays.stream(neurons.neurons()).filter(neuron -> neuron < results.recordedNeurons()).toArray();
+    boolean mixed = hidden > 0 && recorded.length > 0;
+    double rateHz = mixed ? Vectors.mean(Vectors.select(results.ratesHz(), recorded)) : neurons.rateHz();
     return results.synapses() > 0
         ? results.synapses() + " synapses"
         : neurons.neurons().length + " neurons" + (hidden > 0 ? ", " + hidden + " of them hidden" : "")
-            + (Double.isNaN(neurons.rateHz()) ? "" : String.format(Locale.ROOT, " (mean rate %.2f Hz)", neurons.rateHz()));
+            + (Double.isNaN(rateHz) ? "" : String.format(Locale.ROOT, " (mean rate %.2f Hz%s)", rateHz, mixed ? " without these" : ""));
   }
 
   private static TextTable table(int task, TaskEffects effects) {

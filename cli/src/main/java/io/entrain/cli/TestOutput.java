@@ -3,6 +3,7 @@ package io.entrain.cli;
 import io.entrain.job.TestJob;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import io.entrain.plot.Format;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the results of a test, and one line for each trial if there is no progress bar. */
@@ -62,11 +64,11 @@ final class TestOutput extends JobConsole {
         screen.detail("  explained variance of the targets: " + text(explained));
         results.areas().forEach((area, neurons) -> screen.detail("    in " + area + ": " + text(explained.select(neurons))));
       });
-      InputBalance balance = results.balances().get(task);
-      screen.detail(
-          String.format(
-              Locale.ROOT, "  mean synaptic current: excitation %.3f, inhibition %.3f", mean(balance.excitation()),
-              mean(balance.inhibition())));
+      screen.detail("  mean synaptic current: " + text(balance(results, task, false)));
+      InputBalance ofHidden = balance(results, task, true);
+      if (ofHidden.excitation().length > 0) {
+        screen.detail("    in the hidden neurons, which no other line includes: " + text(ofHidden));
+      }
       correlations.heldOut().ifPresent(
           heldOut -> screen.line(
               String.format(
@@ -88,13 +90,24 @@ final class TestOutput extends JobConsole {
     fields.put("correlation_trial", TestCorrelations.Summary.of(correlations.singleTrials()));
     fields.put("correlation_mean", TestCorrelations.Summary.of(correlations.meanOfTrials()));
     fields.put("explained", correlations.explainedShare());
-    fields.put("excitation", mean(results.balances().get(task).excitation()));
-    fields.put("inhibition", mean(results.balances().get(task).inhibition()));
+    fields.put("excitation", mean(balance(results, task, false).excitation()));
+    fields.put("inhibition", mean(balance(results, task, false).inhibition()));
     return fields;
+  }
+
+  /** The currents onto the hidden neurons, or onto the others. */
+  private static InputBalance balance(TestResults results, int task, boolean hidden) {
+    InputBalance all = results.balances().get(task);
+    RecordedUnits units = RecordedUnits.of(results.attributes(), all.excitation().length);
+    return all.ofNeurons(IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) == hidden).toArray());
   }
 
   private static double mean(double[] ofNeurons) {
     return TestCorrelations.Summary.of(ofNeurons).mean();
+  }
+
+  private static String text(InputBalance balance) {
+    return String.format(Locale.ROOT, "excitation %.3f, inhibition %.3f", mean(balance.excitation()), mean(balance.inhibition()));
   }
 
   private static String text(double[] correlations) {

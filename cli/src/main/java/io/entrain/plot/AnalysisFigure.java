@@ -48,8 +48,8 @@ public final class AnalysisFigure {
   static Figure of(NetworkAnalysis analysis) {
     List<PanelSheet.Panel> panels =
         List.of(
-            balance(analysis.neurons()),
-            directions(analysis.neurons()),
+            balance(analysis.neurons().recorded()),
+            directions(analysis.neurons().recorded()),
             weights(analysis),
             similarity("from excitatory neurons", analysis.fromExcitatory()),
             similarity("from inhibitory neurons", analysis.fromInhibitory()),

@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -33,11 +34,11 @@ final class ControlSets {
   }
 
   /**
-   * Checks that there are enough other neurons.
+   * Checks that there are enough other neurons. {@code populationOf}: names the population of a neuron.
    *
    * @throws ConfigException if there are not
    */
-  static void requirePossible(BitSet chosen, PopulationConfig population) {
+  static void requirePossible(BitSet chosen, PopulationConfig population, IntFunction<String> populationOf) {
     if (chosen.length() > population.neurons()) {
       throw new ConfigException("--controls: there are none for feed-forward neurons");
     }
@@ -45,9 +46,10 @@ final class ControlSets {
       long inside = chosen.stream().filter(neuron -> population.isExcitatory(neuron) == excitatory).count();
       long all = IntStream.range(0, population.neurons()).filter(neuron -> population.isExcitatory(neuron) == excitatory).count();
       if (inside > 0 && 2 * inside >= all) {
+        int member = chosen.stream().filter(neuron -> population.isExcitatory(neuron) == excitatory).findFirst().orElseThrow();
         throw new ConfigException(
             "--controls: %d of %d %s neurons are chosen; must be less than half, because random sets are drawn from the others"
-                .formatted(inside, all, excitatory ? "excitatory" : "inhibitory"));
+                .formatted(inside, all, populationOf.apply(member)));
       }
     }
   }

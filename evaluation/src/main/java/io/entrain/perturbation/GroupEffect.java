@@ -7,14 +7,15 @@ import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TaskEffects.Members;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.recording.SessionPart;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * What a perturbation does to the mean rate of a group of neurons while it lasts, on average over the tasks.
@@ -30,24 +31,28 @@ import java.util.stream.IntStream;
 public record GroupEffect(
     String name, int series, int[] neurons, boolean driven, double rateHz, Estimate changeHz, IntToDoubleFunction cutFraction,
     Map<String, GroupEffect> sessions) {
-  /** The index of the perturbed neurons in {@link PlannedPerturbation#groups}. */
-  private static final int PERTURBED = 1;
-
-  /** The effects on the driven neurons, and on the other neurons of each area, or on all others if there is only one area. */
+  /** The effects on the driven units, on the other units of each area or of the only one, and on the driven hidden neurons. */
   static List<GroupEffect> of(
       PlannedPerturbation perturbation, List<Members> groups, List<TrialPairs> tasks, AttributeTable attributes, RecordedUnits units) {
     boolean drives = perturbation.choice().change() instanceof Change.Drive;
-    int[] areas = IntStream.range(0, groups.size()).filter(group -> groups.get(group).isArea()).toArray();
-    IntStream others = drives && perturbation.neurons().nextClearBit(0) >= units.count()
-        ? IntStream.empty()
-        : areas.length == 0 ? IntStream.of(0) : Arrays.stream(areas);
+    boolean hasOthers = !drives || perturbation.neurons().nextClearBit(0) < units.count();
+    boolean hasAreas = groups.stream().anyMatch(Members::isArea);
+    IntPredicate isPerturbed = series -> series > 0 && !groups.get(series).isArea();
+    IntPredicate isHidden = series -> units.isHidden(groups.get(series).neurons()[0]);
+    List<Integer> rows = new ArrayList<>();
+    for (int series = hasAreas ? 1 : 0; series < groups.size(); series++) {
+      if (isPerturbed.test(series) ? drives : hasOthers) {
+        rows.add(isPerturbed.test(series) && !isHidden.test(series) ? 0 : rows.size(), series);
+      }
+    }
     int from = tasks.getFirst().bins().begin(Period.DURING);
     int to = tasks.getFirst().bins().end(Period.DURING);
     Map<String, int[]> sessions = units.select(attributes).groups(SessionPart.COLUMN);
-    return IntStream.concat(drives ? IntStream.of(PERTURBED) : IntStream.empty(), others).mapToObj(series -> {
-      boolean driven = drives && series == PERTURBED;
+    return rows.stream().map(series -> {
+      boolean driven = isPerturbed.test(series);
+      String name = !driven ? groups.get(series).name() : isHidden.test(series) ? "driven hidden" : "driven";
       BiFunction<int[], Map<String, GroupEffect>, GroupEffect> measure = (neurons, parts) -> new GroupEffect(
-          driven ? "driven" : groups.get(series).name(), series, neurons, driven,
+          name, series, neurons, driven,
           Estimate.average(tasks.stream().map(task -> task.aloneHz(neurons, from, to)).toList()).mean(),
           Estimate.average(tasks.stream().map(task -> task.changeHz(neurons, from, to)).toList()),
           source -> perturbation.cut().map(cut -> cut.fraction(source, neurons)).orElse(0.0), parts);

@@ -1,11 +1,14 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.Vectors;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.TaskEffects.Group;
 import io.entrain.perturbation.TimeBins.Period;
@@ -86,12 +89,12 @@ public final class PerturbationResultsFile {
   }
 
   /** Reads the changes of rates by the perturbations in a data directory, by name. {@code wanted} chooses among their files. */
-  public static Map<String, ChangedRates> changedRates(Path directory, Predicate<Path> wanted) {
+  public static Map<String, ChangedRates> changedRates(Path directory, RecordedUnits units, Predicate<Path> wanted) {
     Map<String, ChangedRates> all = new TreeMap<>();
     for (String name : names(directory)) {
       Path file = directory.resolve(FOLDER).resolve(name + ENDING);
       if (wanted.test(file)) {
-        all.put(name, read(file));
+        all.put(name, read(file, units));
       }
     }
     return all;
@@ -137,7 +140,7 @@ public final class PerturbationResultsFile {
         .map(name -> name.substring(0, name.length() - ENDING.length())).sorted().toList();
   }
 
-  private static ChangedRates read(Path path) {
+  private static ChangedRates read(Path path, RecordedUnits units) {
     try (Hdf5File file = Hdf5File.open(path)) {
       double[] changes = file.doubles("change_hz");
       double[] errors = file.doubles("change_error_hz");
@@ -153,7 +156,8 @@ public final class PerturbationResultsFile {
           changes[first + neuron] = Double.NaN;
         }
       }
-      return ChangedRates.of(changes, errors);
+      int[] ofUnits = IntStream.range(0, changes.length).filter(i -> !units.isHidden(i % neurons)).toArray();
+      return ChangedRates.of(Vectors.select(changes, ofUnits), Vectors.select(errors, ofUnits));
     }
   }
 
@@ -166,7 +170,10 @@ public final class PerturbationResultsFile {
   static void write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
     List<TaskEffects> tasks = results.tasks();
-    results.weights().addTo(new Hdf5Writer(FileHeader.current(results.parametersDigest())))
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
+    int neurons = results.ratesHz().length;
+    RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
+    results.weights().addTo(writer)
         .attribute("/", PERTURBATION, results.choice().toString())
         .attribute("/", "trials", results.trials())
         .ints("neurons", results.perturbed().neurons())

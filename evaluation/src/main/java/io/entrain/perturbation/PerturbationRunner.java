@@ -215,7 +215,7 @@ public final class PerturbationRunner {
       List<List<TrialResponse>> responses = respond(network, bins, 0, change, spikes);
       List<InputBalance> balances = network.balances(spikes.totals());
       SpikeFile.Origin origin =
-          new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances, false);
+          new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances, units, false);
       SpikeFile.write(file, format, log, origin, () -> NeuronAttributes.labels(directory, neurons));
       return responses;
     }

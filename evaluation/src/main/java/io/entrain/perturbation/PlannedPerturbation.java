@@ -7,6 +7,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.experiment.TaskTables;
 import io.entrain.input.EventPulses;
@@ -72,7 +73,7 @@ record PlannedPerturbation(
       throw new ConfigException(option + " " + condition + ": feed-forward neurons receive no current");
     }
     if (controls) {
-      ControlSets.requirePossible(neurons, population);
+      ControlSets.requirePossible(neurons, population, neuron -> HiddenNeurons.population(experiment.config(), neuron));
     }
     int first = choice.fromMs() == null ? 1 : stepsUntil(choice.fromMs(), time, 0) + 1;
     int last = choice.toMs() == null ? time.steps() : stepsUntil(choice.toMs(), time, 1);
@@ -157,13 +158,13 @@ record PlannedPerturbation(
 
   /**
    * Groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the first ones by
-   * area if the network has several.
+   * area if the network has several, and at last the perturbed hidden neurons.
    */
   List<Members> groups(AttributeTable attributes, RecordedUnits units) {
     int[] others = others(neurons, units);
     List<Members> groups = new ArrayList<>();
     groups.add(new Members(others.length == units.count() ? "all" : "others", false, others));
-    int[] own = neurons.stream().filter(neuron -> neuron < units.allNeurons()).toArray();
+    int[] own = neurons.stream().filter(neuron -> neuron < units.count()).toArray();
     if (own.length > 0) {
       groups.add(new Members("perturbed", false, own));
     }
@@ -174,6 +175,10 @@ record PlannedPerturbation(
       if (IntStream.range(0, attributes.rows()).mapToObj(area::apply).distinct().count() > 1) {
         areas.forEach((name, members) -> groups.add(new Members(name, true, members.stream().mapToInt(Integer::intValue).toArray())));
       }
+    }
+    int[] hidden = neurons.stream().filter(units::isHidden).toArray();
+    if (hidden.length > 0) {
+      groups.add(new Members("perturbed hidden", false, hidden));
     }
     return groups;
   }

@@ -52,7 +52,9 @@ class ControlSetsTest {
   void shouldRefuseIfThereAreNotEnoughOthers() {
     BitSet most = new BitSet();
     most.set(0, 800);
-    assertThatThrownBy(() -> ControlSets.requirePossible(most, POPULATION)).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(
+        () -> ControlSets.requirePossible(most, POPULATION, neuron -> POPULATION.isExcitatory(neuron) ? "excitatory" : "inhibitory"))
+        .isInstanceOf(ConfigException.class)
         .hasMessage(
             "--controls: 800 of 1500 excitatory neurons are chosen; must be less than half, because random sets are drawn from the others");
   }

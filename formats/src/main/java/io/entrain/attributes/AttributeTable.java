@@ -139,7 +139,8 @@ public final class AttributeTable implements Condition.Columns {
   /** {@inheritDoc} Empty cells do not matter. */
   @Override
   public boolean isBoolean(String column) {
-    List<String> cells = Arrays.stream(Objects.requireNonNull(cells(column), column)).filter(cell -> !cell.isEmpty()).toList();
+    List<String> cells = Arrays.stream(Objects.requireNonNull(cells(column), column))
+        .filter(cell -> !cell.isEmpty() && !cell.equals(Condition.NOT_APPLICABLE)).toList();
     return !cells.isEmpty() && cells.stream().allMatch(Condition::isTruthValue);
   }
 

@@ -3,8 +3,10 @@ package io.entrain.experiment;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
+import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
 import io.entrain.metrics.RecordedUnits;
+import io.entrain.metrics.TestResults;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 /**
  * The neurons of a network, for conditions. Columns are those of {@code neurons.csv} and, unless it has them itself, {@value #NUMBER} (from
  * 1) and {@value #EXCITATORY}. Feed-forward neurons, which follow the others, can be chosen only by the column {@value #FEED_FORWARD}.
+ * A comparison of a column that hidden neurons lack never selects them, and they are neither excitatory nor inhibitory.
  */
 public final class ChoosableNeurons {
   private static final String NUMBER = "neuron";
@@ -41,13 +44,29 @@ public final class ChoosableNeurons {
       known = known.with(NUMBER, IntStream.rangeClosed(1, neurons).asDoubleStream().toArray());
     }
     if (!known.has(EXCITATORY)) {
-      known = known.with(EXCITATORY, texts(neurons, population::isExcitatory));
+      String[] signs = texts(neurons, population::isExcitatory);
+      Arrays.fill(signs, units.count(), neurons, "");
+      known = known.with(EXCITATORY, signs);
     }
+    known = withoutEmptyCellsOfHidden(known);
     int all = neurons + population.feedForward();
     table = population.feedForward() == 0
         ? known
         : known.select(IntStream.range(0, all).map(neuron -> neuron < neurons ? neuron : -1).toArray())
             .with(FEED_FORWARD, texts(all, neuron -> neuron >= neurons));
+  }
+
+  /** An empty area stays, because the units without an area have their own hidden neurons. */
+  private AttributeTable withoutEmptyCellsOfHidden(AttributeTable known) {
+    AttributeTable marked = known;
+    for (String column : known.columns()) {
+      if (units.hiddenCount() > 0 && !column.equalsIgnoreCase(TestResults.AREA)) {
+        String[] cells = known.texts(column).toArray(String[]::new);
+        Arrays.setAll(cells, neuron -> units.isHidden(neuron) && cells[neuron].isEmpty() ? Condition.NOT_APPLICABLE : cells[neuron]);
+        marked = marked.with(column, cells);
+      }
+    }
+    return marked;
   }
 
   private static String[] texts(int rows, IntPredicate holds) {
@@ -73,7 +92,8 @@ public final class ChoosableNeurons {
       IntStream.range(0, end).filter(neuron -> matches[neuron]).forEach(chosen::set);
     }
     if (chosen.isEmpty()) {
-      throw new ConfigException(option + " " + condition + ": selects no neuron" + valuesOfColumns(condition));
+      String hint = units.hiddenCount() > 0 ? "; role == 'hidden' selects the hidden neurons" : "";
+      throw new ConfigException(option + " " + condition + ": selects no neuron" + valuesOfColumns(condition) + hint);
     }
     return chosen;
   }
@@ -104,7 +124,8 @@ public final class ChoosableNeurons {
     for (String column : table.columns()) {
       if (names(condition, column) && !table.isBoolean(column)) {
         List<String> values = IntStream.range(0, table.rows()).filter(row -> Double.isNaN(table.number(column, row)))
-            .mapToObj(row -> table.text(column, row)).filter(value -> !value.isEmpty()).distinct().toList();
+            .mapToObj(row -> table.text(column, row)).filter(value -> !value.isEmpty() && !value.equals(Condition.NOT_APPLICABLE))
+            .distinct().toList();
         text.append(values.isEmpty() ? "" : "; " + column + " has the values " + SafeText.list(values, MAX_LISTED, SafeText::quoted));
       }
     }

@@ -3,6 +3,7 @@ package io.entrain.initialisation;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.metrics.FiringRate;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.InitialActivity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,6 +90,7 @@ public record InitReport(
       all.add(String.format(Locale.ROOT, HARDLY_FIRE + " (%.2f Hz), and a silent network does not learn; %s", rateHz, remedy));
       problems.put(Problem.SILENCE, all.getLast());
     }
-    return new InitReport(activity.excitatoryRateHz(), activity.inhibitoryRateHz(), tasks, all, Collections.unmodifiableMap(problems));
+    double inhibitoryHz = RecordedUnits.of(config).hiddenCount() > 0 ? Double.NaN : activity.inhibitoryRateHz();
+    return new InitReport(activity.excitatoryRateHz(), inhibitoryHz, tasks, all, Collections.unmodifiableMap(problems));
   }
 }

@@ -9,6 +9,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -35,6 +36,10 @@ public final class NpzWriter {
       case INT32 -> "<i4";
       case INT64 -> "<i8";
     };
+    begin(name, format, shape);
+  }
+
+  private void begin(String name, String format, long... shape) throws IOException {
     String sizes = Arrays.stream(shape).mapToObj(size -> size + ",").collect(Collectors.joining());
     String description = "{'descr': '%s', 'fortran_order': False, 'shape': (%s), }".formatted(format, sizes);
     int padded = HEADER - MAGIC.length - Short.BYTES;
@@ -61,6 +66,15 @@ public final class NpzWriter {
     byte[] bytes = new byte[numbers.length * Long.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(numbers);
     zip.write(bytes);
+  }
+
+  /** Writes a whole array of texts. */
+  public void texts(String name, List<String> texts) throws IOException {
+    int width = texts.stream().mapToInt(String::length).max().orElse(1);
+    begin(name, "<U" + width, texts.size());
+    for (String text : texts) {
+      put(Arrays.copyOf(text.codePoints().toArray(), width));
+    }
   }
 
   /** Completes the archive. */

@@ -1,6 +1,7 @@
 package io.entrain.metrics;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SpikeLog.Chunk;
@@ -87,10 +88,11 @@ final class NwbUnits {
     typed(writer, TIMES + "_index", COMMON, "VectorIndex").attribute(TIMES + "_index", "description", "where the spikes of each unit end")
         .referenceAttribute(TIMES + "_index", "target", TIMES);
     Map<String, String> columns = new LinkedHashMap<>(Map.of("spike_times", "times of the spikes, s"));
-    for (String column : Stream.of("id", TestResults.AREA).filter(attributes::has).toList()) {
+    for (String column : Stream.of("id", TestResults.AREA, NeuronRole.COLUMN).filter(attributes::has).toList()) {
       String name = column.equals("id") ? "recorded_id" : column;
       writer.variableLengthTexts("units/" + name, Arrays.stream(neurons).mapToObj(neuron -> attributes.text(column, neuron)).toList());
-      columns.put(name, column + " of the recorded unit that the neuron has learned");
+      boolean role = column.equals(NeuronRole.COLUMN);
+      columns.put(name, role ? "trained, untrained, held out or hidden" : column + " of the recorded unit that the neuron has learned");
     }
     table(typed(writer, "units", "core", "Units"), "units", "simulated neurons, numbered from 0", columns);
   }

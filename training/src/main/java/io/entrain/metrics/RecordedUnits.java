@@ -4,8 +4,10 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.input.EventPulses;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -93,5 +95,22 @@ public final class RecordedUnits {
   /** The rows of the units in a table of all neurons. */
   public AttributeTable select(AttributeTable ofAllNeurons) {
     return ofAllNeurons.select(neurons);
+  }
+
+  /** The values of the units, from those of all neurons. */
+  public double[] select(double[] ofAllNeurons) {
+    return Vectors.select(ofAllNeurons, neurons);
+  }
+
+  /** The group of a neuron by a column of the table of all neurons. The hidden neurons are a group of their own. */
+  public String group(AttributeTable table, String column, int neuron) {
+    return isHidden(neuron) ? NeuronRole.HIDDEN : table.textOr(column, neuron, "unknown");
+  }
+
+  /** The role of each neuron, for files with all of them; empty if none is hidden. */
+  public Optional<List<String>> roles() {
+    return hidden == 0
+        ? Optional.empty()
+        : Optional.of(IntStream.range(0, allNeurons).mapToObj(i -> isHidden(i) ? NeuronRole.HIDDEN : NeuronRole.TRAINED).toList());
   }
 }

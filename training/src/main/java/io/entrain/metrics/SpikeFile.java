@@ -1,6 +1,7 @@
 package io.entrain.metrics;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.NeuronRole;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.files.AtomicFile;
 import io.entrain.hdf5.ElementType;
@@ -9,6 +10,7 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SpikeLog.Chunk;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -39,7 +41,8 @@ public final class SpikeFile {
    * @param antithetic whether pairs of trials have opposite trial currents
    */
   public record Origin(
-      String parametersDigest, WeightsId weights, int trials, double stimOffMs, List<InputBalance> balances, boolean antithetic) {}
+      String parametersDigest, WeightsId weights, int trials, double stimOffMs, List<InputBalance> balances, RecordedUnits units,
+      boolean antithetic) {}
 
   /**
    * What is known of the neurons and tasks, which an NWB file names.
@@ -90,6 +93,7 @@ public final class SpikeFile {
     double[] stops = IntStream.rangeClosed(1, log.trials()).mapToDouble(log::startMs).toArray();
     Hdf5Writer writer = header();
     InputBalance.write(writer, origin.balances());
+    origin.units().roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
     return new SpikeDatasets(offsets, starts, stops, tasks)
         .addTo(writer, chunks.size(), i -> log.timesMs(chunks.get(i)), i -> widened(log.neurons(chunks.get(i))));
   }
@@ -119,6 +123,10 @@ public final class SpikeFile {
       npz.put(starts);
       npz.begin("task", ElementType.INT32, tasks.length);
       npz.put(tasks);
+      Optional<List<String>> roles = origin.units().roles();
+      if (roles.isPresent()) {
+        npz.texts(NeuronRole.COLUMN, roles.get());
+      }
       npz.finish();
     });
   }

@@ -169,7 +169,7 @@ public record TestResults(
       return targets.length;
     }
 
-    /** Mean rate of all neurons over all trials. */
+    /** Mean rate of all neurons that are not hidden, over all trials. */
     public double meanRateHz() {
       return trials.stream().mapToDouble(Trial::meanRateHz).average().orElse(Double.NaN);
     }
@@ -190,7 +190,7 @@ public record TestResults(
    *
    * @param currents synaptic current averaged in the rolling window, [row][M]
    * @param spikeSteps spike times as 1-based steps, [M][spike]
-   * @param meanRateHz mean rate of all neurons of the network over the whole trial
+   * @param meanRateHz mean rate of all neurons that are not hidden, over the whole trial
    */
   public record Trial(float[][] currents, int[][] spikeSteps, double meanRateHz) {
     /** The synaptic current of a neuron, one value per row. */

@@ -58,14 +58,15 @@ final class OverviewRecorder {
 
   /** The weights between areas; between the two populations if no areas are known. */
   private GroupWeights weights(LearnedRows weights, AttributeTable attributes) {
-    int neurons = RecordedUnits.of(experiment.config()).allNeurons();
+    RecordedUnits units = RecordedUnits.of(experiment.config());
+    int neurons = units.allNeurons();
     int feedForward = experiment.model().feedForward();
     boolean areas = attributes.has(TestResults.AREA);
     String[] names = new String[neurons + feedForward];
     Arrays.fill(names, FEED_FORWARD);
     for (int neuron = 0; neuron < neurons; neuron++) {
       names[neuron] =
-          areas ? attributes.textOr(TestResults.AREA, neuron, "unknown") : HiddenNeurons.population(experiment.config(), neuron);
+          areas ? units.group(attributes, TestResults.AREA, neuron) : HiddenNeurons.population(experiment.config(), neuron);
     }
     List<String> groups = Stream.concat(
         Arrays.stream(names, 0, neurons).distinct().sorted(), Arrays.stream(names, neurons, names.length).distinct()).distinct().toList();

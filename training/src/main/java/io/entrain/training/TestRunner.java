@@ -93,7 +93,7 @@ public final class TestRunner {
       TestResults results = runTrials(listener);
       SpikeFile.Origin origin =
           new SpikeFile.Origin(
-              config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(),
+              config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(), units,
               experiment.hasAntitheticTests());
       SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, units.allNeurons()));
       return results;
@@ -189,7 +189,7 @@ public final class TestRunner {
   private List<SourceCurrents> sources(AttributeTable attributes) {
     int feedForward = experiment.model().feedForward();
     String[] areaOf = new String[attributes.rows() + feedForward];
-    Arrays.setAll(areaOf, neuron -> neuron < attributes.rows() ? attributes.textOr(TestResults.AREA, neuron, "unknown") : "feed-forward");
+    Arrays.setAll(areaOf, neuron -> neuron < attributes.rows() ? units.group(attributes, TestResults.AREA, neuron) : "feed-forward");
     List<String> areas = Arrays.stream(areaOf).distinct().sorted().toList();
     int[] indices = Arrays.stream(areaOf).mapToInt(areas::indexOf).toArray();
     return areas.size() < 2 || !attributes.has(TestResults.AREA)
@@ -258,7 +258,7 @@ public final class TestRunner {
     if (currents != null) {
       currents.complete(inputs);
     }
-    double rate = FiringRate.hz(counts, 0, units.allNeurons(), config.time().dtMs(), config.time().steps());
+    double rate = FiringRate.hz(counts, 0, units.count(), config.time().dtMs(), config.time().steps());
     return new TimedTrial(
         new TestResults.Trial(recorder.currents(), recorder.spikeSteps(), rate), counts, (System.nanoTime() - start) * 1e-9);
   }

@@ -3,6 +3,7 @@ package io.entrain.config.expression;
 import io.entrain.config.UnknownColumnException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -17,6 +18,11 @@ import java.util.regex.Pattern;
  * cases, and so are {@code false}, {@code no} and 0.
  */
 public final class Condition {
+  /**
+   * The cell of a column that does not apply to a row. As with NULL in SQL, neither a comparison with it nor the negation of one holds.
+   */
+  public static final String NOT_APPLICABLE = "\0";
+
   private static final int MAX_DEPTH = 100;
   private static final Pattern ZERO_FRACTION = Pattern.compile("^(-?\\d+)\\.0+$");
   /** Single precision keeps all decimal numbers with this many digits apart. */
@@ -28,6 +34,10 @@ public final class Condition {
   private final ExpressionScanner scanner;
   private final Columns columns;
   private int depth;
+  /** Whether the part that is being parsed stands under an odd number of negations. */
+  private boolean negated;
+  /** The columns of the comparison that is being parsed. */
+  private final List<String> compared = new ArrayList<>();
 
   /** The columns of a table. */
   public interface Columns {
@@ -145,17 +155,31 @@ public final class Condition {
     }
     try {
       if (scanner.take('!') || scanner.takeWord("not")) {
-        return single().negate();
+        negated = !negated;
+        Predicate<UnaryOperator<String>> test = single().negate();
+        negated = !negated;
+        return test;
       }
       if (scanner.take('(')) {
         Predicate<UnaryOperator<String>> test = either();
         scanner.require(')');
         return test;
       }
-      return comparison();
+      return applicableComparison();
     } finally {
       depth--;
     }
+  }
+
+  /** A comparison that does not apply gets the value which is false after all negations around it. */
+  private Predicate<UnaryOperator<String>> applicableComparison() throws ValueException {
+    compared.clear();
+    Predicate<UnaryOperator<String>> test = comparison();
+    for (String column : compared) {
+      Predicate<UnaryOperator<String>> notApplicable = row -> NOT_APPLICABLE.equals(row.apply(column));
+      test = negated ? test.or(notApplicable) : test.and(notApplicable.negate());
+    }
+    return test;
   }
 
   private Predicate<UnaryOperator<String>> comparison() throws ValueException {
@@ -231,6 +255,7 @@ public final class Condition {
       unknown.initCause(new UnknownColumnException(name));
       throw unknown;
     }
+    compared.add(name);
     return new Operand.Column(name);
   }
 }
