@@ -149,7 +149,7 @@ class Experiment:
     def simulate(
         self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None, hidden: bool = False
     ) -> Spikes:
-        """Simulates trials of each condition with frozen weights, and returns the spikes of all neurons.
+        """Simulates independent trials of each condition with frozen weights, and returns the spikes of all neurons.
 
         ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, each call gives other trials,
         and a script gives the same ones whenever it is run. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
@@ -166,7 +166,7 @@ class Experiment:
         scored = restore is None and all(
             (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
         folder = directory / stored.SIMULATED if scored else directory
-        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
+        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder, "independent": True}
         command.run("test", directory, *command.options(given))
         if scored:
             (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")

@@ -28,11 +28,15 @@ public final class TestJob {
    */
   public record Request(
       Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes,
-      @Nullable Long seed, Path folder) {
+      @Nullable Long seed, Path folder, TestOptions.Sampling sampling) {
     /** A test with the usual random numbers. */
     public Request(
         Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes) {
-      this(directory, trials, neurons, checkpoint, spikes, null, directory);
+      this(directory, trials, neurons, checkpoint, spikes, null, directory, TestOptions.Sampling.DEFAULT);
+    }
+
+    public Request with(TestOptions.Sampling other) {
+      return new Request(directory, trials, neurons, checkpoint, spikes, seed, folder, other);
     }
   }
 
@@ -55,7 +59,8 @@ public final class TestJob {
     RestorePoint checkpoint = Checkpoints.chosen(directory, request.checkpoint()).orElse(null);
     TestOptions.SpikeOutput spikes = request.spikes();
     TestOptions options =
-        new TestOptions(request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes, request.seed());
+        new TestOptions(
+            request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes, request.seed(), request.sampling());
     Path folder = request.folder().equals(request.directory()) ? directory.path() : request.folder();
     Directories.create(folder);
     reporter.advanced("reading the network", 0, 1);

@@ -101,6 +101,11 @@ final class TestCommand extends BaseCommand {
       description = "Write the results there, without figures, and keep the last test of DIR, such as the trials that a fit has scored.")
   private @Nullable Path folder;
 
+  @Option(
+      names = "--independent",
+      description = "Simulate independent trials in a fit of release 0.7.0, too, whose trials otherwise come in antithetic pairs.")
+  private boolean independent;
+
   @Option(names = "--no-plot", description = "Write only HDF5 files, no figures.")
   private boolean noPlot;
 
@@ -111,9 +116,10 @@ final class TestCommand extends BaseCommand {
     RestorePoint checkpoint = OptionConverters.Checkpoint.point(restore);
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
     boolean submitted = submission.given(spec());
-    if ((seed != null || folder != null) && (submitted || perturbation.given())) {
+    if ((seed != null || folder != null || independent) && (submitted || perturbation.given())) {
       throw new ConfigException(
-          (seed != null ? "--seed" : "--save-in") + ": applies only to a test on this machine without a perturbation");
+          (seed != null ? "--seed" : independent ? "--independent" : "--save-in")
+              + ": applies only to a test on this machine without a perturbation");
     }
     if (perturbation.given()) {
       if (submitted) {
@@ -139,7 +145,7 @@ final class TestCommand extends BaseCommand {
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,
         spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat), seed,
-        folder == null ? directory : folder);
+        folder == null ? directory : folder, independent ? TestOptions.Sampling.INDEPENDENT : TestOptions.Sampling.DEFAULT);
     if (submitted) {
       Job job = new Job.Test(trials, typed("--neurons"), restore, typed("--spikes"), spikesFormat, noPlot, figures.name());
       return submission.submit(this, directory, job, outputFormat.json());

@@ -6,6 +6,7 @@ import static io.entrain.cli.StoredTables.effects;
 import static io.entrain.cli.StoredTables.select;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.comparison.SpikeTrains;
 import io.entrain.files.Directories;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredResult;
@@ -102,5 +103,14 @@ class EarlierPulseFitsIT {
     succeed("fit", fit, stored.resolve("day1.h5"), "-t", 1, "--format", "svg");
     assertThat(StoredRelease.lastLoops(fit, 3)).isEqualTo(expected("interrupted"));
     assertThat(ProvenanceFile.read(fit).heldOutFold()).isEqualTo(3);
+  }
+
+  @Test
+  void shouldWarnOfAntitheticPairsUnlessIndependentTrialsAreAskedFor() {
+    Path fit = stored.resolve("fitted");
+    assertThat(succeed("test", fit, "-n", 4, "--no-plot", "-o", "json")).contains("not independent");
+    assertThat(succeed("test", fit, "-n", 4, "--spikes", "all", "--no-plot", "-o", "json", "--independent"))
+        .doesNotContain("not independent");
+    assertThat(SpikeTrains.read(fit.resolve("spikes.h5")).antithetic()).isFalse();
   }
 }

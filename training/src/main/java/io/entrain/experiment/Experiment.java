@@ -249,9 +249,9 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return tasks.getFirst().trialCurrents();
   }
 
-  /** Whether pairs of test trials have opposite trial currents. The networks of release 0.6.0 keep their independent trials. */
+  /** Whether pairs of test trials have opposite trial currents by default. Only the networks of release 0.7.0 keep such trials. */
   public boolean hasAntitheticTests() {
-    return trialCurrents().filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+    return trialCurrents().filter(TrialCurrents::antitheticTests).isPresent();
   }
 
   /** The mean spike traces of the feed-forward neurons at each update of the weights in a task, 1/ms. */

@@ -19,11 +19,13 @@ public final class TrialCurrentsFile {
   private static final String PRIVATE = "private";
   private static final String CONSTANT_SHARE = "constant_share";
   private static final String TAU = "tau_ms";
+  private static final String INDEPENDENT_TESTS = "independent_tests";
 
   private TrialCurrentsFile() {}
 
   static void write(ExperimentFiles files, TrialCurrents currents) {
-    writer(files, currents.timeCourse()).ints(GROUP, currents.groups()).array(LOADINGS, currents.loadings())
+    writer(files, currents.timeCourse()).attribute("/", INDEPENDENT_TESTS, 1).ints(GROUP, currents.groups())
+        .array(LOADINGS, currents.loadings())
         .doubles(PRIVATE, currents.privateDeviations()).write(files.path(ExperimentFiles.TRIAL_CURRENTS));
   }
 
@@ -41,7 +43,9 @@ public final class TrialCurrentsFile {
       if (!Stream.concat(Arrays.stream(loadings), Stream.of(deviations)).flatMapToDouble(Arrays::stream).allMatch(Double::isFinite)) {
         throw new DataFileException(path, "datasets " + LOADINGS + " and " + PRIVATE, "must contain only finite numbers");
       }
-      return Optional.of(new TrialCurrents(file.array(int[].class, GROUP, neurons), loadings, deviations, timeCourse(file, path)));
+      TimeCourse course = timeCourse(file, path);
+      boolean antithetic = !course.isConstant() && !file.hasAttribute("/", INDEPENDENT_TESTS);
+      return Optional.of(new TrialCurrents(file.array(int[].class, GROUP, neurons), loadings, deviations, course, antithetic));
     }
   }
 

@@ -16,7 +16,24 @@ import org.jspecify.annotations.Nullable;
  */
 public record TestOptions(
     int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
-    @Nullable Long seed) {
+    @Nullable Long seed, Sampling sampling) {
+  /** How the trial currents of different trials are related. */
+  public enum Sampling {
+    /** Trials are independent, but a network of release 0.7.0 keeps its antithetic pairs, with a warning. */
+    DEFAULT,
+    /** Trials are independent in any network. */
+    INDEPENDENT,
+    /** Pairs of trials have opposite currents, which makes the score of a fit less noisy. Networks of release 0.6.0 have no pairs. */
+    ANTITHETIC
+  }
+
+  /** Options of a test with the default sampling. */
+  public TestOptions(
+      int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
+      @Nullable Long seed) {
+    this(trials, neurons, restorePoint, threads, spikes, seed, Sampling.DEFAULT);
+  }
+
   /** Options of a test with the usual random numbers. */
   public TestOptions(int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
     this(trials, neurons, restorePoint, threads, spikes, null);

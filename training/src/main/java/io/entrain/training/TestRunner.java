@@ -81,6 +81,11 @@ public final class TestRunner {
 
   /** Runs the trials. Writes the file of spikes into a folder, if the options ask for it. */
   public TestResults run(Path folder, TrainingListener listener) {
+    if (options.sampling() == TestOptions.Sampling.DEFAULT && isAntithetic() && options.trials() > TrialBatch.PAIR_DISTANCE) {
+      listener.warn(
+          "these trials are not independent: in a network of release 0.7.0, trials 1 and 3, 2 and 4 and so on have opposite trial "
+              + "currents. For statistics over trials, test with --independent");
+    }
     TestOptions.SpikeOutput output = options.spikes();
     if (output == null) {
       return runTrials(listener);
@@ -94,10 +99,18 @@ public final class TestRunner {
       SpikeFile.Origin origin =
           new SpikeFile.Origin(
               config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(), units,
-              experiment.hasAntitheticTests());
+              isAntithetic());
       SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, units.allNeurons()));
       return results;
     }
+  }
+
+  private boolean isAntithetic() {
+    return switch (options.sampling()) {
+      case DEFAULT -> experiment.hasAntitheticTests();
+      case INDEPENDENT -> false;
+      case ANTITHETIC -> experiment.trialCurrents().filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+    };
   }
 
   private String stream() {
@@ -161,7 +174,7 @@ public final class TestRunner {
     }
     List<TestCorrelations.Sums> sums = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     AtomicInteger finished = new AtomicInteger();
-    network.run(TrialBatch.of(stream(), experiment.hasAntitheticTests(), CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
+    network.run(TrialBatch.of(stream(), isAntithetic(), CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
       int[] _ = simulation.apply(recorder(new int[0], sums.get(trial % tasks)));
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
@@ -229,7 +242,7 @@ public final class TestRunner {
   /** Runs all trials of all tasks. Returns them in order of trial, then task. */
   private List<TimedTrial> runAll(TrainingListener listener) {
     int tasks = experiment.tasks().size();
-    TrialBatch batch = TrialBatch.of(stream(), experiment.hasAntitheticTests(), options.trials(), tasks);
+    TrialBatch batch = TrialBatch.of(stream(), isAntithetic(), options.trials(), tasks);
     AtomicInteger next = new AtomicInteger();
     return network.run(batch, (trial, inputs, simulation) -> {
       TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);

@@ -103,7 +103,8 @@ record FitEvaluation(
         .of(
             recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(), CompareJob.DEFAULT_BIN_MS,
             design);
-    return TestJob.run(new TestJob.Request(directory.path(), simulated, null, null, spikes), directory, reporter.context());
+    TestJob.Request request = new TestJob.Request(directory.path(), simulated, null, null, spikes);
+    return TestJob.run(request.with(TestOptions.Sampling.ANTITHETIC), directory, reporter.context());
   }
 
   /** A fit that was not compared has only its test. */
