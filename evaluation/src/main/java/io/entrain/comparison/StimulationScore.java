@@ -47,7 +47,7 @@ public record StimulationScore(
 
   private String size() {
     if (Double.isNaN(sizeError())) {
-      return "";
+      return Double.isNaN(recordedErrorHz) ? "" : ", which is within its noise";
     }
     return sizeError() < -1
         ? ", so the sign is wrong"
@@ -57,6 +57,12 @@ public record StimulationScore(
   private String singleNeurons() {
     if (!Double.isFinite(explained)) {
       return "";
+    }
+    if (explained < 0) {
+      String factor = String.format(Locale.ROOT, "; a common factor for all rates has %.2f", commonFactorExplained);
+      return String.format(
+          Locale.ROOT, " R\u00b2 over neurons is %.2f, worse than predicting no change%s.", explained,
+          Double.isFinite(commonFactorExplained) ? factor : "");
     }
     double gain = explained - commonFactorExplained;
     String relation = gain > MIN_GAIN ? "better than" : gain < -MIN_GAIN ? "worse than" : "about as good as";

@@ -59,6 +59,11 @@ public record VarianceShare(
     return explainedByDenoised.isKnown() ? explainedByDenoised : explainedByMean;
   }
 
+  /** Whether no baseline predicts the held-out trials better than a constant rate, so that they cannot judge a network. */
+  public boolean hasNegativeBaseline() {
+    return baseline().value() <= 0 && !(explainedByDenoised.value() > 0);
+  }
+
   /** Whether the score says anything. A runaway makes its error large, so it also counts wherever the baseline is known. */
   public boolean hasScore() {
     return explained.isKnown() || (Double.isFinite(explained.value()) && baseline().isKnown());
@@ -75,7 +80,7 @@ public record VarianceShare(
    */
   public boolean isPoor(double spread) {
     double error = Math.max(spread, Math.min(explained.error(), baseline().error()));
-    return hasSignal() && explained.value() + error < MIN_OF_BASELINE * baseline().value();
+    return hasSignal() && baseline().value() > 0 && explained.value() + error < MIN_OF_BASELINE * baseline().value();
   }
 
   /** Whether the responses stand out from the noise, by two standard errors. */

@@ -65,6 +65,12 @@ final class VerdictRules {
           Limit.NOTHING_HELD_OUT,
           "Whether it explains other trials as well is not known: fit it in a new directory, with a recording converted with `folds` 5.");
     }
+    if (score.hasNegativeBaseline()) {
+      return new FitVerdict(
+          Limit.NOISE,
+          "What limits the result is the recording: it has too little signal to judge the network, because even the baseline scores "
+              + "below 0. Record more trials, or convert with fewer conditions.");
+    }
     double error = uncertainty(score, comparison);
     // The error of a fit that has failed is large, too, but more trials would not help it.
     boolean failed = score.isPoor(Double.isNaN(comparison.spread()) ? 0 : comparison.spread());

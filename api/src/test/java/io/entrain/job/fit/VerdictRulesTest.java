@@ -191,4 +191,13 @@ class VerdictRulesTest {
     assertThat(VerdictRules.of(failed, comparison(all(-3), 0.91, 0.3), true, CUES, true, Optional.empty()).text())
         .contains("`inputs` tiled").doesNotContain("more trials");
   }
+
+  @Test
+  void shouldBlameTheRecordingIfEvenTheBaselineIsNegative() {
+    VarianceShare weak = new VarianceShare(
+        VarianceShare.HELD_OUT, 40, "all", 30, new Share(0.2, 0.05), new Share(-1.58, 0.3), new Share(-1.6, 0.4), new Share(-1.49, 0.56));
+    assertThat(weak.isPoor()).isFalse();
+    assertThat(VerdictRules.of(weak, comparison(all(-1.58), -1.49, 0), true, TILED, false, Optional.empty()).text())
+        .contains("too little signal").doesNotContain("below the baseline");
+  }
 }
