@@ -79,15 +79,20 @@ public final class EstimatedRates implements RatesToLearn {
     return methods.stream().findFirst().map(first -> methods.size() == 1 ? first : "an estimate for each session, such as " + first);
   }
 
-  /** Names the conditions whose rates are unreliable, because they have too few training trials; empty if there are none. */
+  /** Names the conditions whose rates are unreliable, because they have too few training trials; empty if none or all have. */
   public Optional<String> rareConditions() {
     Map<Integer, List<String>> sessionsOfTasks = new TreeMap<>();
-    for (PseudoPopulation population : populations) {
-      for (PseudoPopulation.Member member : population.members()) {
-        member.rare().forEach(task -> sessionsOfTasks.computeIfAbsent(task, _ -> new ArrayList<>()).add(member.trials().part().name()));
+    boolean anyRepeated = false;
+    for (SessionPart part : SessionPart.of(session)) {
+      for (int task : part.tasks()) {
+        if (training.trialCount(part, task) < RareConditions.MIN_TRIALS) {
+          sessionsOfTasks.computeIfAbsent(task, _ -> new ArrayList<>()).add(part.name());
+        } else {
+          anyRepeated = true;
+        }
       }
     }
-    if (sessionsOfTasks.isEmpty()) {
+    if (sessionsOfTasks.isEmpty() || !anyRepeated) {
       return Optional.empty();
     }
     String names = SafeText.list(List.copyOf(sessionsOfTasks.entrySet()), MAX_NAMED, rare -> {
@@ -97,7 +102,7 @@ public final class EstimatedRates implements RatesToLearn {
     });
     return Optional.of(
         "these conditions have fewer than two training trials, so their rates are unreliable: " + names
-            + ". The other conditions are denoised as usual. To leave rare ones out, convert with `keep_trials`");
+            + ". The other conditions are estimated as usual. To leave rare ones out, convert with `keep_trials`");
   }
 
   /** The denoised baseline of a session, in the bins in which it is compared with a network; empty if the rates are those of the file. */
@@ -241,7 +246,7 @@ public final class EstimatedRates implements RatesToLearn {
   @Override
   public synchronized RateTable table() {
     if (table == null) {
-      table = ratesHz(DenoisedRates::responses, 0).orElseGet(training::smoothedPsths);
+      table = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> training.smoothedPsths().firstConditions(tasks()));
     }
     return table;
   }

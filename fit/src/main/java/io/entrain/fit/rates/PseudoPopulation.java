@@ -33,7 +33,7 @@ final class PseudoPopulation {
    * @param binMs the width of the bins of its activity; 0 for spike times
    * @param rare the tasks of which it has too few training trials to know their noise
    */
-  record Member(TrainingTrials trials, double binMs, List<Integer> rare) {
+  private record Member(TrainingTrials trials, double binMs, List<Integer> rare) {
     private int[] neurons() {
       return trials.part().neurons();
     }
@@ -63,10 +63,6 @@ final class PseudoPopulation {
     boolean repeated = sessions.stream()
         .anyMatch(member -> Arrays.stream(member.trials.part().tasks()).anyMatch(task -> task < controls && !member.rare.contains(task)));
     return repeated ? group(sessions, controls) : List.of();
-  }
-
-  List<Member> members() {
-    return members;
   }
 
   private static List<PseudoPopulation> group(List<Member> sessions, int controls) {
