@@ -219,7 +219,7 @@ public final class ExperimentFiles {
   }
 
   /** Whether the network keeps its initial recurrent weights while it learns: couplings, or only weights from stimulated neurons. */
-  public boolean hasCouplings() {
+  public boolean keepsRecurrentWeights() {
     return Files.exists(path(CHANGE_PENALTY));
   }
 
@@ -231,7 +231,7 @@ public final class ExperimentFiles {
   /** Reads the penalty on changes of the plastic weights; null if there is none. */
   @Nullable
   ChangePenalty readChangePenalty() {
-    if (!hasCouplings()) {
+    if (!keepsRecurrentWeights()) {
       return null;
     }
     try (Hdf5File file = open(path(CHANGE_PENALTY), config.digest())) {
@@ -263,7 +263,7 @@ public final class ExperimentFiles {
 
   /** Leaves out what belongs to tasks in which the network is not trained. {@code ofTasks}: one for each task. */
   public <T> List<T> ofTrainedTasks(List<T> ofTasks) {
-    boolean coupled = hasCouplings();
+    boolean coupled = keepsRecurrentWeights();
     Set<Integer> others = stimulations(directory).stream().filter(each -> !Experiment.isTrained(each, coupled)).map(Stimulation::task)
         .collect(Collectors.toSet());
     return IntStream.range(0, ofTasks.size()).filter(task -> !others.contains(task)).mapToObj(ofTasks::get).toList();

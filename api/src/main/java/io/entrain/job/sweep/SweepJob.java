@@ -167,7 +167,7 @@ public final class SweepJob implements SweepListener {
               .formatted(directory.resolve(ExperimentFiles.OPTIONS), directory));
     }
     InitOptions options = SourceResolver.resolve(sources);
-    if (ownSources && original.files().hasCouplings()) {
+    if (ownSources && original.files().keepsRecurrentWeights()) {
       options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
     }
     Provenance.Refinement pilotRun = provenance.pilotRun();

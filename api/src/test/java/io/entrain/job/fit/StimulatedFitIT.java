@@ -8,7 +8,6 @@ import io.entrain.Entrain;
 import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
 import io.entrain.comparison.StimulationScore;
-import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -17,6 +16,8 @@ import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CalibrationStage;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
+import io.entrain.provenance.StoredDesign;
+import io.entrain.provenance.StoredNetwork;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import java.nio.file.Files;
@@ -87,7 +88,7 @@ class StimulatedFitIT {
 
   @Test
   void shouldLearnEachAtItsSizeAndPredictBothWithCouplings() {
-    assertThat(ExperimentDirectory.open(network).files().hasCouplings()).isTrue();
+    assertThat(StoredDesign.of(StoredNetwork.in(network)).keepsCouplings()).isTrue();
     assertLearnedAndPredicted(fitted, network);
     assertThat(StimulationScore.read(List.of(network))).isEqualTo(scores(fitted));
   }
@@ -101,6 +102,7 @@ class StimulatedFitIT {
   void shouldDoSoWithPulsesWhereLightReachesTheHiddenNeuronsOfAnArea() {
     assertLearnedAndPredicted(fit(recording, spec(false, "both").withInputs(Inputs.PULSES).withHidden(100)), folder.resolve("network"));
     assertThat(ExperimentFiles.stimulations(folder.resolve("network")).getFirst().neurons().cardinality()).isEqualTo(6 + 20);
+    assertThat(on("A", drive(folder.resolve("network"), "area == 'I' || role == 'hidden'")).verdictText()).doesNotContain("learned");
   }
 
   @Test

@@ -31,7 +31,9 @@ public record NetworkTraits(
 
   /** The traits of an initialised network. */
   public static NetworkTraits of(ExperimentDirectory directory, boolean embedded) {
-    return of(directory.loaded().experiment(), directory.files().hasCouplings(), embedded, ExperimentFiles.stimulations(directory.path()));
+    return of(
+        directory.loaded().experiment(), directory.files().keepsRecurrentWeights(), embedded,
+        ExperimentFiles.stimulations(directory.path()));
   }
 
   private static NetworkTraits of(ExperimentConfig config, boolean coupled, boolean embedded, List<Stimulation> stimulations) {
