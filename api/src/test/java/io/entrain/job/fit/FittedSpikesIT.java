@@ -18,8 +18,12 @@ import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.TimeCourse;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
+import io.entrain.job.TestJob;
 import io.entrain.linalg.Quantiles;
+import io.entrain.linalg.Vectors;
+import io.entrain.metrics.SpikeFormat;
 import io.entrain.network.SynapseTable;
+import io.entrain.training.TestOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +104,26 @@ class FittedSpikesIT {
     for (int windowMs : List.of(100, 400, 2000)) {
       assertThat(medianFano(simulated, windowMs) / medianFano(recorded, windowMs)).as("in %d ms", windowMs).isBetween(0.85, 1.15);
     }
+
+    TestOptions.SpikeOutput output = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
+    TestJob.run(new TestJob.Request(folder.resolve("network"), 600, null, null, output), JobContext.local(1, JobListener.NONE));
+    SpikeTrains requested = spikes("network/spikes.h5");
+    assertThat(correlationInPairs(simulated)).isLessThan(-0.4);
+    assertThat(correlationInPairs(requested)).isCloseTo(0, within(0.25));
+    assertThat(requested.antithetic()).isFalse();
+  }
+
+  /** The correlation between the spike counts of the trials that are antithetic pairs in the score of a fit. */
+  private static double correlationInPairs(SpikeTrains spikes) {
+    double[] counts = spikes.trials().stream().mapToDouble(trial -> trial.neurons().length).toArray();
+    double mean = Vectors.mean(counts);
+    double covariance = 0;
+    double variance = 0;
+    for (int trial = 0; trial < counts.length; trial++) {
+      covariance += (counts[trial] - mean) * (counts[trial ^ 2] - mean);
+      variance += (counts[trial] - mean) * (counts[trial] - mean);
+    }
+    return covariance / variance;
   }
 
   /** All units have a peak of 150 Hz at 100 ms. Within 5 ms of it, their mean rate is 134 Hz. */

@@ -2,6 +2,7 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.Entrain;
@@ -18,10 +19,12 @@ import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
+import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.Reporter;
 import io.entrain.job.sweep.SweepJob;
+import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
@@ -191,5 +194,27 @@ class PulseFitIT {
     assertThatThrownBy(() -> fit(SPEC.withVariability(true))).hasMessageStartingWith("`variability`");
     assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withHidden(10))).hasMessageContaining("only a network with `inputs` pulses");
     assertThatThrownBy(() -> SPEC.withHidden(5000)).hasMessage("`hidden` 5000: must be from 0 to 4096");
+  }
+
+  @Test
+  void shouldNotSelectHiddenNeuronsByAColumnThatTheyLack() {
+    for (String filter : List.of("id != 100", "!(id == 100)", "!(id == 100 && area == 'A') && id > 0")) {
+      assertThat(Entrain.open(network).perturb(Perturbation.silence(filter).during(350, 850).trials(2)).neurons()).as(filter)
+          .hasSize(MemoryRecording.UNITS - 1);
+    }
+    assertThatThrownBy(() -> silence(network, "!excitatory")).hasMessageContainingAll("selects no neuron", "role == 'hidden'");
+  }
+
+  @Test
+  void shouldGiveHiddenNeuronsTheirOwnGroupAndRole() {
+    PerturbationEffect driven = Entrain.open(network).perturb(Perturbation.drive("area == 'A'", 0.3).during(350, 850).trials(4));
+    assertThat(driven.verdicts()).extracting(EffectVerdict::group, EffectVerdict::neurons)
+        .containsExactly(tuple("driven", 12), tuple("B", 6), tuple("driven hidden", 128));
+
+    GroupWeights weights = TestResultsFile.read(network.resolve(TestResultsFile.NAME)).overview().weights().orElseThrow();
+    assertThat(weights.groups()).contains("A", "B", "hidden");
+    try (Hdf5File spikes = Hdf5File.open(network.resolve("spikes.h5"))) {
+      assertThat(spikes.texts("role")).hasSize(MemoryRecording.UNITS + HIDDEN).filteredOn("hidden"::equals).hasSize(HIDDEN);
+    }
   }
 }

@@ -1,0 +1,60 @@
+package io.entrain.job.fit;
+
+import io.entrain.fit.FitSpec;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** A combination of the features of a recording and of the options of its fit. */
+record FitCase(Inputs inputs, Set<Feature> features, long seed) {
+  enum Feature {
+    POOLED, LEARNED_STIMULATION, PREDICTED_STIMULATION, RARE_CONDITION, NO_FOLDS, GIVEN_TYPES, IMAGING, MEAN_RATES_ONLY, COUPLED_UNITS
+  }
+
+  static final int HIDDEN = 96;
+  static final String EXCITATORY = "type == 'pyr'";
+
+  /** Each kind of input with each feature, and each pair of features with tiled inputs. No third feature can mask a fault. */
+  static List<FitCase> allPairs(RandomGenerator random) {
+    List<FitCase> cases = new ArrayList<>();
+    for (Feature feature : Feature.values()) {
+      for (Inputs inputs : Inputs.values()) {
+        cases.add(new FitCase(inputs, EnumSet.of(feature), random.nextInt(1000)));
+      }
+      for (Feature other : Feature.values()) {
+        if (feature.compareTo(other) < 0) {
+          cases.add(new FitCase(Inputs.TILED, EnumSet.of(feature, other), random.nextInt(1000)));
+        }
+      }
+    }
+    return cases;
+  }
+
+  /** Two cases for each kind of input: one with a random half of the features, and one with the other half. */
+  static List<FitCase> sample(RandomGenerator random) {
+    List<FitCase> cases = new ArrayList<>();
+    List<Feature> shuffled = Arrays.asList(Feature.values());
+    for (Inputs inputs : Inputs.values()) {
+      Collections.shuffle(shuffled, random);
+      EnumSet<Feature> half = EnumSet.copyOf(shuffled.subList(0, shuffled.size() / 2));
+      cases.add(new FitCase(inputs, half, random.nextInt(1000)));
+      cases.add(new FitCase(inputs, EnumSet.complementOf(half), random.nextInt(1000)));
+    }
+    return cases;
+  }
+
+  boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  FitSpec spec() {
+    List<String> predicted = has(Feature.PREDICTED_STIMULATION) ? List.of(CaseRecording.PREDICTED) : List.of();
+    return new FitSpec(null, inputs, List.of(), predicted, has(Feature.GIVEN_TYPES) ? EXCITATORY : null, false, null, seed, List.of())
+        .withHidden(inputs == Inputs.PULSES ? HIDDEN : null);
+  }
+}
