@@ -11,7 +11,6 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
-import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
@@ -193,9 +192,8 @@ final class PerturbationOutput extends JobConsole {
     NeuronSet neurons = results.perturbed();
     int all = results.ratesHz().length;
     long hidden = Arrays.stream(neurons.neurons()).filter(neuron -> neuron >= results.recordedNeurons() && neuron < all).count();
-    int[] recorded = Arrays.stream(neurons.neurons()).filter(neuron -> neuron < results.recordedNeurons()).toArray();
-    boolean mixed = hidden > 0 && recorded.length > 0;
-    double rateHz = mixed ? Vectors.mean(Vectors.select(results.ratesHz(), recorded)) : neurons.rateHz();
+    boolean mixed = hidden > 0 && hidden < neurons.neurons().length;
+    double rateHz = neurons.rateHz();
     return results.synapses() > 0
         ? results.synapses() + " synapses"
         : neurons.neurons().length + " neurons" + (hidden > 0 ? ", " + hidden + " of them hidden" : "")

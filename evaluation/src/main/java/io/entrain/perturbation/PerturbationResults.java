@@ -1,6 +1,7 @@
 package io.entrain.perturbation;
 
 import io.entrain.checkpoint.WeightsId;
+import io.entrain.metrics.RecordedUnits;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -58,11 +59,14 @@ public record PerturbationResults(
    * Some neurons.
    *
    * @param neurons their numbers, from 0; feed-forward neurons follow the others
-   * @param rateHz their mean rate without the perturbation in the training period; NaN for feed-forward neurons, and if there are none
+   * @param rateHz their mean rate without the perturbation in the training period; NaN for feed-forward neurons, and if there are
+   *     none. Hidden neurons count only if there are no others
    */
   public record NeuronSet(int[] neurons, double rateHz) {
-    static NeuronSet of(BitSet chosen, double[] ratesHz) {
-      double rate = chosen.stream().mapToDouble(neuron -> neuron < ratesHz.length ? ratesHz[neuron] : Double.NaN).average()
+    static NeuronSet of(BitSet chosen, double[] ratesHz, RecordedUnits units) {
+      boolean onlyHidden = chosen.stream().allMatch(units::isHidden);
+      double rate = chosen.stream().filter(neuron -> onlyHidden || !units.isHidden(neuron))
+          .mapToDouble(neuron -> neuron < ratesHz.length ? ratesHz[neuron] : Double.NaN).average()
           .orElse(Double.NaN);
       return new NeuronSet(chosen.stream().toArray(), rate);
     }

@@ -167,7 +167,7 @@ public final class PerturbationRunner {
     ControlSets sets = new ControlSets(perturbation.neurons(), ratesHz, config.population(), config.seed());
     for (int control = 0; control < options.controls(); control++) {
       BitSet set = sets.draw(control);
-      controls.add(NeuronSet.of(set, ratesHz));
+      controls.add(NeuronSet.of(set, ratesHz, units));
       List<TrialPairs> responses =
           reference.pairs(respond(network, bins, 0, new Change(List.of(), perturbation.of(set, neurons)), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
@@ -184,7 +184,8 @@ public final class PerturbationRunner {
           IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
     }).toList();
     return new PerturbationResults(
-        perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz), cutSynapses, controls, options.trials(), network.weightsId(),
+        perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), cutSynapses, controls, options.trials(),
+        network.weightsId(),
         config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, attributes, units),
         Recovery.of(bins, reference.other(), reference.trials(), changed, units.count()), units.count());
   }
