@@ -27,7 +27,6 @@ import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
-import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -167,21 +166,13 @@ final class PerturbationOutput extends JobConsole {
     }
     if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
       VerdictOutput.table(effect.verdicts()).lines().forEach(screen::line);
-      printWithinNoise(effect.verdicts());
+      VerdictOutput.printWithinNoise(effect.verdicts(), screen);
     }
     VerdictOutput.printSessions(effect, screen);
     VerdictOutput.recovery(effect).ifPresent(screen::text);
     screen.line("wrote " + file);
     if (figures != null) {
       printFiles(PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
-    }
-  }
-
-  private void printWithinNoise(List<EffectVerdict> verdicts) {
-    List<EffectVerdict> uncertain = verdicts.stream().filter(verdict -> verdict.lowHz() < 0 && verdict.highHz() > 0).toList();
-    if (!uncertain.isEmpty()) {
-      String groups = SafeText.list(uncertain, MAX_NAMES, verdict -> SafeText.printableWords(verdict.group()));
-      screen.text("The change of " + groups + " is within its noise: the interval includes 0.");
     }
   }
 

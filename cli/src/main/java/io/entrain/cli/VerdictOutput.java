@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Prints a row with a verdict for each group of neurons that a perturbation may affect, and draws their rates. */
 final class VerdictOutput extends JobConsole {
   private static final int MAX_SESSION_ROWS = 20;
+  private static final int MAX_NAMES = 8;
 
   /** One perturbation as JSON. Times count from the event that the recorded trials are aligned to. */
   private record Fields(
@@ -86,6 +87,7 @@ final class VerdictOutput extends JobConsole {
     screen.text(
         "The 95 % interval of sampling noise leaves out the errors of the model."
             + (effect.recorded().isPresent() ? " What happens after the perturbation is not validated." : ""));
+    printWithinNoise(effect.verdicts(), screen);
     printSessions(effect, screen);
     recovery(effect).ifPresent(screen::text);
     if (!results.controls().isEmpty()) {
@@ -154,5 +156,14 @@ final class VerdictOutput extends JobConsole {
 
   static String hz(double change) {
     return String.format(Locale.ROOT, "%+.2f", change);
+  }
+
+  /** Names the groups whose change could be 0. */
+  static void printWithinNoise(List<EffectVerdict> verdicts, Screen screen) {
+    List<EffectVerdict> uncertain = verdicts.stream().filter(verdict -> verdict.lowHz() < 0 && verdict.highHz() > 0).toList();
+    if (!uncertain.isEmpty()) {
+      String groups = SafeText.list(uncertain, MAX_NAMES, verdict -> SafeText.printableWords(verdict.group()));
+      screen.text("The change of " + groups + " is within its noise: the interval includes 0.");
+    }
   }
 }
