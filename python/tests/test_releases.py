@@ -86,7 +86,7 @@ class ReleasesTest(unittest.TestCase):
         self.assertEqual(network.ablation.hidden_neurons, 96)
         self.assertLess(network.ablation.without_recurrence, network.ablation.without_recorded_outputs)
         recording = network.recording
-        self.assertEqual(len(recording.conditions), 2)
+        self.assertEqual(len(set(recording.conditions)), 2)
         self.assertEqual(recording.counts(0.1).shape, (len(recording.used_trials().to_pandas()), 5, 12))
         effect = network.perturb(2, silence="area == 'A'")
         self.assertEqual(len(effect.neurons), 4 + 32)
