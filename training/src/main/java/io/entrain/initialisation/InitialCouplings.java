@@ -34,7 +34,7 @@ public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, Bit
         Collections.nCopies(weights.length, BitSets.of(IntStream.range(0, weights.length))));
   }
 
-  /** Those with which a network has begun, which {@link io.entrain.experiment.ExperimentFiles#hasCouplings} must say that it had. */
+  /** Those with which a network has begun, which {@link io.entrain.experiment.ExperimentFiles#keepsRecurrentWeights} must confirm. */
   public static InitialCouplings of(Experiment experiment) {
     // The feed-forward weights are left out, and so is the factor of their penalty.
     ChangePenalty penalty = new ChangePenalty(Objects.requireNonNull(experiment.model().changePenalty()).elements());
