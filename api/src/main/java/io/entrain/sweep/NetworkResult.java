@@ -1,11 +1,12 @@
 package io.entrain.sweep;
 
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import io.entrain.provenance.NetworkReleases;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * What became of one network of a sweep. Measures are those of {@code entrain test}, averaged over tasks; NaN unless it is complete.
@@ -42,16 +43,17 @@ public record NetworkResult(
     return new NetworkResult(combination, directory, state, reason, loops, 0, Double.NaN, Double.NaN, Double.NaN, "");
   }
 
-  /** A network that was tested. */
+  /** A network that was tested. Its scores are those of the trained tasks, so that no predicted stimulation helps to select it. */
   static NetworkResult complete(Combination combination, Path directory, TestResults test) {
+    List<TestCorrelations> trained = ExperimentDirectory.open(directory).files().ofTrainedTasks(test.correlations());
     return new NetworkResult(
         combination, directory, State.COMPLETE, "", test.checkpointLoop(), test.trials(),
-        mean(test, task -> test.tasks().get(task).meanRateHz()),
-        mean(test, task -> TestCorrelations.Summary.of(test.correlations().get(task).meanOfTrials()).mean()),
-        mean(test, task -> test.correlations().get(task).explainedShare()), NetworkReleases.of(directory));
+        mean(test.tasks(), TestResults.Task::meanRateHz),
+        mean(trained, task -> TestCorrelations.Summary.of(task.meanOfTrials()).mean()),
+        mean(trained, TestCorrelations::explainedShare), NetworkReleases.of(directory));
   }
 
-  private static double mean(TestResults test, ToDoubleFunction<Integer> ofTask) {
-    return IntStream.range(0, test.tasks().size()).boxed().mapToDouble(ofTask).average().orElse(Double.NaN);
+  private static <T> double mean(List<T> tasks, ToDoubleFunction<T> ofTask) {
+    return tasks.stream().mapToDouble(ofTask).average().orElse(Double.NaN);
   }
 }

@@ -18,6 +18,7 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitCase.Feature;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.linalg.Vectors;
 import io.entrain.metrics.PopulationRates;
 import io.entrain.metrics.TestResults;
@@ -27,6 +28,7 @@ import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.Stimulation;
+import io.entrain.sweep.SweptParameter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +89,15 @@ class FeaturePairsIT {
     double ifPredicted = score(fit(folder.resolve("predicted"), recording, fitCase));
     double ifLearned = score(fit(folder.resolve("learned"), recording, new FitCase(inputs, Set.of(), SEED)));
     assertThat(ifLearned).isGreaterThan(ifPredicted - 0.025);
+  }
+
+  @Test
+  void shouldScoreASweepOnlyInTheTrainedTasks() throws IOException {
+    FitCase fitCase = new FitCase(Inputs.TILED, Set.of(Feature.LEARNED_STIMULATION, Feature.PREDICTED_STIMULATION), SEED);
+    Path network = folder.resolve("network");
+    fit(network, new CaseRecording(fitCase, folder, false).write(), fitCase);
+    SweepJob.Request sweep = new SweepJob.Request(network, List.of(SweptParameter.parse("seed = 2", "test")), 10, 10, null, false);
+    assertThat(SweepJob.run(sweep, JobContext.local(1, JobListener.NONE)).networks().getFirst().explained()).isGreaterThan(0.9);
   }
 
   private static double score(FitJob.Result result) {
