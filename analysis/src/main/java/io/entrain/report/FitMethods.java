@@ -1,6 +1,5 @@
 package io.entrain.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
@@ -13,6 +12,7 @@ import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.input.TimeCourse;
+import io.entrain.input.TrialCurrents;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
@@ -24,7 +24,6 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import io.entrain.verdict.ConnectivityCheck;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -70,19 +69,11 @@ final class FitMethods {
 
   /** Whether the network has a noise-corrected score. It has none if the recording has only the mean rates of each condition. */
   boolean isScored() {
-    return hasVerdict(directory.resolve(ProvenanceFile.FIT_SUMMARY));
-  }
-
-  private static boolean hasVerdict(Path summary) {
-    try {
-      return new ObjectMapper().readTree(summary.toFile()).hasNonNull("verdict");
-    } catch (IOException _) {
-      return false; // the summary is damaged, and the report shows no score either
-    }
+    return VerdictsSection.fit(directory).hasNonNull("verdict");
   }
 
   String scoredTrials() {
-    boolean paired = TrialCurrentsFile.read(files).filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+    boolean paired = TrialCurrentsFile.read(files).filter(TrialCurrents::fluctuates).isPresent();
     return when(paired, "the simulated trials of the score came in antithetic pairs, which had opposite trial currents");
   }
 

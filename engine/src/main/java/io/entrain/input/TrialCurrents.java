@@ -48,4 +48,9 @@ public record TrialCurrents(int[] groups, double[][] loadings, double[] privateD
     }
     return currents;
   }
+
+  /** Whether the currents change within a trial. */
+  public boolean fluctuates() {
+    return !timeCourse.isConstant();
+  }
 }

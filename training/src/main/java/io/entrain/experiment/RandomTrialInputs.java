@@ -143,7 +143,7 @@ public final class RandomTrialInputs implements TrialInputs {
 
   @Override
   public Optional<FluctuatingCurrents> fluctuatingInput(NeuronRange range) {
-    return tables.trialCurrents().filter(currents -> !currents.timeCourse().isConstant())
+    return tables.trialCurrents().filter(TrialCurrents::fluctuates)
         .map(currents -> new FluctuatingCurrents(currents, seed, kind, currentsTrial, sign(), range, time.dtMs()));
   }
 

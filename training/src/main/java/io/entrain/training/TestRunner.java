@@ -11,6 +11,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TargetRates;
+import io.entrain.input.TrialCurrents;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.metrics.CountCorrelations;
@@ -109,7 +110,7 @@ public final class TestRunner {
     return switch (options.sampling()) {
       case DEFAULT -> experiment.hasAntitheticTests();
       case INDEPENDENT -> false;
-      case ANTITHETIC -> experiment.trialCurrents().filter(currents -> !currents.timeCourse().isConstant()).isPresent();
+      case ANTITHETIC -> experiment.trialCurrents().filter(TrialCurrents::fluctuates).isPresent();
     };
   }
 
