@@ -233,7 +233,7 @@ final class ArchitectureTest {
           .should().accessTargetWhere(member(RecordedNetwork.Inputs.class, "[A-Z]+|ordinal"))
           .orShould().accessTargetWhere(member(EventPulses.class, "areInputsOf").or(member(EventInputs.class, "respondWith")));
 
-  /** Control sets replace each chosen neuron by another one of its own population, so they never mix the two. */
+  /** ControlSets is exempt: it matches recorded neurons with recorded ones, and hidden neurons with hidden ones. */
   @ArchTest
   static final ArchRule shouldTakeRecordedUnitsUnlessAllNeuronsAreAskedForByName =
       noClasses().that(resideInAnyPackage(RESULTS).or(nameMatching(".*\\.(TestRunner|OverviewRecorder|ChoosableNeurons|UnitNames)")))

@@ -123,7 +123,7 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
   /** Sentences for a user whose network is below the baseline; empty if the inputs cannot be the cause. */
   Optional<String> adviceBelowBaseline();
 
-  /** Whether the network gets trial currents. {@code requested}: the wish of the user; null: none. */
+  /** Whether the network gets trial currents. {@code requested}: the option {@code variability}; null if it was not given. */
   default boolean hasTrialCurrents(@Nullable Boolean requested) {
     return Boolean.TRUE.equals(requested);
   }

@@ -119,8 +119,7 @@ public final class CouplingStart {
   /** Weights of 0 between all neurons, with a penalty that keeps whatever the calibration adds to them. */
   static InitialCouplings none(ExperimentConfig config, FitDesign design, int tasks, double tauMs, BitSet excitatory) {
     int neurons = config.population().neurons();
-    double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
-    double penalty = design.penalties().fluctuation() * updates * RecurrentParameters.power(ASSUMED_RATE_HZ, tauMs);
+    double penalty = penaltyFactor(config, design, tasks) * RecurrentParameters.power(ASSUMED_RATE_HZ, tauMs);
     int[][] diagonal = new int[neurons][];
     Arrays.setAll(diagonal, neuron -> new int[] {neuron});
     return new InitialCouplings(
@@ -154,9 +153,8 @@ public final class CouplingStart {
     SparseMatrix initial =
         weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new))
             .map((_, _, weight) -> weight / design.retainedFraction());
-    double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
     SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
-    return new Block(initial, penalty(covariance, held, design.penalties().fluctuation() * updates), warnings);
+    return new Block(initial, penalty(covariance, held, penaltyFactor(config, design, tasks)), warnings);
   }
 
   /** The mean spike traces of a group, 1/ms, and 0 for the other neurons. */
@@ -192,5 +190,11 @@ public final class CouplingStart {
         .limit(count)
         .forEach(excitatory::set);
     return excitatory;
+  }
+
+  /** The factor of the covariance in the penalty on changes. It grows with the number of updates of the planned training. */
+  private static double penaltyFactor(ExperimentConfig config, FitDesign design, int tasks) {
+    double updates = (double) design.training().plannedLoopsPerTask() * tasks * config.time().targetRows();
+    return design.penalties().fluctuation() * updates;
   }
 }

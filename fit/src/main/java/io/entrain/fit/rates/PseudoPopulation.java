@@ -31,7 +31,7 @@ final class PseudoPopulation {
    * A session.
    *
    * @param binMs the width of the bins of its activity; 0 for spike times
-   * @param rare the tasks of which it has too few training trials to know their noise
+   * @param rare the control conditions of which it has too few training trials to know their noise
    */
   private record Member(TrainingTrials trials, double binMs, List<Integer> rare) {
     private int[] neurons() {
@@ -56,21 +56,20 @@ final class PseudoPopulation {
     int controls = training.description().undisturbedTasks();
     List<Member> sessions = SessionPart.map(training.sessions(), session -> {
       SpikeTrains trials = session.readWithPredicted();
-      List<Integer> rare = Arrays.stream(session.part().tasks())
+      List<Integer> rare = Arrays.stream(session.part().tasks()).filter(task -> task < controls)
           .filter(task -> trials.select(trial -> trial.task() == task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
       return new Member(session, trials.binMs(), rare);
     });
     boolean repeated = sessions.stream()
         .anyMatch(member -> Arrays.stream(member.trials.part().tasks()).anyMatch(task -> task < controls && !member.rare.contains(task)));
-    return repeated ? group(sessions, controls) : List.of();
+    return repeated ? group(sessions) : List.of();
   }
 
-  private static List<PseudoPopulation> group(List<Member> sessions, int controls) {
+  private static List<PseudoPopulation> group(List<Member> sessions) {
     List<List<Member>> all = new ArrayList<>();
     Map<List<Object>, List<Member>> growing = new HashMap<>();
     for (Member session : sessions) {
-      List<Integer> rareControls = session.rare.stream().filter(task -> task < controls).toList();
-      List<Object> kind = List.of(IntBuffer.wrap(session.trials.part().tasks()), session.binMs, rareControls);
+      List<Object> kind = List.of(IntBuffer.wrap(session.trials.part().tasks()), session.binMs, session.rare);
       List<Member> alike = growing.get(kind);
       if (alike == null || alike.stream().mapToInt(member -> member.neurons().length).sum() + session.neurons().length > MAX_NEURONS) {
         alike = new ArrayList<>();
