@@ -1,9 +1,11 @@
 package io.entrain.session.format;
 
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.session.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Opens files with named arrays: HDF5, MATLAB and {@code .npz}. */
 final class ArrayFiles {
@@ -22,6 +24,14 @@ final class ArrayFiles {
 
   private static boolean isArchive(Path path) {
     return path.toString().matches("(?i).*\\.npz");
+  }
+
+  /** Reads the recording in an open file. */
+  static Recording recording(ArrayFile file, ReadingOptions options, ReadingLog log) throws IOException {
+    Optional<Recording> imaged = Suite2pFormat.readMatlab(file, options, log);
+    Recording recording = imaged.isPresent() ? imaged.get() : ArrayLayout.read(file, options, log);
+    file.notes().forEach(log::note);
+    return recording;
   }
 
   /** Opens a file, reads from it and closes it. */

@@ -43,15 +43,12 @@ final class ArrayLayout {
     this.arrays = NamedArray.of(file);
     this.pynapple = PynappleFile.of(arrays, log);
     this.sessions = arrays.stream()
-        .filter(array -> array.refusal().isEmpty() && array.rank(Meaning.SPIKE_TIME) >= 0 && !Descriptions.isOf(array, Descriptions.UNIT))
+        .filter(array -> array.refusal().isEmpty() && array.rank(Meaning.SPIKE_TIME) >= 0 && !Descriptions.isOf(array, AxisNames.UNIT))
         .map(NamedArray::group).filter(group -> !group.replace("/", "").isEmpty()).collect(Collectors.toSet());
   }
 
   static Recording read(ArrayFile file, ReadingOptions options, ReadingLog log) throws IOException {
-    Optional<Recording> imaged = Suite2pFormat.readMatlab(file, options, log);
-    Recording recording = imaged.isPresent() ? imaged.get() : new ArrayLayout(file, options, log).read();
-    file.notes().forEach(log::note);
-    return recording;
+    return new ArrayLayout(file, options, log).read();
   }
 
   private Recording read() throws IOException {
@@ -200,7 +197,7 @@ final class ArrayLayout {
 
   /** Units with columns of the arrays beside their spikes that have a value for each of them. */
   private AttributeTable withOthers(Descriptions descriptions, NamedArray spikes, AttributeTable units) throws IOException {
-    boolean named = arrays.stream().anyMatch(array -> Descriptions.isOf(array, Descriptions.TRIAL) && array.length() == units.rows());
+    boolean named = arrays.stream().anyMatch(array -> Descriptions.isOf(array, AxisNames.TRIAL) && array.length() == units.rows());
     AttributeTable others =
         named && !spikes.is(Form.LIST)
             ? AttributeTable.ofRows(units.rows())

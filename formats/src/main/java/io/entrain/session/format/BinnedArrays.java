@@ -19,7 +19,7 @@ final class BinnedArrays {
     List<NamedArray> tables = arrays.stream().filter(array -> array.isTable() && !IntervalArrays.isOne(array)).toList();
     List<NamedArray> possible = tables.stream().filter(array -> array.rank(Meaning.NO_ACTIVITY) < 0).toList();
     List<NamedArray> likely = possible.stream()
-        .filter(array -> !Descriptions.isOf(array, Descriptions.UNIT) && !Descriptions.isOf(array, Descriptions.TRIAL)).toList();
+        .filter(array -> !Descriptions.isOf(array, AxisNames.UNIT) && !Descriptions.isOf(array, AxisNames.TRIAL)).toList();
     List<NamedArray> named =
         likely.stream().filter(array -> array.rank(Meaning.RATES) >= 0 || array.rank(Meaning.COUNTS) >= 0).toList();
     for (List<NamedArray> choice : List.of(possible, likely, named)) {

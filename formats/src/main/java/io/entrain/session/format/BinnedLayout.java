@@ -41,11 +41,11 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     }
     BinnedTable table = new BinnedTable(array.name(), array.shape(), values);
     ReadingOptions named = TimeAxis.named(array.file().dimensions(array.name()), options, log);
-    int trials = descriptions.rows(Descriptions.TRIAL);
+    int trials = descriptions.rows(AxisNames.TRIAL);
     Optional<StoredTimeAxis> stored = StoredTimeAxis.find(array, TimeAxis.positions(table, named)[1], arrays)
         .filter(time -> array.shape().length == 2 || time.axis() != 0 || time.array().length() != trials);
     ReadingOptions ordered = stored.isPresent() && named.axes().isEmpty() ? TimeAxis.withTime(table, stored.get(), named) : named;
-    ReadingOptions known = TimeAxis.of(table, trials, descriptions.rows(Descriptions.UNIT), ordered, log);
+    ReadingOptions known = TimeAxis.of(table, trials, descriptions.rows(AxisNames.UNIT), ordered, log);
     int axis = TimeAxis.positions(table, known)[1];
     Optional<BinTimes> times = Optional.empty();
     if (stored.isPresent() && stored.get().axis() == axis) {

@@ -39,7 +39,7 @@ final class CaimanFormat implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     try (Hdf5File file = Hdf5File.open(log.read(source))) {
       if (options.dataset().isPresent()) {
-        return ArrayLayout.read(Hdf5Arrays.of(file, log), options, log);
+        return ArrayFiles.recording(Hdf5Arrays.of(file, log), options, log);
       }
       log.use(TRACES, Role.ACTIVITY);
       log.use(FRAME_RATE, Role.SETTING);

@@ -152,19 +152,6 @@ final class CsvFormat implements RecordingFormat {
     return !Collections.disjoint(Spelling.of(name).words(), UNITS);
   }
 
-  static double number(Path source, Row row, int column) {
-    return number(source, row, column, "must be a number");
-  }
-
-  static double number(Path source, Row row, int column, String rule) {
-    double number = row.number(column);
-    if (Double.isNaN(number)) {
-      String what = "line " + row.line() + " contains " + SafeText.quoted(row.cells().get(column)) + " in column " + (column + 1);
-      throw new DataFileException(source, what, rule);
-    }
-    return number;
-  }
-
   /** The columns with the activity of units. If the times ascend in equal steps, so that no line is a spike, remarks are left out. */
   private static List<Integer> activity(CsvRows table, int time, NumberColumns lines, ReadingLog log) {
     List<String> header = table.header();

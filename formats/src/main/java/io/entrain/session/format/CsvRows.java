@@ -4,6 +4,9 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.expression.Condition;
+import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -62,6 +65,19 @@ record CsvRows(List<String> header, List<Row> start, TableReader reader) {
   /** The number in a cell of the first rows; NaN if it is none. */
   double number(int row, int column) {
     return Condition.number(start.get(row).cells().get(column));
+  }
+
+  static double number(Path source, Row row, int column) {
+    return number(source, row, column, "must be a number");
+  }
+
+  static double number(Path source, Row row, int column, String rule) {
+    double number = row.number(column);
+    if (Double.isNaN(number)) {
+      String what = "line " + row.line() + " contains " + SafeText.quoted(row.cells().get(column)) + " in column " + (column + 1);
+      throw new DataFileException(source, what, rule);
+    }
+    return number;
   }
 
   /** Whether a column counts the rows, from 0 or from 1. */

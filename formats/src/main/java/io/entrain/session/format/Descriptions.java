@@ -21,11 +21,6 @@ import java.util.stream.IntStream;
  * without such a name describe what they have a value for.
  */
 final class Descriptions {
-  /** Names of what is described. */
-  static final Set<String> UNIT = Set.of("unit", "cluster", "neuron", "cell");
-
-  static final Set<String> TRIAL = Set.of("trial");
-
   /** What is described, at the beginning of a name; a capital letter after it begins the name of the column. */
   private static final String SUBJECT =
       "^[^\\p{L}]*(?i:unit|cluster|neuron|cell|trial)(?:s(?!\\p{Ll})|S(?!\\p{L}))?[^\\p{L}\\p{N}]*";
@@ -86,7 +81,7 @@ final class Descriptions {
    * @throws ConfigException if all attributes describe another number of units
    */
   AttributeTable units(int rows, boolean named) throws IOException {
-    Map<String, String[]> columns = columns(UNIT, "unit");
+    Map<String, String[]> columns = columns(AxisNames.UNIT, "unit");
     Optional<String> key = named ? AttributeJoin.key(columns.keySet(), name -> cells(columns, name)) : Optional.empty();
     int longest = columns.values().stream().mapToInt(cells -> cells.length).max().orElse(0);
     boolean other = named && columns.values().stream().noneMatch(cells -> cells.length == rows);
@@ -101,7 +96,7 @@ final class Descriptions {
 
   /** What the file says about trials. There are as many as have a beginning; without beginnings, as most of the attributes have. */
   AttributeTable trials() throws IOException {
-    Map<String, String[]> columns = columns(TRIAL, "trial");
+    Map<String, String[]> columns = columns(AxisNames.TRIAL, "trial");
     Optional<String> start = Meaning.BEGINNING_OF_TRIAL.in(columns.keySet());
     Map<Integer, Integer> lengths = new LinkedHashMap<>();
     columns.values().forEach(cells -> lengths.merge(cells.length, 1, Integer::sum));
@@ -153,7 +148,7 @@ final class Descriptions {
   }
 
   private boolean free(NamedArray array) {
-    return !log.knows(array.name()) && !isOf(array, UNIT) && !isOf(array, TRIAL);
+    return !log.knows(array.name()) && !isOf(array, AxisNames.UNIT) && !isOf(array, AxisNames.TRIAL);
   }
 
   private static String[] cells(Map<String, String[]> columns, String name) {

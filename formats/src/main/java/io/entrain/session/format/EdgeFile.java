@@ -69,7 +69,7 @@ public final class EdgeFile {
         makeRoom(size);
         from[size] = neuron(row, pre);
         to[size] = neuron(row, post);
-        weights[size] = weight < 0 ? 0 : CsvFormat.number(file, row, weight);
+        weights[size] = weight < 0 ? 0 : CsvRows.number(file, row, weight);
         lines[size++] = (int) Math.min(row.line(), Integer.MAX_VALUE);
       }
       return new EdgeList(
@@ -98,7 +98,7 @@ public final class EdgeFile {
 
   /** The neuron in a cell, from 0. */
   private int neuron(Row row, int column) {
-    return neuron(file, "line " + row.line() + " names neuron " + row.cells().get(column), CsvFormat.number(file, row, column));
+    return neuron(file, "line " + row.line() + " names neuron " + row.cells().get(column), CsvRows.number(file, row, column));
   }
 
   private static int neuron(Path file, String what, double number) {

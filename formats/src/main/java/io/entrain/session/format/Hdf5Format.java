@@ -26,7 +26,7 @@ final class Hdf5Format implements RecordingFormat {
       if (options.dataset().isEmpty()) {
         refusePandas(arrays);
       }
-      return ArrayLayout.read(arrays, options, log);
+      return ArrayFiles.recording(arrays, options, log);
     }
   }
 

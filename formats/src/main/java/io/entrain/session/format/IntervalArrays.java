@@ -28,7 +28,7 @@ final class IntervalArrays {
     Recording restricted = recording;
     for (NamedArray array : arrays.stream().filter(IntervalArrays::isOne).toList()) {
       double[][] intervals = intervals(array.numbers(), secondsPerUnit);
-      boolean ofEach = Descriptions.isOf(array, Descriptions.UNIT);
+      boolean ofEach = Descriptions.isOf(array, AxisNames.UNIT);
       if (!recording.hasOneClock() || ofEach && intervals.length != units) {
         log.leaveOut(array.name(), ofEach ? "it must have one interval for each unit" : "each trial has its own clock");
         continue;

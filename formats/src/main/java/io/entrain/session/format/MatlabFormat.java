@@ -48,7 +48,7 @@ final class MatlabFormat implements RecordingFormat {
 
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
-    return ArrayLayout.read(variables(log.read(source)), options, log);
+    return ArrayFiles.recording(variables(log.read(source)), options, log);
   }
 
   /** Reads all variables of a file. */

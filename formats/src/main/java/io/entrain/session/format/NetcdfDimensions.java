@@ -27,13 +27,13 @@ final class NetcdfDimensions {
       List<String> own = Arrays.stream(arrays.numbersAttribute(name, "_Netcdf4Coordinates")).mapToObj(id -> axes.getOrDefault(id, ""))
           .map(axis -> axis.substring(axis.lastIndexOf('/') + 1)).toList();
       dimensions.put(name, own);
-      boolean describes = own.size() == 1 && !axes.containsValue(name) && TimeAxis.kind(own.getFirst()).matches("trial|unit");
+      boolean describes = own.size() == 1 && !axes.containsValue(name) && AxisNames.kind(own.getFirst()).matches("trial|unit");
       if (describes || arrays.attribute(name, "NAME").filter(text -> text.startsWith(PLACEHOLDER)).isPresent()) {
         Hdf5Arrays.Place place = arrays.place(name);
         arrays.places().remove(name);
         if (describes) {
           int last = name.lastIndexOf('/');
-          arrays.places().put(name.substring(0, last) + "/" + TimeAxis.kind(own.getFirst()) + name.substring(last), place);
+          arrays.places().put(name.substring(0, last) + "/" + AxisNames.kind(own.getFirst()) + name.substring(last), place);
         }
       }
     }

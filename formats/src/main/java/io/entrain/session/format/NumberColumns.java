@@ -60,7 +60,7 @@ final class NumberColumns {
   /** The values of some columns, row by row. A text in one of them is refused with this rule. */
   double[] values(List<Integer> columns, String rule) {
     firstTexts.entrySet().stream().filter(text -> columns.contains(text.getKey()))
-        .forEach(text -> CsvFormat.number(file, text.getValue(), text.getKey(), rule));
+        .forEach(text -> CsvRows.number(file, text.getValue(), text.getKey(), rule));
     double[] values = new double[rows.size() * columns.size()];
     Arrays.setAll(values, i -> rows.get(i / columns.size()).values[columns.get(i % columns.size())]);
     return values;

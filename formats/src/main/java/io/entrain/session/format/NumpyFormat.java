@@ -23,7 +23,7 @@ final class NumpyFormat implements RecordingFormat {
     log.read(source);
     if (source.toString().matches("(?i).*z")) {
       try (NumpyArchive archive = NumpyArchive.open(source)) {
-        return ArrayLayout.read(archive, options, log);
+        return ArrayFiles.recording(archive, options, log);
       }
     }
     NumpyArray array = NumpyArray.read(source);
@@ -32,6 +32,6 @@ final class NumpyFormat implements RecordingFormat {
           source, "has " + array.shape().length + " dimensions",
           "must have 2 (time, units) or 3 (trials, time, units); spike times need an .npz file with spike_times and spike_clusters");
     }
-    return ArrayLayout.read(new NumpyFile(source, array), options, log);
+    return ArrayFiles.recording(new NumpyFile(source, array), options, log);
   }
 }

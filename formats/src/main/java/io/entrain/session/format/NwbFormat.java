@@ -47,7 +47,7 @@ final class NwbFormat implements RecordingFormat {
       Hdf5Arrays arrays = Hdf5Arrays.of(file, log);
       Optional<String> series = series(arrays, options, log);
       if (series.isPresent()) {
-        return NwbObservation.withoutInvalidTimes(ArrayLayout.read(arrays, options.withDataset(series.get()), log), arrays, options, log);
+        return NwbObservation.withoutInvalidTimes(ArrayFiles.recording(arrays, options.withDataset(series.get()), log), arrays, options, log);
       }
       options.expectSeconds(log);
       NwbTable table = new NwbTable(arrays, group(arrays, options, log));

@@ -167,7 +167,7 @@ record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedA
                 && array.rank(Meaning.SPIKE_TRIAL) >= 0 && array.session(Meaning.SPIKE_TRIAL).equals(session))
         .filter(
             array -> words(array).contains("spike") || times.isVector() && arrays.stream()
-                .noneMatch(other -> other != array && other.length() == array.length() && Descriptions.isOf(other, Descriptions.TRIAL)))
+                .noneMatch(other -> other != array && other.length() == array.length() && Descriptions.isOf(other, AxisNames.TRIAL)))
         .min(Comparator.comparingInt(array -> array.rank(Meaning.SPIKE_TRIAL)));
   }
 

@@ -109,7 +109,7 @@ final class SpikeRows {
       TableLimits.requireValues(file, known, "spikes");
       times = Arrays.copyOf(times, Math.clamp(Math.max(known, count + count / 4L), MIN_CAPACITY, Integer.MAX_VALUE - MIN_CAPACITY));
     }
-    times[count++] = CsvFormat.number(file, row, time);
+    times[count++] = CsvRows.number(file, row, time);
     trial.ifPresent(column -> checkTrial(row, column));
     builders.get(unit).add(row.values().get(unit));
     for (int column = 0; column < builders.size(); column++) {
@@ -127,6 +127,6 @@ final class SpikeRows {
       firstNamedTrial = Optional.of(row);
     }
     firstNamedTrial.filter(named -> numberedTrials || named.text(column).isEmpty())
-        .ifPresent(named -> CsvFormat.number(file, named, column, "must be the number of a trial"));
+        .ifPresent(named -> CsvRows.number(file, named, column, "must be the number of a trial"));
   }
 }

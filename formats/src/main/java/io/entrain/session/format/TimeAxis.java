@@ -1,14 +1,11 @@
 package io.entrain.session.format;
 
 import io.entrain.config.ConfigException;
-import io.entrain.session.Spelling;
 import io.entrain.session.format.ReadingOptions.Values;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -16,31 +13,19 @@ import java.util.stream.Stream;
 /** Finds the order of the axes of binned activity, if the user does not give it: from what is known of units and trials, and the values. */
 final class TimeAxis {
   private static final List<String> AXES = List.of("trial", "time", "unit");
-  private static final Set<String> TIME = Set.of("time", "t", "bin", "frame", "timestamp");
 
   private TimeAxis() {}
 
-  /** Which axis a name means: {@code trial}, {@code time} or {@code unit}; an empty text if it is none of them. */
-  static String kind(String name) {
-    List<String> words = Spelling.of(name).words();
-    if (!Collections.disjoint(words, Descriptions.TRIAL)) {
-      return "trial";
-    } else if (!Collections.disjoint(words, Descriptions.UNIT)) {
-      return "unit";
-    }
-    return Collections.disjoint(words, TIME) ? "" : "time";
-  }
-
   /** The options with the order of the axes that a file names, unless the user gives one. One of the names may be unknown. */
   static ReadingOptions named(List<String> dimensions, ReadingOptions options, ReadingLog log) {
-    List<String> order = new ArrayList<>(dimensions.stream().map(TimeAxis::kind).toList());
+    List<String> order = new ArrayList<>(dimensions.stream().map(AxisNames::kind).toList());
     List<String> missing = AXES.subList(order.size() == 3 ? 0 : 1, 3).stream().filter(axis -> !order.contains(axis)).toList();
     if (missing.size() == 1 && order.contains("")) {
       order.set(order.indexOf(""), missing.getFirst());
     } else if (!missing.isEmpty()) {
       return options;
     }
-    if (options.axes().filter(given -> !Stream.of(given.split(",")).map(TimeAxis::kind).toList().equals(order)).isPresent()) {
+    if (options.axes().filter(given -> !Stream.of(given.split(",")).map(AxisNames::kind).toList().equals(order)).isPresent()) {
       log.contradict(SourceOption.AXES, "the axes " + String.join(",", order));
     }
     return options.axes().isPresent() ? options : options.withAxes(String.join(",", order));

@@ -88,10 +88,10 @@ public final class TrialFile {
     }
     Set<String> ofUnits = arrays.stream()
         .filter(
-            array -> array.is(NamedArray.Form.LIST) && array.rank(Meaning.SPIKE_TIME) >= 0 && !Descriptions.isOf(array, Descriptions.TRIAL))
+            array -> array.is(NamedArray.Form.LIST) && array.rank(Meaning.SPIKE_TIME) >= 0 && !Descriptions.isOf(array, AxisNames.TRIAL))
         .map(NamedArray::group).filter(group -> !group.replace("/", "").isEmpty()).collect(Collectors.toSet());
     List<NamedArray> others =
-        arrays.stream().filter(array -> !ofUnits.contains(array.group()) || Descriptions.isOf(array, Descriptions.TRIAL)).toList();
+        arrays.stream().filter(array -> !ofUnits.contains(array.group()) || Descriptions.isOf(array, AxisNames.TRIAL)).toList();
     return others.isEmpty() ? arrays : others;
   }
 

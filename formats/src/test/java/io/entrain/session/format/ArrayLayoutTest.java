@@ -92,7 +92,7 @@ class ArrayLayoutTest {
 
   private Recording read() throws IOException {
     log = new ReadingLog();
-    return ArrayLayout.read(new StoredArrays(arrays), options, log);
+    return ArrayFiles.recording(new StoredArrays(arrays), options, log);
   }
 
   /** The units with their spikes, such as {@code 1 0.5 1.5; 2 3.0}. */
