@@ -13,7 +13,7 @@ import io.entrain.recording.Stimulation;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
-import io.entrain.session.format.ReadingLog.Part;
+import io.entrain.session.reading.ReadingLog.Part;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

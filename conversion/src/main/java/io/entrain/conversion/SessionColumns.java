@@ -11,7 +11,7 @@ import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.TrialClocks;
 import io.entrain.session.Trials;
-import io.entrain.session.format.Identifiers;
+import io.entrain.session.reading.Identifiers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

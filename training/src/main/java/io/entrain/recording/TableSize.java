@@ -4,7 +4,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Shapes;
 import io.entrain.recording.TargetSource.Rows;
 import io.entrain.recording.TargetSource.TimeAxis;
-import io.entrain.session.format.Smoothness;
+import io.entrain.session.bins.Smoothness;
 import io.entrain.session.format.StoredTables;
 import io.entrain.session.format.StoredTables.Table;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.entrain.job.convert;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.recording.SessionPart;
-import io.entrain.session.format.ReadingOptions;
 import io.entrain.session.format.SourceFile;
+import io.entrain.session.reading.ReadingOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -11,7 +11,7 @@ import io.entrain.session.Note;
 import io.entrain.session.SimultaneousRecordings;
 import io.entrain.session.Spelling;
 import io.entrain.session.format.SourceFile;
-import io.entrain.session.format.SourceOption;
+import io.entrain.session.reading.SourceOption;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.session.KeyColumns;
 import io.entrain.session.Trials;
-import io.entrain.session.format.ReadingLog;
+import io.entrain.session.reading.ReadingLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

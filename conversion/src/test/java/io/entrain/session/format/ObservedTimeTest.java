@@ -14,6 +14,7 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Note;
+import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.session.SpikeRecording;
+import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,6 +13,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,6 +16,8 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

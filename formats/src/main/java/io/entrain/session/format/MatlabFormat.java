@@ -2,6 +2,10 @@ package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
 import io.entrain.session.Recording;
+import io.entrain.session.arrays.ArrayLayout;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.storage.MatlabVariables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -2,6 +2,12 @@ package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
 import io.entrain.session.Recording;
+import io.entrain.session.arrays.ArrayLayout;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.storage.NumpyArchive;
+import io.entrain.session.storage.NumpyArray;
+import io.entrain.session.storage.NumpyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

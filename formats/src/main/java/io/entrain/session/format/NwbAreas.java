@@ -2,6 +2,10 @@ package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.session.Meaning;
+import io.entrain.session.reading.AreaColumn;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.Role;
+import io.entrain.session.storage.Hdf5Arrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

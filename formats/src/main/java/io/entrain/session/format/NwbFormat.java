@@ -6,6 +6,12 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.bins.ImagingTraces;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Role;
+import io.entrain.session.spikes.SpikesOfUnits;
+import io.entrain.session.storage.Hdf5Arrays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +53,8 @@ final class NwbFormat implements RecordingFormat {
       Hdf5Arrays arrays = Hdf5Arrays.of(file, log);
       Optional<String> series = series(arrays, options, log);
       if (series.isPresent()) {
-        return NwbObservation.withoutInvalidTimes(ArrayFiles.recording(arrays, options.withDataset(series.get()), log), arrays, options, log);
+        return NwbObservation
+            .withoutInvalidTimes(ArrayFiles.recording(arrays, options.withDataset(series.get()), log), arrays, options, log);
       }
       options.expectSeconds(log);
       NwbTable table = new NwbTable(arrays, group(arrays, options, log));

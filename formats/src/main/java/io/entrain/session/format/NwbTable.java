@@ -2,6 +2,9 @@ package io.entrain.session.format;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.Role;
+import io.entrain.session.storage.Hdf5Arrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

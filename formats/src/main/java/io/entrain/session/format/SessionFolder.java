@@ -3,6 +3,8 @@ package io.entrain.session.format;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.session.Recording;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,10 @@
 package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.Role;
+import io.entrain.session.spikes.Sorting;
+import io.entrain.session.storage.NumpyArchive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

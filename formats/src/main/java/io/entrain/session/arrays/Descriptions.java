@@ -1,0 +1,233 @@
+package io.entrain.session.arrays;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.files.DataFileException;
+import io.entrain.session.Meaning;
+import io.entrain.session.Spelling;
+import io.entrain.session.Trials;
+import io.entrain.session.reading.AttributeJoin;
+import io.entrain.session.reading.AxisNames;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.Role;
+import io.entrain.session.storage.AxisOrder;
+import io.entrain.session.storage.NamedArray;
+import io.entrain.session.storage.NamedArray.Form;
+import io.entrain.session.storage.TimeScale;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The arrays of a file that describe its units or trials, such as {@code units/area}, {@code unitArea} and {@code trial_start_time}. Those
+ * without such a name describe what they have a value for.
+ */
+public final class Descriptions {
+  /** What is described, at the beginning of a name; a capital letter after it begins the name of the column. */
+  private static final String SUBJECT =
+      "^[^\\p{L}]*(?i:unit|cluster|neuron|cell|trial)(?:s(?!\\p{Ll})|S(?!\\p{L}))?[^\\p{L}\\p{N}]*";
+
+  /** Highest number of units or trials. */
+  private static final int MAX_ROWS = 1_000_000;
+
+  private final List<NamedArray> arrays;
+  private final double secondsPerUnit;
+  private final ReadingLog log;
+  /** The array of each column, by "unit" or "trial" and the name of the column. */
+  private final Map<String, String> sources = new LinkedHashMap<>();
+
+  /**
+   * @param arrays those that describe the session, or something else
+   * @param secondsPerUnit unit of the times in the tables, s
+   */
+  public Descriptions(List<NamedArray> arrays, double secondsPerUnit, ReadingLog log) {
+    this.arrays = arrays;
+    this.secondsPerUnit = secondsPerUnit;
+    this.log = log;
+  }
+
+  /** Whether the name of an array says that it describes units, or trials. */
+  public static boolean isOf(NamedArray array, Set<String> subject) {
+    return column(array, subject).isPresent();
+  }
+
+  /** The column that an array is in the table of units or trials; an empty text for an array {@code trials}. */
+  private static Optional<String> column(NamedArray array, Set<String> subject) {
+    String[] parts = array.name().replaceFirst("^/", "").split("/");
+    for (int part = 0; part < parts.length; part++) {
+      List<String> words = Spelling.of(parts[part]).words();
+      if (!words.isEmpty() && subject.contains(words.getFirst())) {
+        String rest = parts[part].replaceFirst(SUBJECT, "");
+        String name = rest.length() > 1 && Character.isUpperCase(rest.charAt(0)) && !Character.isUpperCase(rest.charAt(1))
+            ? Character.toLowerCase(rest.charAt(0)) + rest.substring(1)
+            : rest;
+        String below = String.join("/", Arrays.asList(parts).subList(part + 1, parts.length));
+        return Optional.of(name.isEmpty() ? below : below.isEmpty() ? name : name + "/" + below);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The highest number of values that an array has for units, or for trials; 0 if there is none. */
+  int rows(Set<String> subject) {
+    return arrays.stream()
+        .filter(array -> !log.knows(array.name()) && isOf(array, subject) && (array.isVector() || array.is(Form.LIST)))
+        .mapToInt(array -> (int) Math.min(MAX_ROWS, array.length())).max().orElse(0);
+  }
+
+  /**
+   * What the file says about units.
+   *
+   * @param rows number of units, in the order of the attributes
+   * @param named whether the attributes may name their units; there can then be another number of them
+   * @throws ConfigException if all attributes describe another number of units
+   */
+  AttributeTable units(int rows, boolean named) throws IOException {
+    Map<String, String[]> columns = columns(AxisNames.UNIT, "unit");
+    Optional<String> key = named ? AttributeJoin.key(columns.keySet(), name -> cells(columns, name)) : Optional.empty();
+    int longest = columns.values().stream().mapToInt(cells -> cells.length).max().orElse(0);
+    boolean other = named && columns.values().stream().noneMatch(cells -> cells.length == rows);
+    int expected = key.map(name -> cells(columns, name).length).orElse(other && longest > 1 ? longest : rows);
+    if (longest > 1 && columns.values().stream().noneMatch(cells -> cells.length == expected)) {
+      throw new ConfigException(
+          "there are " + expected + " units, but attributes of " + longest + " (" + String.join(", ", columns.keySet())
+              + "); an array units/id can say which unit each of them describes");
+    }
+    return table("unit", columns, expected, Role.UNIT_COLUMN);
+  }
+
+  /** What the file says about trials. There are as many as have a beginning; without beginnings, as most of the attributes have. */
+  public AttributeTable trials() throws IOException {
+    Map<String, String[]> columns = columns(AxisNames.TRIAL, "trial");
+    Optional<String> start = Meaning.BEGINNING_OF_TRIAL.in(columns.keySet());
+    Map<Integer, Integer> lengths = new LinkedHashMap<>();
+    columns.values().forEach(cells -> lengths.merge(cells.length, 1, Integer::sum));
+    int usual = lengths.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0);
+    return table("trial", columns, start.map(name -> cells(columns, name).length).orElse(usual), Role.TRIAL_COLUMN);
+  }
+
+  /**
+   * The trials of arrays whose names do not say that they describe trials: those that have as many values as there are beginnings.
+   *
+   * @param units number of units, of which the others may say something
+   */
+  AttributeTable unnamedTrials(int units) throws IOException {
+    Optional<NamedArray> start = arrays.stream()
+        .filter(array -> free(array) && array.is(Form.NUMBERS) && array.isVector() && array.length() > 1 && array.length() != units)
+        .filter(array -> Meaning.BEGINNING_OF_TRIAL.fits(array.last())).findFirst();
+    return start.isEmpty() ? AttributeTable.ofRows(0) : unnamed(start.get().group(), (int) start.get().length(), Role.TRIAL_COLUMN);
+  }
+
+  /** The trials of a file about nothing else: those that most of the arrays have a value for, if none has beginnings. */
+  public AttributeTable onlyTrials() throws IOException {
+    AttributeTable started = unnamedTrials(-1);
+    Map<Long, Integer> lengths = new LinkedHashMap<>();
+    arrays.stream().filter(array -> free(array) && array.isVector() && array.length() > 1)
+        .forEach(array -> lengths.merge(array.length(), 1, Integer::sum));
+    long usual = lengths.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0L);
+    Optional<NamedArray> first = arrays.stream().filter(array -> free(array) && array.isVector() && array.length() == usual).findFirst();
+    return started.rows() > 0 || first.isEmpty() ? started : unnamed(first.get().group(), (int) usual, Role.TRIAL_COLUMN);
+  }
+
+  /**
+   * Columns of arrays whose names do not say what they describe, but that have a value for each row.
+   *
+   * @param group the group in which they are, with a slash at its end
+   */
+  AttributeTable unnamed(String group, int rows, Role role) throws IOException {
+    AttributeTable table = AttributeTable.ofRows(rows);
+    for (NamedArray array : arrays) {
+      if (free(array) && array.group().equals(group) && array.length() == rows && rows > 1 && (array.isVector() || array.is(Form.LIST))) {
+        try {
+          table = table.with(array.last(), texts(array));
+          log.use(array.name(), role);
+        } catch (DataFileException e) {
+          log.leaveOut(array.name(), e.rule());
+        }
+      }
+    }
+    return table;
+  }
+
+  private boolean free(NamedArray array) {
+    return !log.knows(array.name()) && !isOf(array, AxisNames.UNIT) && !isOf(array, AxisNames.TRIAL);
+  }
+
+  private static String[] cells(Map<String, String[]> columns, String name) {
+    return columns.getOrDefault(name, new String[0]);
+  }
+
+  private Map<String, String[]> columns(Set<String> subject, String kind) throws IOException {
+    Map<String, String[]> columns = new LinkedHashMap<>();
+    for (NamedArray array : arrays) {
+      Optional<String> column = column(array, subject);
+      if (column.isEmpty() || log.knows(array.name())) {
+        continue;
+      }
+      try {
+        addColumns(array.readable(), column.get(), kind, columns);
+      } catch (DataFileException e) {
+        log.leaveOut(array.name(), e.rule());
+      }
+    }
+    return columns;
+  }
+
+  private void addColumns(NamedArray array, String column, String kind, Map<String, String[]> columns) throws IOException {
+    long longest = Arrays.stream(array.shape()).max().orElse(1);
+    if (array.length() > longest && array.is(Form.NUMBERS) && array.length() == 2 * longest && isInterval(array, column, kind)) {
+      double[] numbers = array.shape()[0] == longest ? array.numbers() : AxisOrder.reverse(array.numbers(), array.shape());
+      for (int end = 0; end < 2; end++) {
+        int current = end;
+        String name = end == 0 ? Trials.START : Trials.STOP;
+        columns.put(
+            name,
+            IntStream.range(0, (int) longest).mapToObj(row -> AttributeTable.cell(numbers[2 * row + current])).toArray(String[]::new));
+        sources.put(kind + name, array.name());
+      }
+    } else if (array.length() > longest) {
+      log.leaveOut(array.name(), "it has several values for each " + kind);
+    } else if (longest > MAX_ROWS) {
+      log.leaveOut(array.name(), "it has " + longest + " values");
+    } else {
+      String name = column.isEmpty() ? kind.equals("unit") ? "id" : "trial" : column;
+      columns.put(name, texts(array));
+      sources.put(kind + name, array.name());
+    }
+  }
+
+  private static boolean isInterval(NamedArray array, String column, String kind) {
+    return kind.equals("trial") && array.shape().length == 2 && (column.isEmpty() || Meaning.INTERVAL_OF_TRIAL.fits(column));
+  }
+
+  /** The values as texts. Times are converted if the file gives another unit for them than the table has. */
+  private String[] texts(NamedArray array) throws IOException {
+    double unit = TimeScale.unit(array);
+    if (!array.is(Form.NUMBERS) || Double.isNaN(unit) || unit == secondsPerUnit) {
+      return array.texts();
+    }
+    return Arrays.stream(array.numbers()).mapToObj(time -> AttributeTable.cell(Math.rint(time * unit / secondsPerUnit * 1e9) / 1e9))
+        .toArray(String[]::new);
+  }
+
+  /** The columns with one value for each row; others are noted. */
+  private AttributeTable table(String kind, Map<String, String[]> columns, int rows, Role role) {
+    AttributeTable table = AttributeTable.ofRows(rows);
+    for (Map.Entry<String, String[]> column : columns.entrySet()) {
+      int length = column.getValue().length;
+      String source = sources.getOrDefault(kind + column.getKey(), column.getKey());
+      if (length == rows) {
+        table = table.with(column.getKey(), column.getValue());
+        log.use(source, role);
+      } else {
+        log.leaveOut(source, "it has " + length + " values for " + rows + " " + kind + "s; save one for each");
+      }
+    }
+    return table;
+  }
+}

@@ -1,0 +1,5 @@
+/** Internal. What all readers of recordings share: their options, their log, and doubts about a reading. */
+@NullMarked
+package io.entrain.session.reading;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package io.entrain.session.rows;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.TableReader;
+import io.entrain.attributes.TableReader.Row;
+import io.entrain.config.expression.Condition;
+import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoublePredicate;
+
+/**
+ * The rows of a table as text. The first ones can be looked at before all are read.
+ *
+ * @param header names of the columns; {@code _} for a column without a name
+ * @param start the first rows
+ */
+public record CsvRows(List<String> header, List<Row> start, TableReader reader) {
+  private static final int LOOK_AHEAD = 1000;
+
+  /** Name of a column without a name. */
+  public static final String UNNAMED = "_";
+
+  public static CsvRows of(TableReader reader) {
+    List<Row> start = new ArrayList<>();
+    for (Optional<Row> row = reader.next(); row.isPresent(); row = start.size() < LOOK_AHEAD ? reader.next() : Optional.empty()) {
+      start.add(row.get());
+    }
+    return new CsvRows(reader.header().stream().map(AttributeTable::columnName).toList(), start, reader);
+  }
+
+  /** The same table without its first row. */
+  public CsvRows withoutFirst() {
+    return new CsvRows(header, start.subList(1, start.size()), reader);
+  }
+
+  /** All rows, which can be read once. */
+  Iterator<Row> rows() {
+    Iterator<Row> first = start.iterator();
+    return new Iterator<>() {
+      private Optional<Row> next = advance();
+
+      private Optional<Row> advance() {
+        return first.hasNext() ? Optional.of(first.next()) : reader.next();
+      }
+
+      @Override
+      public boolean hasNext() {
+        return next.isPresent();
+      }
+
+      @Override
+      public Row next() {
+        Row row = next.orElseThrow();
+        next = advance();
+        return row;
+      }
+    };
+  }
+
+  /** The number in a cell of the first rows; NaN if it is none. */
+  double number(int row, int column) {
+    return Condition.number(start.get(row).cells().get(column));
+  }
+
+  public static double number(Path source, Row row, int column) {
+    return number(source, row, column, "must be a number");
+  }
+
+  static double number(Path source, Row row, int column, String rule) {
+    double number = row.number(column);
+    if (Double.isNaN(number)) {
+      String what = "line " + row.line() + " contains " + SafeText.quoted(row.cells().get(column)) + " in column " + (column + 1);
+      throw new DataFileException(source, what, rule);
+    }
+    return number;
+  }
+
+  /** Whether a column counts the rows, from 0 or from 1. */
+  public boolean countsRows(int column) {
+    double first = start.isEmpty() ? Double.NaN : number(0, column);
+    return start.size() > 2 && (first == 0 || first == 1) && steps(column, step -> step == 1);
+  }
+
+  /** Whether the numbers of a column ascend in equal steps. */
+  public boolean hasEqualSteps(int column) {
+    double step = start.size() > 2 ? number(1, column) - number(0, column) : 0;
+    return step > 0 && steps(column, each -> Math.abs(each - step) < 0.01 * step);
+  }
+
+  private boolean steps(int column, DoublePredicate test) {
+    for (int row = 1; row < start.size(); row++) {
+      if (!test.test(number(row, column) - number(row - 1, column))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

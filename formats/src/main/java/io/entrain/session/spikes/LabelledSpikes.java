@@ -1,0 +1,142 @@
+package io.entrain.session.spikes;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.config.expression.Condition;
+import io.entrain.files.SafeText;
+import io.entrain.session.KeyColumns;
+import io.entrain.session.Meaning;
+import io.entrain.session.Recording;
+import io.entrain.session.RecordingBlocks;
+import io.entrain.session.Trials;
+import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Role;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Spikes with columns that have a value for each of them. A column with one value for each unit, or for each trial, describes it.
+ *
+ * @param columns all categorical columns in the order of the file, including those of the unit and the trial
+ * @param group the group of the columns in their file, with a slash at its end; empty if there is none
+ * @param areArrays whether the columns are arrays of a file, and not those of a table
+ */
+public record LabelledSpikes(
+    double[] timesS, List<SpikeLabels> columns, SpikeLabels unit, Optional<SpikeLabels> trial, String group,
+    boolean areArrays) {
+  SpikeLabels combine(List<SpikeLabels> parts) {
+    return SpikeLabels.combine(parts, timesS.length);
+  }
+
+  /** Returns the units with their ids, and logs how these were found. */
+  public UnitLabels units(SpikeIds ids, Identifiers given, ReadingLog log) {
+    log.markLabelledSpikes();
+    ids.doubt().ifPresent(log::doubt);
+    SpikeLabels combined = combine(ids.unitParts());
+    UnitLabels sorted = UnitLabels.of(combined.values().stream().map(Condition::withoutZeroFraction).toArray(String[]::new));
+    if (sorted.units().rows() < combined.values().size() && ids.unitParts().size() > 1) {
+      throw new ConfigException(combined.name() + ": different values give the same id; give --unit-id with the columns in another order");
+    }
+    ids.unitParts().stream().filter(part -> part != unit && given.unit().isEmpty()).forEach(
+        part -> log.note(
+            "%s counts the units of each %s, so both together name a unit, such as %s; --unit-id says otherwise"
+                .formatted(unit.name(), part.name(), SafeText.printable(combined.value(0)))));
+    return new UnitLabels(IntStream.range(0, timesS.length).map(i -> sorted.unitOfSpike()[combined.code(i)]).toArray(), sorted.units());
+  }
+
+  /** Returns the units with the columns that describe them. */
+  public AttributeTable describe(UnitLabels labels, SpikeIds ids, ReadingLog log) {
+    ids.unitParts().forEach(part -> log.use(group + part.name(), Role.SPIKE_UNITS));
+    ids.trialParts().stream().filter(part -> !ids.unitParts().contains(part))
+        .forEach(part -> log.use(group + part.name(), Role.SPIKE_TRIALS));
+    AttributeTable units = labels.units();
+    boolean ownTrials = ids.trialParts().contains(unit) || ids.clockParts().contains(unit);
+    for (SpikeLabels column : Stream.concat(ids.unitParts().stream(), columns.stream()).distinct().toList()) {
+      boolean isPart = ids.unitParts().contains(column);
+      if (column == unit && !ownTrials || column == trial.orElse(null) || areArrays && units.has(column.name())) {
+        continue;
+      }
+      Optional<String[]> cells = column.cells(spike -> labels.unitOfSpike()[spike], units.rows());
+      if (cells.isPresent()) {
+        String[] texts = isPart ? Stream.of(cells.get()).map(Condition::withoutZeroFraction).toArray(String[]::new) : cells.get();
+        units = units.with(isPart && Meaning.SPIKE_SESSION.fits(KeyColumns.stem(column.name())) ? "session" : column.name(), texts);
+        log.use(group + column.name(), isPart ? Role.SPIKE_UNITS : Role.UNIT_COLUMN);
+      }
+    }
+    return units;
+  }
+
+  /** Returns the trials with the columns that describe them. */
+  public AttributeTable describe(TrialNames names, ReadingLog log) {
+    AttributeTable table = names.table();
+    for (SpikeLabels column : columns) {
+      if (column.values().size() > 1 && column != unit && column != trial.orElse(null) && !table.has(column.name())
+          && timesS.length > table.rows()) {
+        Optional<String[]> cells = column.cells(spike -> names.trialOfSpike()[spike], table.rows());
+        if (cells.isPresent()) {
+          table = table.with(column.name(), cells.get());
+          log.use(group + column.name(), Role.TRIAL_COLUMN);
+        }
+      }
+    }
+    return table;
+  }
+
+  /**
+   * Creates the recording if a trial needs more than a number to name it, or if the same units were recorded on several clocks.
+   *
+   * @param trials the table of trials, without rows if there is none
+   * @return empty if neither is the case
+   */
+  public Optional<Recording> withCompositeIds(SpikeIds ids, UnitLabels labels, Trials trials, ReadingOptions options, ReadingLog log) {
+    Optional<Recording> recording = Optional.empty();
+    List<SpikeLabels> parts = ids.trialParts();
+    boolean numbered = parts.equals(trial.stream().toList())
+        && trial.stream().flatMap(column -> column.values().stream()).noneMatch(value -> Double.isNaN(Condition.number(value)));
+    if (!numbered) {
+      Trials ordered = trials.describing(trials.count());
+      Optional<int[]> rows = CompositeKey.rowsIn(ordered.table(), parts);
+      TrialNames names = rows.map(found -> new TrialNames(found, ordered.table())).orElseGet(() -> CompositeKey.trials(parts));
+      Trials described = rows.isPresent() ? ordered.withTable(describe(names, log)) : Trials.of(describe(names, log), options.trialUnit());
+      Recording read =
+          new SpikesOfTrials(timesS, labels.unitOfSpike(), names.trialOfSpike()).recording(labels.units(), described, false, log);
+      recording = Optional.of(rows.isEmpty() && trials.count() > 0 ? read.with(trials) : read);
+      log.markTrialsJoined();
+    }
+    boolean oneClock = recording.map(Recording::hasOneClock).orElseGet(() -> trial.isEmpty() || isOnClockOf(trials));
+    return oneClock && !ids.clockParts().stream().allMatch(column -> combine(ids.unitParts()).determines(column))
+        ? Optional.of(blocks(ids.clockParts(), labels, trials, log))
+        : recording;
+  }
+
+  /** Whether the times count from the beginning of the session, although the spikes name their trials. */
+  public boolean isOnClockOf(Trials trials) {
+    double[] startsS = trials.event(Trials.START);
+    double lastS = Arrays.stream(startsS).filter(Double::isFinite).max().orElse(0);
+    return lastS > 0 && Arrays.stream(timesS).anyMatch(time -> time > lastS);
+  }
+
+  private Recording blocks(List<SpikeLabels> clocks, UnitLabels labels, Trials trials, ReadingLog log) {
+    int[] firstTrials = CompositeKey.rowsIn(trials.table(), clocks).orElseThrow();
+    List<List<String>> keys = trials.table().keys(CompositeKey.columnsIn(trials.table(), clocks));
+    List<Recording> blocks = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    for (int first : Arrays.stream(firstTrials).distinct().sorted().toArray()) {
+      int[] units =
+          IntStream.range(0, timesS.length).map(spike -> firstTrials[spike] == first ? labels.unitOfSpike()[spike] : -1).toArray();
+      int[] rows = IntStream.range(0, keys.size()).filter(row -> keys.get(row).equals(keys.get(first))).toArray();
+      blocks.add(SpikesOfUnits.group(timesS, units, labels.units(), trials.select(rows), log));
+      names.add(String.join("-", keys.get(first)));
+    }
+    clocks.forEach(column -> log.use(group + column.name(), Role.SPIKE_TRIALS));
+    log.note("the values of " + String.join(" and ", SpikeIds.names(clocks)) + " are blocks of the same units, each with its own clock");
+    log.markTrialsJoined();
+    return RecordingBlocks.join(blocks, names);
+  }
+}
