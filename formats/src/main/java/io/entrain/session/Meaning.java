@@ -26,6 +26,8 @@ public enum Meaning {
   /** The probe, shank or tetrode, within which units may be numbered. */
   SPIKE_GROUP,
   SPIKE_SESSION,
+  /** The day or the animal. It may tell sessions apart, but need not. */
+  RECORDING,
   SPIKE_TRIAL,
   SAMPLING_RATE,
   /** Binned activity in Hz. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -121,6 +122,35 @@ class AmbiguousRecordingsTest {
     assertThat(convert(tracked).warnings()).anyMatch(each -> each.message().contains(" session,unit gives 12 units"));
     Path both = spikes("session,channel,unit,time", s -> (time(s) < 30 ? "a," : "b,") + unit(s) / 2 + "," + unit(s) % 2 + "," + time(s));
     assertThatThrownBy(() -> convert(both)).hasMessageContainingAll(" session,channel,unit gives 12 units", " channel,unit gives 6 units");
+  }
+
+  @Test
+  void shouldKeepUnitsWhoseRatesADrugChangesAndWarn() {
+    List<String> spikes = SyntheticSessions.spikes(1, 6, TRIALS, (_, _, _) -> 40, "left").stream()
+        .filter(spike -> Math.floorMod(spike.hashCode(), 6) <= (time(spike) < 30 ? unit(spike) : 5 - unit(spike)))
+        .map(spike -> (time(spike) < 30 ? "baseline," : "muscimol,") + spike).toList();
+    ConversionResult result = convert(data.table("spikes", "epoch,unit,time", spikes));
+    assertThat(result.neurons().rows()).isEqualTo(6);
+    assertThat(result.warnings()).anyMatch(each -> each.message().contains(" unit gives 6 units"));
+    assertThatThrownBy(() -> convert(data.table("spikes", "day,unit,time", spikes))).hasMessageContaining(" day,unit gives 12 units");
+    options.unitId("unit");
+    assertThat(convert(data.table("spikes", "epoch,unit,time", spikes)).warnings()).noneMatch(each -> each.message().contains("in-doubt"));
+  }
+
+  @Test
+  void shouldKeepPoissonUnitsWhoseSpikesHaveRandomLabelsAndWarn() {
+    SplittableRandom random = new SplittableRandom(1);
+    Path file = spikes("shape,unit,time", spike -> (random.nextBoolean() ? "narrow," : "wide,") + spike);
+    assertSixUnits(file);
+    assertThat(convert(file).warnings()).anyMatch(each -> each.message().contains(" shape,unit gives 12 units"));
+  }
+
+  @Test
+  void shouldAskIfEachUnitHasItsOwnSharesOfTheValuesOfAColumn() {
+    List<String> spikes = SPIKES.stream().filter(spike -> unit(spike) % 2 == 0 || spike.hashCode() % 3 == 0)
+        .sorted(Comparator.comparingDouble(AmbiguousRecordingsTest::time))
+        .map(spike -> (unit(spike) < 3 ? "left," : "right,") + unit(spike) % 3 + "," + time(spike)).toList();
+    assertThatThrownBy(() -> convert(data.table("spikes", "array,unit,time", spikes))).hasMessageContaining(" array,unit gives 6 units");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.entrain.session.spikes;
 
 import io.entrain.config.expression.Condition;
 import io.entrain.linalg.Vectors;
+import io.entrain.session.Meaning;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
@@ -33,12 +34,17 @@ final class ColumnEvidence {
   private static final int MIN_SPIKES_IN_PERIOD = 50;
   private static final double MIN_VARIANCE_OF_ROOTS = 2;
   private static final double MIN_CORRELATION = 0.5;
-  /** After a pause of this length, units count as the same only if their rates show it, s. */
+  /** A pause of this length is a sign of another recording, s. */
   private static final double LONG_PAUSE_S = 3600;
+  /** A value changes rarely if it does so at most this fraction of the time, or of the time that chance would give. */
+  private static final double MAX_RARE_CHANGES = 0.2;
+  /** The shares of the values differ between units if chi-square is this large, for each degree of freedom and for each spike. */
+  private static final double MIN_CHI_SQUARE_PER_DEGREE = 10;
+  private static final double MIN_CHI_SQUARE_PER_SPIKE = 0.05;
 
-  /** What a column means for the units. */
+  /** What a column means for the units. Only {@code MAY_DIVIDE} contradicts the reading in which they stay as they are. */
   enum Finding {
-    HARMLESS, PROBABLY_HARMLESS, MAY_DIVIDE
+    HARMLESS, PROBABLY_HARMLESS, UNCLEAR, MAY_DIVIDE
   }
 
   private final double[] timesS;
@@ -99,12 +105,77 @@ final class ColumnEvidence {
       return Finding.HARMLESS;
     }
     boolean isFlag = column.values().stream().allMatch(value -> Condition.isTruthValue(value) && Double.isNaN(Condition.number(value)));
-    return isFlag || hasMainValue(column.and(units), units, violated ? NEARLY_ALL : MIN_WITH_MAIN_VALUE)
-        ? Finding.PROBABLY_HARMLESS
-        : Finding.MAY_DIVIDE;
+    SpikeLabels divided = column.and(units);
+    if (isFlag || hasMainValue(divided, units, violated ? NEARLY_ALL : MIN_WITH_MAIN_VALUE)) {
+      return Finding.PROBABLY_HARMLESS;
+    }
+    boolean divides = namesOrigin(column) || listsSeparateTrains(column, units)
+        || differsBetweenUnits(column, units, divided) && !dependsOnTime(column);
+    return divides ? Finding.MAY_DIVIDE : Finding.UNCLEAR;
   }
 
-  /** If each value labels one long period, the units may have been sorted anew in each. Their rates are then unrelated. */
+  /** Whether the name of a column says where or in which recording a spike was found. */
+  private static boolean namesOrigin(SpikeLabels column) {
+    return Stream.of(Meaning.AREA, Meaning.SPIKE_CHANNEL, Meaning.SPIKE_SESSION, Meaning.RECORDING).anyMatch(column::isCalled);
+  }
+
+  /** Whether the file lists a spike train for each value: the times of a unit jump back where the value changes, which is rare. */
+  private boolean listsSeparateTrains(SpikeLabels column, SpikeLabels units) {
+    int[] previous = new int[units.values().size()];
+    Arrays.fill(previous, -1);
+    int jumps = 0;
+    int changesAtJumps = 0;
+    int otherChanges = 0;
+    for (int spike = 0; spike < timesS.length; spike++) {
+      int last = previous[units.code(spike)];
+      if (last >= 0 && clocks.code(last) == clocks.code(spike)) {
+        boolean jumpsBack = timesS[spike] < timesS[last];
+        boolean changes = column.code(spike) != column.code(last);
+        jumps += jumpsBack ? 1 : 0;
+        changesAtJumps += jumpsBack && changes ? 1 : 0;
+        otherChanges += !jumpsBack && changes ? 1 : 0;
+      }
+      previous[units.code(spike)] = spike;
+    }
+    return changesAtJumps > jumps / 2 && otherChanges <= MAX_RARE_CHANGES * (timesS.length - jumps);
+  }
+
+  /** A chi-square test of independence. Different neurons have different rates, so each unit would have its own shares of the values. */
+  private static boolean differsBetweenUnits(SpikeLabels column, SpikeLabels units, SpikeLabels divided) {
+    int[] ofValues = column.counts();
+    int[] ofUnits = units.counts();
+    int[] ofPairs = divided.counts();
+    double chiSquare = -column.spikes();
+    for (int spike = 0; spike < column.spikes(); spike++) {
+      double expected = (double) ofValues[column.code(spike)] * ofUnits[units.code(spike)] / column.spikes();
+      chiSquare += ofPairs[divided.code(spike)] / expected;
+    }
+    double degreesOfFreedom = (ofValues.length - 1.0) * (ofUnits.length - 1);
+    return chiSquare > Math.max(MIN_CHI_SQUARE_PER_DEGREE * degreesOfFreedom, MIN_CHI_SQUARE_PER_SPIKE * column.spikes());
+  }
+
+  /** Whether nearly simultaneous spikes have the same value, as they do for a position or the phase of an oscillation. */
+  private boolean dependsOnTime(SpikeLabels column) {
+    double chanceOfChange = 1;
+    for (int count : column.counts()) {
+      double share = (double) count / column.spikes();
+      chanceOfChange -= share * share;
+    }
+    int pairs = 0;
+    int changes = 0;
+    for (int i = 1; i < order.length; i++) {
+      if (clocks.code(order[i]) == clocks.code(order[i - 1]) && timesS[order[i]] - timesS[order[i - 1]] < REFRACTORY_S) {
+        pairs++;
+        changes += column.code(order[i]) == column.code(order[i - 1]) ? 0 : 1;
+      }
+    }
+    return changes <= MAX_RARE_CHANGES * chanceOfChange * pairs;
+  }
+
+  /**
+   * If each value labels one long period, the units may have been sorted anew in each. Their rates are then unrelated, but a drug can have
+   * the same effect. So a second sign is needed: a long pause, or the name of the column.
+   */
   private Finding examinePeriods(SpikeLabels column, SpikeLabels units) {
     int periods = column.values().size();
     boolean isLong = order.length >= (long) MIN_SPIKES_IN_PERIOD * periods * units.values().size();
@@ -114,9 +185,13 @@ final class ColumnEvidence {
     double[][] counts = new double[periods][units.values().size()];
     Arrays.stream(order).forEach(spike -> counts[column.code(spike)][units.code(spike)]++);
     boolean paused = IntStream.range(1, order.length).anyMatch(i -> timesS[order[i]] - timesS[order[i - 1]] > LONG_PAUSE_S);
-    long unrelated = IntStream.range(1, periods).mapToDouble(period -> correlation(counts[period - 1], counts[period]))
-        .filter(r -> Double.isNaN(r) ? paused : r < MIN_CORRELATION).count();
-    return isLong && 2 * unrelated >= periods - 1 ? Finding.MAY_DIVIDE : Finding.PROBABLY_HARMLESS;
+    double[] correlations = IntStream.range(1, periods).mapToDouble(period -> correlation(counts[period - 1], counts[period])).toArray();
+    long unrelated = Arrays.stream(correlations).filter(r -> r < MIN_CORRELATION).count();
+    long unknown = paused ? Arrays.stream(correlations).filter(Double::isNaN).count() : 0;
+    if (!isLong || 2 * (unrelated + unknown) < periods - 1) {
+      return Finding.PROBABLY_HARMLESS;
+    }
+    return namesOrigin(column) || paused && unrelated > unknown ? Finding.MAY_DIVIDE : Finding.UNCLEAR;
   }
 
   /** The correlation of the spike counts of the units in two periods; NaN unless they differ far beyond Poisson noise. */

@@ -84,12 +84,8 @@ public final class SpikeIds {
     return names.stream().map(name -> spikes.columns().get(Identifiers.indexOf(option, name, names(spikes.columns())))).toList();
   }
 
-  private static boolean is(Meaning meaning, SpikeLabels column) {
-    return meaning.fits(KeyColumns.stem(column.name()));
-  }
-
   private boolean isCalledSession(SpikeLabels column) {
-    return given.session().isEmpty() && is(Meaning.SPIKE_SESSION, column);
+    return given.session().isEmpty() && column.isCalled(Meaning.SPIKE_SESSION);
   }
 
   /** The columns that the table of trials has, too, by their names there. */
@@ -171,24 +167,33 @@ public final class SpikeIds {
     List<SpikeLabels> varying = spikes.columns().stream().filter(others::contains).filter(this::divides).toList();
     varying.stream().filter(column -> isCalledSession(column) && (restarts(column) || evidence.get().alternates(column)))
         .filter(this::divides).forEach(this::addToUnit);
-    varying.stream().filter(column -> is(Meaning.SPIKE_GROUP, column) && !given.isCondition(column.name()))
+    varying.stream().filter(column -> column.isCalled(Meaning.SPIKE_GROUP) && !given.isCondition(column.name()))
         .filter(this::divides).forEach(this::addToUnit);
     boolean sortCodes = spikes.areArrays() && SORT_CODES.contains(Spelling.of(spikes.unit().name()).words());
     for (SpikeLabels column : others.stream().filter(varying::contains).toList()) {
-      boolean electrode = sortCodes && is(Meaning.SPIKE_CHANNEL, column);
+      boolean electrode = sortCodes && column.isCalled(Meaning.SPIKE_CHANNEL);
       // Curation merges the templates of a sorter, so a unit can have several.
       boolean template = Spelling.of(column.name()).words().contains("template");
       if (template || given.isCondition(column.name()) || ColumnEvidence.isTooFine(column) && !electrode
-          || spikes.combine(concat(suspects(Finding.MAY_DIVIDE), unitParts)).determines(column)) {
+          || spikes.combine(concat(suspects(Finding.UNCLEAR), unitParts)).determines(column)) {
         continue;
       }
-      Finding finding = restarts(column) ? Finding.MAY_DIVIDE : evidence.get().examine(column, spikes.combine(unitParts));
+      Finding finding = restarts(column) ? Finding.MAY_DIVIDE : settled(evidence.get().examine(column, spikes.combine(unitParts)));
       if (finding != Finding.HARMLESS && electrode) {
         addToUnit(column);
       } else if (finding != Finding.HARMLESS && !(trialParts.contains(column) && !given.trial().isEmpty())) {
         doubtful.put(column, finding);
       }
     }
+  }
+
+  /**
+   * An unclear column gets only a warning, because programs rely on the usual reading. That does not hold for a table that has its own
+   * conditions, which no release has read without a question.
+   */
+  private Finding settled(Finding finding) {
+    boolean hasOwnConditions = table.rows() == 0 && others.stream().anyMatch(column -> given.isCondition(column.name()));
+    return finding == Finding.UNCLEAR && hasOwnConditions ? Finding.MAY_DIVIDE : finding;
   }
 
   /** Whether the clock or the numbers of the trials begin anew with each value of a column. The numbers of the units may do so, too. */
@@ -210,7 +215,7 @@ public final class SpikeIds {
     for (List<SpikeLabels> added : concat(concat(List.of(suspects), suspects.stream().map(List::of).toList()), List.of(List.of()))) {
       readings.add(reading("--unit-id", concat(added, unitParts), Identifiers::withUnit));
     }
-    for (SpikeLabels column : suspects(Finding.MAY_DIVIDE).stream().filter(each -> !restarts(each)).toList()) {
+    for (SpikeLabels column : suspects(Finding.UNCLEAR).stream().filter(each -> !restarts(each)).toList()) {
       if (trialParts.isEmpty() || table.rows() == 0) {
         readings.add(reading("--trial-id", concat(List.of(column), trialParts), Identifiers::withTrial));
       }

@@ -2,6 +2,8 @@ package io.entrain.session.spikes;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
+import io.entrain.session.KeyColumns;
+import io.entrain.session.Meaning;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,6 +25,11 @@ public record SpikeLabels(String name, int spikes, IntUnaryOperator codes, List<
 
   String value(int spike) {
     return values.get(code(spike));
+  }
+
+  /** Whether the name has a meaning, apart from words such as {@code spike} and {@code id}. */
+  public boolean isCalled(Meaning meaning) {
+    return meaning.fits(KeyColumns.stem(name));
   }
 
   /** The combinations of values that occur in some columns. Each is named by its parts with hyphens between them, such as {@code 7-1}. */
