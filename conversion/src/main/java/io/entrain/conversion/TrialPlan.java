@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -49,7 +48,6 @@ record TrialPlan(
   /** A few trials at the ends of a session are often not recorded. */
   private static final double MAX_OUTSIDE = 0.1;
   private static final int MAX_REASONS = 5;
-  private static final Pattern MISSING = Pattern.compile("nan|n/?a|null|none|-", Pattern.CASE_INSENSITIVE);
 
   /**
    * Chooses the trials.
@@ -134,7 +132,7 @@ record TrialPlan(
   /** Why a trial has no time. */
   private static String reason(AttributeTable table, String event, int trial) {
     String text = table.text(event, trial);
-    return text.isEmpty() || MISSING.matcher(text).matches()
+    return AttributeTable.isMissing(text)
         ? "no " + event
         : event + " is " + SafeText.quoted(text) + ", not a number" + (text.contains(",") ? " with a decimal point" : "");
   }
@@ -293,7 +291,7 @@ record TrialPlan(
   private static void dropWithoutFold(FoldColumn column, Choice choice) {
     requireColumn(column.table(), "--fold-column", column.name());
     for (int trial : choice.kept()) {
-      if (column.value(trial).isEmpty() || MISSING.matcher(column.value(trial)).matches()) {
+      if (AttributeTable.isMissing(column.value(trial))) {
         choice.drop(trial, "no " + column.name());
       }
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A table with a row for each neuron or trial. Cells are texts; an empty text means that nothing is known. Immutable. */
 public final class AttributeTable implements Condition.Columns {
+  private static final Pattern MISSING = Pattern.compile("|nan|#?n/?a|<na>|null|none|-", Pattern.CASE_INSENSITIVE);
+
   private final int rows;
   private final Map<String, String[]> columns;
 
@@ -111,6 +114,11 @@ public final class AttributeTable implements Condition.Columns {
   public static String columnName(String text) {
     String name = text.strip().replaceAll("[^\\p{L}\\p{Nd}_]", "_");
     return name.isEmpty() || !Character.isLetter(name.charAt(0)) && name.charAt(0) != '_' ? "_" + name : name;
+  }
+
+  /** Whether a cell is empty, or has a word with which programs mark a missing value. */
+  public static boolean isMissing(String cell) {
+    return MISSING.matcher(cell).matches();
   }
 
   public int rows() {

@@ -34,6 +34,16 @@ public enum Meaning {
   RATES,
   /** Binned activity as numbers of spikes. */
   COUNTS,
+  /** A column with deconvolved traces. */
+  DECONVOLVED,
+  /** A column with binned activity of an unknown kind. */
+  ACTIVITY,
+  /** A word in the name of a column that measures single spikes. */
+  SPIKE_FEATURE,
+  /** A word in the name of a column that describes the behaviour or the task. */
+  BEHAVIOUR,
+  /** A column with the number or the beginning of each bin. */
+  BIN,
   /** The time of each bin, or the edges of the bins. */
   BIN_TIME,
   /** Beginning and end of the times in which all units were observed, as two columns. */
@@ -115,6 +125,11 @@ public enum Meaning {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether any word of a name has this meaning. */
+  public boolean occursIn(String name) {
+    return Spelling.of(name).words().stream().anyMatch(this::fits);
   }
 
   public boolean fits(String name) {

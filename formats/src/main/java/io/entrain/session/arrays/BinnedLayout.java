@@ -5,7 +5,6 @@ import io.entrain.session.Meaning;
 import io.entrain.session.Misreading.Assumed;
 import io.entrain.session.Recording;
 import io.entrain.session.Segments;
-import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.BinnedTable;
 import io.entrain.session.bins.ImagingTraces;
@@ -97,15 +96,10 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
       return known.withStatedValues(Values.COUNTS, log);
     } else if (unit.filter(HERTZ::contains).isEmpty() && ImagingTraces.isDeconvolved(array.name(), array.file().names())) {
       return known.withStatedValues(Values.DECONVOLVED, log);
-    } else if (known.values().isPresent()) {
-      boolean rates = unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0);
-      boolean counts = Spelling.of(array.last()).words().contains("count");
-      return rates || counts ? known.withStatedValues(rates ? Values.RATES : Values.COUNTS, log) : known;
-    } else if (!unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0)) {
-      return known;
     }
-    log.note(array.name() + " is taken as rates in Hz; --values says otherwise");
-    log.assume(unit.isPresent() ? Assumed.NOTHING : Assumed.RATES);
-    return known.withValues(Values.RATES);
+    ReadingOptions named =
+        BinnedTable.withNamedValues(array.name(), unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0), known, log);
+    unit.ifPresent(_ -> log.assume(Assumed.NOTHING));
+    return named;
   }
 }

@@ -41,6 +41,19 @@ public record BinnedTable(String name, long[] shape, double[] values) {
     return new BinnedTable(name, new long[] {trials.size(), bins, units}, values);
   }
 
+  /** The options with what the name of some activity says of its values. {@code rates}: whether it says that they are in Hz. */
+  public static ReadingOptions withNamedValues(String name, boolean rates, ReadingOptions options, ReadingLog log) {
+    if (options.values().isPresent()) {
+      boolean counts = Spelling.of(name.substring(name.lastIndexOf('/') + 1)).words().contains("count");
+      return rates || counts ? options.withStatedValues(rates ? Values.RATES : Values.COUNTS, log) : options;
+    } else if (!rates) {
+      return options;
+    }
+    log.note(name + " is taken as rates in Hz; --values says otherwise");
+    log.assume(Assumed.RATES);
+    return options.withValues(Values.RATES);
+  }
+
   /**
    * The recording. Its trials have clocks of their own, which begin at 0, if the array has an axis for them and {@code trials} does not say
    * when they began.

@@ -31,6 +31,11 @@ public final class ImagingTraces {
     return DECONVOLVED.matcher(name).find() || isSeries(name, names) && EVENTS.matcher(name).find();
   }
 
+  /** Whether a column is called fluorescence. */
+  static boolean isFluorescence(String name) {
+    return FLUORESCENCE.matcher(name).find() && !DECONVOLVED.matcher(name).find() && !EVENTS.matcher(name).find();
+  }
+
   /** Whether the file says that an array comes from imaging, but not that it is deconvolved. */
   public static boolean isFluorescence(NamedArray array) throws IOException {
     String name = array.file() instanceof NumpyFile ? String.valueOf(array.file().path().getFileName()) : array.name();

@@ -69,13 +69,6 @@ public record StoredTimeAxis(NamedArray array, int axis) {
     }
     options.samplingHz().ifPresent(_ -> log.note("--sampling-rate has no effect: the times of the bins are those of " + array.name()));
     BinTimes found = options.binWidthS().map(given -> stored.withWidth(given, bins, array.name(), log)).orElse(stored);
-    double phase = (found.segments().startS()[0] - originS) / found.binWidthS();
-    boolean named = Spelling.of(array.last()).words().stream().anyMatch(word -> word.startsWith("cent"));
-    boolean centres = array.length() == bins && (named || Math.abs(phase - Math.floor(phase) - 0.5) < 1e-3);
-    if (centres && !named) {
-      log.note(
-          array.name() + " is offset by half a bin from a multiple of the bin width, so its times are taken as the centres of the bins");
-    }
-    return Optional.of(centres ? found.centred() : found);
+    return Optional.of(array.length() == bins ? found.beginnings(array.last(), originS, log) : found);
   }
 }

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Segments;
+import io.entrain.session.Spelling;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -125,8 +126,20 @@ public record BinTimes(double binWidthS, Segments segments) {
     }
   }
 
-  /** The same bins if the times were those of their centres. */
-  public BinTimes centred() {
+  /** Whether the times lie in the middle between multiples of the bin width, counted from an origin. */
+  public boolean areOffsetByHalfABin(double originS) {
+    double phase = (segments.startS()[0] - originS) / binWidthS;
+    return Math.abs(phase - Math.floor(phase) - 0.5) < 1e-3;
+  }
+
+  /** These bins half a bin earlier, if the name of the times or their offset says that they are the centres. */
+  public BinTimes beginnings(String name, double originS, ReadingLog log) {
+    boolean named = Spelling.of(name).words().stream().anyMatch(word -> word.startsWith("cent"));
+    if (!named && !areOffsetByHalfABin(originS)) {
+      return this;
+    } else if (!named) {
+      log.note(name + " is offset by half a bin from a multiple of the bin width, so its times are taken as the centres of the bins");
+    }
     return new BinTimes(binWidthS, mapped(time -> Math.rint((time - binWidthS / 2) * 1e9) / 1e9));
   }
 

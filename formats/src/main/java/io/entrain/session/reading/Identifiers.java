@@ -2,6 +2,7 @@ package io.entrain.session.reading;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.session.KeyColumns;
 import io.entrain.session.Trials;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -9,7 +10,7 @@ import java.util.stream.IntStream;
 /**
  * What the user says about the columns of a recording. An empty list leaves the decision to the data.
  *
- * @param unit the columns that together name the unit of a spike
+ * @param unit the columns that together name the unit of a spike, or only {@code none}
  * @param trial those that name its trial
  * @param session those that name its session, or only {@code none}
  * @param conditions the columns by which trials are averaged, and which therefore describe trials
@@ -21,6 +22,15 @@ public record Identifiers(List<String> unit, List<String> trial, List<String> se
   /** Whether the user says that all units and trials of a source belong to one session. */
   public boolean deniesSessions() {
     return session.equals(List.of("none"));
+  }
+
+  /** Whether the user says that all rows belong to one unit. */
+  public boolean deniesUnits() {
+    return unit.equals(List.of("none"));
+  }
+
+  public boolean isSession(String column) {
+    return session.stream().anyMatch(name -> KeyColumns.stem(name).equalsIgnoreCase(KeyColumns.stem(column)));
   }
 
   public boolean isCondition(String column) {

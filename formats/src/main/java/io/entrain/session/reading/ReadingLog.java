@@ -21,6 +21,7 @@ public final class ReadingLog {
   private final Map<SourceOption, String> contradictions = new EnumMap<>(SourceOption.class);
   private boolean labelledSpikes;
   private boolean trialsJoined;
+  private boolean datasetFound;
   private Assumed assumed = Assumed.NOTHING;
   private Optional<Doubt> doubt = Optional.empty();
 
@@ -90,6 +91,15 @@ public final class ReadingLog {
 
   public boolean hasLabelledSpikes() {
     return labelledSpikes;
+  }
+
+  /** Says that the file has the array, table or columns that the option {@code dataset} names. */
+  public void markDatasetFound() {
+    datasetFound = true;
+  }
+
+  public boolean isDatasetFound() {
+    return datasetFound;
   }
 
   /** Says that the recording already has the trials of the separate table. */

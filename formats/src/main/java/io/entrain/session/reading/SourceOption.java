@@ -4,6 +4,7 @@ import io.entrain.attributes.CalciumImaging;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
@@ -39,6 +40,11 @@ public enum SourceOption {
   /** Returns the options without this one. */
   public ReadingOptions removeFrom(ReadingOptions options) {
     return copy(ReadingOptions.DEFAULT, options);
+  }
+
+  /** The options that are given, and that only binned activity has. */
+  public static List<SourceOption> ofBins(ReadingOptions options) {
+    return Stream.of(VALUES, MEAN_RATE, SOURCE_BIN).filter(option -> !option.removeFrom(options).equals(options)).toList();
   }
 
   /** Notes the options that were given although they do not apply to a recording. */

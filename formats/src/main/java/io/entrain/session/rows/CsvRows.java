@@ -6,12 +6,15 @@ import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
+import io.entrain.session.Meaning;
+import io.entrain.session.reading.Identifiers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a table as text. The first ones can be looked at before all are read.
@@ -78,6 +81,18 @@ public record CsvRows(List<String> header, List<Row> start, TableReader reader) 
       throw new DataFileException(source, what, rule);
     }
     return number;
+  }
+
+  /** The column that the user names for the trial, or else the one that is called so. */
+  Optional<Integer> trialColumn(Identifiers given) {
+    return given.trial().isEmpty()
+        ? Meaning.SPIKE_TRIAL.in(header).map(header::indexOf)
+        : Optional.of(Identifiers.indexOf("--trial-id", given.trial().getLast(), header));
+  }
+
+  /** Whether the first rows of a column have mainly the same few numbers, as activity has and times have not. */
+  public boolean repeatsValues(int column) {
+    return 2 * IntStream.range(0, start.size()).mapToDouble(row -> number(row, column)).distinct().count() <= start.size();
   }
 
   /** Whether a column counts the rows, from 0 or from 1. */

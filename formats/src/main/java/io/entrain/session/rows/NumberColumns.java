@@ -2,17 +2,20 @@ package io.entrain.session.rows;
 
 import io.entrain.attributes.TableLimits;
 import io.entrain.attributes.TableReader.Row;
+import io.entrain.session.spikes.SpikeLabels;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** All rows of a table as numbers. Of the texts, only the first one of each column is kept, for messages. */
+/** All rows of a table as numbers, with the texts of the cells that have none. */
 public final class NumberColumns {
-  private record Numbers(long line, double[] values) {}
+  private record Numbers(long line, double[] values, Map<Integer, String> texts) {}
 
   private final Path file;
   private final List<Numbers> rows = new ArrayList<>();
@@ -26,15 +29,19 @@ public final class NumberColumns {
     table.rows().forEachRemaining(row -> {
       double[] values = new double[table.header().size()];
       TableLimits.requireValues(file, Math.max(rows.size(), table.reader().minRows()) * values.length, "values");
+      Map<Integer, String> texts = new HashMap<>();
       for (int column = 0; column < values.length; column++) {
         values[column] = row.number(column);
         if (Double.isNaN(values[column])) {
           firstTexts.putIfAbsent(column, row);
+          if (!row.text(column).isEmpty()) {
+            texts.put(column, row.text(column).intern());
+          }
         } else {
           withNumbers.set(column);
         }
       }
-      rows.add(new Numbers(row.line(), values));
+      rows.add(new Numbers(row.line(), values, Map.copyOf(texts)));
       String text = row.text(time);
       decimals = Math.max(decimals, text.contains(".") ? text.length() - text.indexOf('.') - 1 : 0);
     });
@@ -55,6 +62,18 @@ public final class NumberColumns {
 
   public boolean hasNumbers(int column) {
     return withNumbers.get(column);
+  }
+
+  /** The numbers of a column; NaN where it has none. */
+  double[] column(int column) {
+    return rows.stream().mapToDouble(row -> row.values[column]).toArray();
+  }
+
+  /** The values of a column as labels; empty if it has too many. */
+  Optional<SpikeLabels> labels(String name, int column) {
+    SpikeLabels.Builder builder = new SpikeLabels.Builder(name, false, _ -> 0);
+    rows.forEach(row -> builder.add(Double.isNaN(row.values[column]) ? row.texts.getOrDefault(column, "") : (Object) row.values[column]));
+    return builder.isCategorical() ? Optional.of(builder.build()) : Optional.empty();
   }
 
   /** The values of some columns, row by row. A text in one of them is refused with this rule. */

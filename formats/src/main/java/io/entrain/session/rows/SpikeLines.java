@@ -36,9 +36,12 @@ public record SpikeLines(Path file, List<List<String>> lines) {
   /** Whether a file has this form. Reads two lines. */
   public static boolean areIn(Path file) throws IOException {
     try (BufferedReader reader = TableFiles.open(file, _ -> {})) {
-      List<List<String>> start = reader.lines().filter(line -> !isComment(line) && !line.isBlank()).limit(2)
-          .map(line -> values(line, false)).toList();
-      return !start.isEmpty() && start.stream().allMatch(line -> line.stream().skip(1).allMatch(SpikeLines::isNumber))
+      List<String> texts = reader.lines().filter(line -> !isComment(line) && !line.isBlank()).limit(2).toList();
+      List<List<String>> start = texts.stream().map(line -> values(line, false)).toList();
+      // The header of pandas begins with an empty name, and may go on with numbers.
+      boolean hasHeader =
+          texts.size() > 1 && texts.getFirst().matches("[,;\\t].*\\d.*") && texts.getLast().charAt(0) != texts.getFirst().charAt(0);
+      return !start.isEmpty() && !hasHeader && start.stream().allMatch(line -> line.stream().skip(1).allMatch(SpikeLines::isNumber))
           && start.stream().map(line -> isNumber(line.getFirst())).distinct().count() == 1
           && (isNumber(start.getFirst().getFirst()) || start.stream().anyMatch(line -> line.size() > 1));
     }

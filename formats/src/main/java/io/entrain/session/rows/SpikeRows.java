@@ -2,17 +2,21 @@ package io.entrain.session.rows;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableLimits;
+import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.ConfigException;
+import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
-import io.entrain.session.Meaning;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
+import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AreaColumn;
-import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.Numbering;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Role;
+import io.entrain.session.spikes.BetweenTrials;
+import io.entrain.session.spikes.CompositeKey;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeIds;
 import io.entrain.session.spikes.SpikeLabels;
@@ -22,11 +26,17 @@ import io.entrain.session.spikes.TrialNames;
 import io.entrain.session.spikes.UnitLabels;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Reads a table with a row for each spike. */
+/** Reads a table with a time and a unit in each row. {@link LongTable} decides whether the rows are spikes or bins. */
 public final class SpikeRows {
   private static final int MIN_CAPACITY = 1 << 12;
 
@@ -34,50 +44,79 @@ public final class SpikeRows {
   private final CsvRows table;
   private final List<String> header;
   private final int time;
-  private final int unit;
+  private final Optional<Integer> unit;
   private final Optional<Integer> trial;
   private final ReadingOptions options;
+  private final SpikeLabels.Builder units;
   private final List<SpikeLabels.Builder> builders;
   private double[] times = new double[0];
   private int count;
   private boolean numberedTrials;
   private Optional<Row> firstNamedTrial = Optional.empty();
 
-  /** {@code time}, {@code unit}: the columns with the time and the unit of each spike. */
-  public SpikeRows(Path file, CsvRows table, int time, int unit, ReadingOptions options) {
+  /** {@code time}, {@code unit}: the columns with the time and the unit of each row. Without the latter, there is one unit. */
+  public SpikeRows(Path file, CsvRows table, int time, Optional<Integer> unit, ReadingOptions options) {
     this.file = file;
     this.table = table;
     this.time = time;
     this.unit = unit;
     this.options = options;
     header = table.header();
-    List<String> given = options.ids().trial();
-    trial = given.isEmpty()
-        ? Meaning.SPIKE_TRIAL.in(header).map(header::indexOf).filter(column -> column != time && column != unit)
-        : Optional.of(Identifiers.indexOf("--trial-id", given.getLast(), header));
-    if (unit == time || trial.equals(Optional.of(time))) {
+    trial = table.trialColumn(options.ids())
+        .filter(column -> !options.ids().trial().isEmpty() || column != time && !unit.equals(Optional.of(column)));
+    if (unit.equals(Optional.of(time)) || trial.equals(Optional.of(time))) {
       throw new ConfigException("--unit-id, --trial-id: " + header.get(time) + " has the times of the spikes; name another column");
     }
-    SpikeLabels.Builder units = new SpikeLabels.Builder(header.get(unit), true, _ -> 0);
-    builders = IntStream.range(0, header.size())
-        .mapToObj(i -> i == unit ? units : new SpikeLabels.Builder(header.get(i), trial.equals(Optional.of(i)), units::code)).toList();
+    units = new SpikeLabels.Builder(unit.map(header::get).orElse("none"), true, _ -> 0);
+    builders = IntStream.range(0, header.size()).mapToObj(
+        i -> unit.equals(Optional.of(i)) ? units : new SpikeLabels.Builder(header.get(i), trial.equals(Optional.of(i)), units::code))
+        .toList();
   }
 
-  public Recording read(ReadingLog log) {
-    table.rows().forEachRemaining(this::add);
+  /** {@code reopen}: opens the table again, for a column of numbers that is too large to keep unasked. */
+  public Recording read(Supplier<TableReader> reopen, ReadingLog log) {
+    int unitColumn = unit.orElse(-1);
+    table.rows().forEachRemaining(row -> add(row, unitColumn));
     if (count == 0) {
       throw new DataFileException(file, "has no spikes", "must have a line for each");
     }
     times = count == times.length ? times : Arrays.copyOf(times, count);
-    options.toSeconds(times, log);
     List<SpikeLabels> all = builders.stream().map(SpikeLabels.Builder::build).toList();
     List<SpikeLabels> columns = IntStream.range(0, all.size())
         .filter(i -> i != time && builders.get(i).isCategorical() && !(header.get(i).equals(CsvRows.UNNAMED) && isIndex(all.get(i))))
         .mapToObj(all::get).toList();
-    Recording recording = recording(new LabelledSpikes(times, columns, all.get(unit), trial.map(all::get), "", false), log);
+    List<String> continuous = IntStream.range(0, all.size())
+        .filter(i -> !builders.get(i).isCategorical() && LongTable.hasNumbers(all.get(i).values())).mapToObj(header::get).toList();
+    LabelledSpikes rows = new LabelledSpikes(times, columns, unit.map(all::get).orElseGet(units::build), trial.map(all::get), "", false);
+    Map<String, IntToDoubleFunction> numbers = new HashMap<>();
+    Function<String, IntToDoubleFunction> reader = name -> numbers(all.get(header.indexOf(name)), header.indexOf(name), reopen);
+    Optional<Recording> bins =
+        new LongTable(file, rows, header.get(time), continuous, name -> numbers.computeIfAbsent(name, reader)).readBins(options, log);
+    Recording recording = bins.orElseGet(() -> spikes(rows, log));
     log.ignore(header.stream().filter(CsvRows.UNNAMED::equals).toList(), "it has no name");
-    header.stream().filter(name -> !log.knows(name)).forEach(name -> log.leaveOut(name, "it differs between the spikes of a unit"));
+    String reason = "it differs between the " + (bins.isPresent() ? "bins" : "spikes") + " of a unit";
+    header.stream().filter(name -> !log.knows(name)).forEach(name -> log.leaveOut(name, reason));
     return recording;
+  }
+
+  /** The numbers of a column. The table is read again if they were not kept, or to find the line of a text among them. */
+  private IntToDoubleFunction numbers(SpikeLabels labels, int column, Supplier<TableReader> reopen) {
+    Predicate<String> isText = cell -> Double.isNaN(Condition.numberOrTruth(cell)) && !AttributeTable.isMissing(cell);
+    if (builders.get(column).isCategorical() && labels.values().stream().noneMatch(isText)) {
+      double[] ofCodes = labels.values().stream().mapToDouble(Condition::numberOrTruth).toArray();
+      return row -> ofCodes[labels.code(row)];
+    }
+    double[] values = new double[count];
+    try (TableReader again = reopen.get()) {
+      for (int at = 0; at < count; at++) {
+        Row row = again.next().orElseThrow(() -> new DataFileException(file, "has changed while it was read", "convert it again"));
+        values[at] = row.number(column);
+        if (Double.isNaN(values[at]) && !AttributeTable.isMissing(row.text(column))) {
+          CsvRows.number(file, row, column);
+        }
+      }
+    }
+    return row -> values[row];
   }
 
   /** The index of pandas begins anew in each table that was concatenated. */
@@ -85,7 +124,24 @@ public final class SpikeRows {
     return 2 * IntStream.range(1, column.spikes()).filter(row -> column.code(row) == column.code(row - 1) + 1).count() > column.spikes();
   }
 
-  private Recording recording(LabelledSpikes spikes, ReadingLog log) {
+  private Recording spikes(LabelledSpikes rows, ReadingLog log) {
+    options.toSeconds(times, log);
+    Trials separate = options.trials().separate().orElseGet(Trials::none);
+    Optional<BetweenTrials> between = BetweenTrials.of(rows);
+    if (between.isEmpty() || !between.get().areOnSessionClock(separate)) {
+      return recording(between.map(found -> found.leftOut(log)).orElse(rows), options, log);
+    }
+    Recording recording = recording(between.get().withoutTrials(), options.withIds(options.ids().withTrial(List.of())), log);
+    log.use(between.get().trial().name(), Role.SPIKE_TRIALS);
+    if (separate.count() > 0) {
+      return recording;
+    }
+    LabelledSpikes inTrials = between.get().inTrials();
+    Trials described = Trials.of(inTrials.describe(CompositeKey.trials(inTrials.trialParts(options.ids())), log), options.trialUnit());
+    return described.table().has(options.ids().alignment()) ? recording.with(described) : recording;
+  }
+
+  private static Recording recording(LabelledSpikes spikes, ReadingOptions options, ReadingLog log) {
     Trials separate = options.trials().separate().orElseGet(Trials::none);
     SpikeIds ids = new SpikeIds(spikes, separate, options.ids());
     UnitLabels named = spikes.units(ids, options.ids(), log);
@@ -101,13 +157,13 @@ public final class SpikeRows {
           numbers.name(), numbers.numbers(), AttributeTable.ofRows(0), new Numbering(options.firstNumber(), false),
           options.trials().numbers());
       Trials described = Trials.of(spikes.describe(names, log), options.trialUnit());
-      SpikesOfTrials byTrial = new SpikesOfTrials(times, labels.unitOfSpike(), names.trialOfSpike());
+      SpikesOfTrials byTrial = new SpikesOfTrials(spikes.timesS(), labels.unitOfSpike(), names.trialOfSpike());
       if (!byTrial.followEachOther()) {
         return byTrial.recording(labels.units(), separate.count() > 0 ? withoutTimes(described) : described, false, log);
       }
       trials = described.table().has(options.ids().alignment()) ? described : trials;
     }
-    return SpikesOfUnits.group(times, labels.unitOfSpike(), labels.units(), trials, log);
+    return SpikesOfUnits.group(spikes.timesS(), labels.unitOfSpike(), labels.units(), trials, log);
   }
 
   /** The times of a separate table of trials have priority. */
@@ -115,7 +171,7 @@ public final class SpikeRows {
     return trials.withTable(trials.table().without(Trials.START).without(Trials.STOP));
   }
 
-  private void add(Row row) {
+  private void add(Row row, int unitColumn) {
     if (count == times.length) {
       long known = Math.max(count, table.reader().minRows());
       TableLimits.requireValues(file, known, "spikes");
@@ -123,9 +179,9 @@ public final class SpikeRows {
     }
     times[count++] = CsvRows.number(file, row, time);
     trial.ifPresent(column -> checkTrial(row, column));
-    builders.get(unit).add(row.values().get(unit));
+    units.add(unitColumn < 0 ? "1" : row.values().get(unitColumn));
     for (int column = 0; column < builders.size(); column++) {
-      if (column != time && column != unit) {
+      if (column != time && column != unitColumn) {
         builders.get(column).add(row.values().get(column));
       }
     }
@@ -135,10 +191,10 @@ public final class SpikeRows {
   private void checkTrial(Row row, int column) {
     if (!Double.isNaN(row.number(column))) {
       numberedTrials = true;
-    } else if (firstNamedTrial.isEmpty() || row.text(column).isEmpty()) {
+    } else if (firstNamedTrial.isEmpty() && !AttributeTable.isMissing(row.text(column))) {
       firstNamedTrial = Optional.of(row);
     }
-    firstNamedTrial.filter(named -> numberedTrials || named.text(column).isEmpty())
+    firstNamedTrial.filter(_ -> numberedTrials)
         .ifPresent(named -> CsvRows.number(file, named, column, "must be the number of a trial"));
   }
 }

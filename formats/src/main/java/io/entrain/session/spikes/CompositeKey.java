@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the trials that several columns of the spikes name together, such as a session and a number. */
-final class CompositeKey {
+public final class CompositeKey {
   private CompositeKey() {}
 
   /** Returns the columns of a table of trials that correspond to the parts, as far as it has them. */
-  static List<String> columnsIn(AttributeTable table, List<SpikeLabels> parts) {
+  public static List<String> columnsIn(AttributeTable table, List<SpikeLabels> parts) {
     return parts.stream().flatMap(
         part -> KeyColumns.counterpart(part.name(), part.values(), table)
             .or(() -> Meaning.TRIAL.in(table.columns()).filter(_ -> part == parts.getLast())).stream())
@@ -37,7 +37,7 @@ final class CompositeKey {
    *
    * @throws ConfigException if it lacks a row
    */
-  static Optional<int[]> rowsIn(AttributeTable table, List<SpikeLabels> parts) {
+  public static Optional<int[]> rowsIn(AttributeTable table, List<SpikeLabels> parts) {
     List<String> columns = columnsIn(table, parts);
     if (columns.size() < parts.size()) {
       return Optional.empty();
@@ -69,7 +69,7 @@ final class CompositeKey {
   }
 
   /** Lists the trials in the order of their values. A number that a group of trials skips is a trial without spikes. */
-  static TrialNames trials(List<SpikeLabels> parts) {
+  public static TrialNames trials(List<SpikeLabels> parts) {
     SpikeLabels number = parts.getLast();
     List<List<String>> occurring = keys(SpikeLabels.combine(parts, number.spikes()), parts);
     boolean restarts = occurring.size() > number.values().size();

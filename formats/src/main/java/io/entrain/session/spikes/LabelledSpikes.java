@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
+import io.entrain.linalg.Vectors;
 import io.entrain.session.KeyColumns;
 import io.entrain.session.Meaning;
 import io.entrain.session.Recording;
@@ -15,8 +16,11 @@ import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,8 +34,30 @@ import java.util.stream.Stream;
 public record LabelledSpikes(
     double[] timesS, List<SpikeLabels> columns, SpikeLabels unit, Optional<SpikeLabels> trial, String group,
     boolean areArrays) {
-  SpikeLabels combine(List<SpikeLabels> parts) {
+  public SpikeLabels combine(List<SpikeLabels> parts) {
     return SpikeLabels.combine(parts, timesS.length);
+  }
+
+  /** The columns that the user names for the unit, or else the one that is called so. */
+  public List<SpikeLabels> unitParts(Identifiers given) {
+    return given.unit().isEmpty() || given.deniesUnits() ? List.of(unit) : named("--unit-id", given.unit());
+  }
+
+  /** The same for the trial; none if there is no such column. */
+  public List<SpikeLabels> trialParts(Identifiers given) {
+    return given.trial().isEmpty() ? trial.stream().toList() : named("--trial-id", given.trial());
+  }
+
+  private List<SpikeLabels> named(String option, List<String> names) {
+    return names.stream().map(name -> columns.get(Identifiers.indexOf(option, name, SpikeIds.names(columns)))).toList();
+  }
+
+  /** Some of the spikes. */
+  LabelledSpikes select(int[] chosen) {
+    Map<SpikeLabels, SpikeLabels> selected = new IdentityHashMap<>();
+    UnaryOperator<SpikeLabels> select = column -> selected.computeIfAbsent(column, _ -> column.select(chosen));
+    return new LabelledSpikes(
+        Vectors.select(timesS, chosen), columns.stream().map(select).toList(), select.apply(unit), trial.map(select), group, areArrays);
   }
 
   /** Returns the units with their ids, and logs how these were found. */

@@ -52,14 +52,12 @@ public final class SpikeIds {
     table = trials.table();
     others = spikes.columns().stream().filter(column -> column.values().size() > 1 && column != spikes.unit())
         .filter(column -> column != spikes.trial().orElse(null)).sorted(Comparator.comparingInt(column -> column.values().size())).toList();
-    sessionParts = spikes.columns().stream().filter(
-        column -> given.session().stream().anyMatch(name -> KeyColumns.stem(name).equalsIgnoreCase(KeyColumns.stem(column.name()))))
-        .toList();
+    sessionParts = spikes.columns().stream().filter(column -> given.isSession(column.name())).toList();
     trialParts = given.trial().isEmpty()
         ? spikes.trial().map(this::findTrialParts).orElse(List.of())
-        : concat(sessionParts, named("--trial-id", given.trial()));
+        : concat(sessionParts, spikes.trialParts(given));
     clockParts = given.session().isEmpty() ? findClockParts(trials) : sessionParts;
-    unitParts = new ArrayList<>(given.unit().isEmpty() ? List.of(spikes.unit()) : named("--unit-id", given.unit()));
+    unitParts = new ArrayList<>(spikes.unitParts(given));
     sessionParts.stream().filter(this::divides).forEach(this::addToUnit);
     if (given.unit().isEmpty()) {
       findUnitParts();
@@ -71,17 +69,13 @@ public final class SpikeIds {
   }
 
   /** There are none if the spikes do not name their trials. */
-  List<SpikeLabels> trialParts() {
+  public List<SpikeLabels> trialParts() {
     return trialParts;
   }
 
   /** The columns whose values have their own clocks in the table of trials. */
   public List<SpikeLabels> clockParts() {
     return clockParts;
-  }
-
-  private List<SpikeLabels> named(String option, List<String> names) {
-    return names.stream().map(name -> spikes.columns().get(Identifiers.indexOf(option, name, names(spikes.columns())))).toList();
   }
 
   private boolean isCalledSession(SpikeLabels column) {
@@ -234,7 +228,7 @@ public final class SpikeIds {
         option + " " + SafeText.shellWord(String.join(",", names)), options -> options.withIds(change.apply(options.ids(), names)));
   }
 
-  static List<String> names(List<SpikeLabels> columns) {
+  public static List<String> names(List<SpikeLabels> columns) {
     return columns.stream().map(SpikeLabels::name).toList();
   }
 

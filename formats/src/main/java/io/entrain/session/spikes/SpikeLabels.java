@@ -6,10 +6,13 @@ import io.entrain.session.KeyColumns;
 import io.entrain.session.Meaning;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -23,7 +26,7 @@ public record SpikeLabels(String name, int spikes, IntUnaryOperator codes, List<
     return codes.applyAsInt(spike);
   }
 
-  String value(int spike) {
+  public String value(int spike) {
     return values.get(code(spike));
   }
 
@@ -33,23 +36,40 @@ public record SpikeLabels(String name, int spikes, IntUnaryOperator codes, List<
   }
 
   /** The combinations of values that occur in some columns. Each is named by its parts with hyphens between them, such as {@code 7-1}. */
-  static SpikeLabels combine(List<SpikeLabels> parts, int spikes) {
+  public static SpikeLabels combine(List<SpikeLabels> parts, int spikes) {
     return parts.stream().reduce(SpikeLabels::and).orElseGet(() -> new SpikeLabels("", spikes, _ -> 0, List.of("")));
   }
 
   SpikeLabels and(SpikeLabels other) {
+    return numbered(
+        name + "," + other.name, spikes, spike -> (long) code(spike) * other.values.size() + other.code(spike),
+        spike -> Condition.withoutZeroFraction(value(spike)) + "-" + Condition.withoutZeroFraction(other.value(spike)));
+  }
+
+  /** A column whose values are only counted. {@code codes}: not copied. */
+  public static SpikeLabels ofCodes(String name, int[] codes, int count) {
+    return new SpikeLabels(name, codes.length, spike -> codes[spike], Collections.nCopies(count, ""));
+  }
+
+  /** This column for some of the spikes. */
+  public SpikeLabels select(int[] chosen) {
+    return numbered(name, chosen.length, spike -> code(chosen[spike]), spike -> value(chosen[spike]));
+  }
+
+  /** A column with a value for each key, in the order in which the keys first occur. */
+  private static SpikeLabels numbered(String name, int spikes, IntToLongFunction key, IntFunction<String> value) {
     Map<Long, Integer> known = new HashMap<>();
     List<String> names = new ArrayList<>();
-    int[] combined = new int[spikes];
-    Arrays.setAll(combined, spike -> known.computeIfAbsent((long) code(spike) * other.values.size() + other.code(spike), _ -> {
-      names.add(Condition.withoutZeroFraction(value(spike)) + "-" + Condition.withoutZeroFraction(other.value(spike)));
+    int[] codes = new int[spikes];
+    Arrays.setAll(codes, spike -> known.computeIfAbsent(key.applyAsLong(spike), _ -> {
+      names.add(value.apply(spike));
       return names.size() - 1;
     }));
-    return new SpikeLabels(name + "," + other.name, spikes, spike -> combined[spike], names);
+    return new SpikeLabels(name, spikes, spike -> codes[spike], names);
   }
 
   /** Whether all spikes with the same value here have the same value in another column. */
-  boolean determines(SpikeLabels other) {
+  public boolean determines(SpikeLabels other) {
     return other.cells(codes, values.size()).isPresent();
   }
 

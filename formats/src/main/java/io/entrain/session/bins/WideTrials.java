@@ -1,0 +1,77 @@
+package io.entrain.session.bins;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
+import io.entrain.session.Recording;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.spikes.LabelledSpikes;
+import io.entrain.session.spikes.SpikeLabels;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Reads a table whose rows are the bins of all units, if other columns or the times divide it into trials.
+ *
+ * @param rows the times as the file has them, with the columns that are no units
+ * @param time the name of the column with the times
+ */
+public record WideTrials(Path file, LabelledSpikes rows, String time) {
+  /** Numbers the runs of ascending times; empty unless there are several, and all begin with the same time. */
+  public static Optional<SpikeLabels> restarts(double[] times) {
+    int[] runs = new int[times.length];
+    for (int row = 1; row < times.length; row++) {
+      boolean restarts = times[row] <= times[row - 1];
+      if (restarts && (times[row] != times[0] || times[row - 1] == times[0] || row + 1 == times.length)) {
+        return Optional.empty();
+      }
+      runs[row] = runs[row - 1] + (restarts ? 1 : 0);
+    }
+    List<String> numbers = IntStream.rangeClosed(1, runs[runs.length - 1] + 1).mapToObj(Integer::toString).toList();
+    return Optional.of(new SpikeLabels("trial", runs.length, row -> runs[row], numbers)).filter(_ -> numbers.size() > 1);
+  }
+
+  /**
+   * Reads the recording.
+   *
+   * @param values the activity, {@code [row * units + unit]}
+   * @param certain whether the names of the columns show that they are units
+   * @throws DataFileException if the rows are no bins
+   */
+  public Recording read(double[] values, AttributeTable units, boolean certain, ReadingOptions options, ReadingLog log) {
+    LabelledSpikes scaled = RowTimes.inSeconds(rows, options);
+    double[] timesS = scaled.timesS();
+    List<SpikeLabels> known = rows.trialParts(options.ids());
+    double stepS = new ClockTimes(timesS, timesS.length, rows.combine(known)).stepS().orElseThrow(this::unequalSteps);
+    RowKey key = RowKey.find(timesS, stepS, known, rows.columns(), options.ids());
+    List<SpikeLabels> parts = RowKey.joined(key.added(), known);
+    Optional<SpikeLabels> unknown =
+        key.added().stream().filter(column -> !RowKey.isOfTrials(column, options.ids()) && !certain).findFirst();
+    if (key.occupancy().fill() < Occupancy.MIN_COMPLETE) {
+      throw unequalSteps();
+    } else if (unknown.isPresent()) {
+      throw new ConfigException(
+          "the same time occurs with several values of %s; choose how to read it: --unit-id %s if they are units, or --trial-id %s if "
+              .formatted(unknown.get().name(), SafeText.shellWord(unknown.get().name()), SafeText.shellWord(rows.combine(parts).name()))
+              + "they are trials");
+    } else if (!key.occupancy().isUnique()) {
+      throw new DataFileException(
+          file, "has several lines for " + time + " " + AttributeTable.cell(rows.timesS()[key.occupancy().repeatedRow()]),
+          "a bin must occur once in each trial");
+    }
+    RowBins bins = new RowBins(file, RowTrials.of(scaled, parts, stepS, true, options, log), stepS);
+    double[] activity = bins.layOut(units.rows(), false, options, log);
+    for (int row = 0; row < timesS.length; row++) {
+      System.arraycopy(values, row * units.rows(), activity, bins.place(row) * units.rows(), units.rows());
+    }
+    return bins.recording(String.valueOf(file.getFileName()), activity, units, time, options, log);
+  }
+
+  private DataFileException unequalSteps() {
+    return new DataFileException(file, "the steps of " + time + " differ within trials", "all steps must be equal, apart from gaps");
+  }
+}

@@ -1,0 +1,164 @@
+package io.entrain.session.rows;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.TableReader.Row;
+import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
+import io.entrain.session.Meaning;
+import io.entrain.session.Note;
+import io.entrain.session.Recording;
+import io.entrain.session.Trials;
+import io.entrain.session.bins.BinnedTable;
+import io.entrain.session.bins.RowTimes;
+import io.entrain.session.bins.WideTrials;
+import io.entrain.session.reading.BinTimes;
+import io.entrain.session.reading.ColumnNames;
+import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Role;
+import io.entrain.session.spikes.LabelledSpikes;
+import io.entrain.session.spikes.SpikeLabels;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Reads a table with a row for each bin and a column for each unit. Other columns may describe trials or behaviour. */
+public final class WideRows {
+  private static final String NUMBER = "must be a number, because each column but the time has the activity of a unit";
+  private static final int MAX_LISTED = 5;
+
+  private final Path file;
+  private final CsvRows table;
+  private final List<String> header;
+  private final int time;
+  private final ReadingOptions options;
+  private final NumberColumns lines;
+  /** The column that the user or its name gives for the trials. */
+  private final Optional<Integer> trial;
+
+  /** {@code time}: the column with the times. */
+  public WideRows(Path file, CsvRows table, int time, ReadingOptions options) {
+    this.file = file;
+    this.table = table;
+    this.time = time;
+    this.options = options;
+    header = table.header();
+    trial = table.trialColumn(options.ids()).filter(column -> column != time);
+    lines = new NumberColumns(file, table, time);
+    if (lines.size() < 2) {
+      throw new DataFileException(file, "has " + lines.size() + " lines of data", "must have at least 2");
+    }
+  }
+
+  /** {@code status}: a row with a text for each unit. */
+  public Recording read(Optional<Row> status, ReadingLog log) {
+    double[] times = lines.values(List.of(time), "must be a number");
+    try {
+      return read(times, status, log);
+    } catch (DataFileException e) {
+      throw new DataFileException(file, e.what(), e.rule() + "; " + lackOfUnits(), e);
+    }
+  }
+
+  private Recording read(double[] times, Optional<Row> status, ReadingLog log) {
+    boolean ascending = IntStream.range(1, times.length).allMatch(row -> times[row] > times[row - 1]);
+    List<Integer> columns = IntStream.range(0, header.size()).filter(column -> column != time && !isIndex(column)).boxed().toList();
+    List<Integer> numbers = columns.stream().filter(column -> lines.hasNumbers(column) && !isNamed(column)).toList();
+    UnitColumns judged = new UnitColumns(header, lines, numbers);
+    List<String> chosen = options.dataset().map(text -> ColumnNames.matching(text, header)).orElse(List.of());
+    Map<Integer, String> reasons = chosen.isEmpty() ? judged.others(trial.isPresent() || !ascending, log) : Map.of();
+    List<Integer> activity = chosen.isEmpty()
+        ? numbers.stream().filter(column -> !reasons.containsKey(column)).toList()
+        : columns.stream().filter(column -> chosen.contains(header.get(column)) && (lines.hasNumbers(column) || chosen.size() == 1))
+            .toList();
+    double[] values = lines.values(activity.isEmpty() ? columns : activity, NUMBER);
+    if (activity.isEmpty()) {
+      throw new DataFileException(file, "has no column with activity", "binned activity needs one for each unit");
+    }
+    activity.forEach(column -> log.use(header.get(column), Role.ACTIVITY));
+    AttributeTable units = AttributeTable.ofRows(activity.size()).with("id", activity.stream().map(header::get).toArray(String[]::new));
+    if (status.isPresent()) {
+      units = units.with("status", activity.stream().map(column -> status.get().cells().get(column)).toArray(String[]::new));
+    }
+    RowTimes.noteUnused(times, header.get(time), options, log);
+    List<Integer> others = columns.stream().filter(column -> !log.knows(header.get(column))).toList();
+    Optional<LabelledSpikes> rows = withTrials(times, ascending, others, judged.areNumbered(), log);
+    Recording recording = rows.isPresent()
+        ? new WideTrials(file, rows.get(), header.get(time)).read(values, units, judged.areNumbered(), options, log)
+        : session(times, values, units, log);
+    for (int column : others.stream().filter(each -> !log.knows(header.get(each))).toList()) {
+      String reason = reasons.containsKey(column) ? reasons.get(column) + "; --dataset '*' reads all columns as units" : "it is no unit";
+      log.leaveOut(header.get(column), lines.hasNumbers(column) ? reason : "it has no numbers");
+    }
+    log.ignore(header, "it counts the lines");
+    return recording;
+  }
+
+  /** The index of pandas has no name. */
+  private boolean isIndex(int column) {
+    return header.get(column).equals(CsvRows.UNNAMED) && table.countsRows(column);
+  }
+
+  /** Whether an option or its name says that a column describes the trials or the bins. */
+  private boolean isNamed(int column) {
+    String name = header.get(column);
+    Identifiers given = options.ids();
+    return trial.equals(Optional.of(column)) || given.isCondition(name) || given.isSession(name) || name.equals(given.alignment())
+        || given.trial().stream().anyMatch(name::equalsIgnoreCase) || Meaning.BIN.fits(name);
+  }
+
+  /** The rows with the columns that may describe trials; empty if the table is one session without trials. {@code certain}: whether the units are numbered. */
+  private Optional<LabelledSpikes> withTrials(double[] times, boolean ascending, List<Integer> others, boolean certain, ReadingLog log) {
+    if (trial.isEmpty() && ascending && !Meaning.BIN.fits(header.get(time)) && !RowTimes.countFrames(times, options)) {
+      return Optional.empty();
+    }
+    List<SpikeLabels> labels =
+        new ArrayList<>(others.stream().flatMap(column -> lines.labels(header.get(column), column).stream()).toList());
+    Optional<SpikeLabels> trials =
+        trial.flatMap(column -> labels.stream().filter(each -> each.name().equals(header.get(column))).findFirst());
+    boolean mayNameUnits =
+        !certain && labels.stream().anyMatch(each -> each.values().size() > 1 && !options.ids().isCondition(each.name()));
+    if (trials.isEmpty() && !mayNameUnits) {
+      trials = WideTrials.restarts(times);
+      trials.ifPresent(found -> log.note("the times begin anew, so the table is read as " + found.values().size() + " trials"));
+      trials.ifPresent(labels::add);
+    }
+    if (trials.isEmpty() && labels.isEmpty() && !ascending) {
+      return Optional.empty();
+    }
+    log.markLabelledSpikes();
+    return Optional.of(new LabelledSpikes(times, labels, SpikeLabels.combine(List.of(), times.length), trials, "", false));
+  }
+
+  private Recording session(double[] times, double[] values, AttributeTable units, ReadingLog log) {
+    double unitS = options.secondsPerUnit();
+    double[] timesS = Arrays.stream(times).map(value -> value * unitS).toArray();
+    BinTimes stored = BinTimes.of(file, timesS, row -> "line " + lines.line(row), StrictMath.pow(10, -lines.decimals()) * unitS, log);
+    BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, times.length, header.get(time), log)).orElse(stored);
+    if (Meaning.BIN_TIME.fits(header.get(time)) && !Meaning.SPIKE_TIME.fits(header.get(time))) {
+      bins = bins.beginnings(header.get(time), 0, log);
+    } else if (bins.areOffsetByHalfABin(0) && options.trials().clockOffsetS() == 0) {
+      log.note(
+          Note.doubt(
+              "%s is read as the beginnings of the bins, although it is offset by half a bin. If it has their centres: --clock-offset=-%sms"
+                  .formatted(header.get(time), AttributeTable.cell(Math.rint(bins.binWidthS() * 5e5) / 1e3))));
+    }
+    return new BinnedTable(file.getFileName().toString(), new long[] {lines.size(), units.rows()}, values)
+        .recording(units, Trials.none(), bins.segments(), options.withBin(bins.binWidthS()), log);
+  }
+
+  /** Says what the other readings of the table lack, with the columns that could supply it. */
+  private String lackOfUnits() {
+    List<String> choices = IntStream.range(0, header.size()).filter(column -> column != time && !isNamed(column) && !isIndex(column))
+        .limit(MAX_LISTED).boxed().flatMap(column -> lines.labels(header.get(column), column).stream())
+        .filter(labels -> 2 * labels.values().size() <= lines.size())
+        .map(labels -> "--unit-id %s gives %d units; ".formatted(SafeText.shellWord(labels.name()), labels.values().size())).toList();
+    return "if each line is a spike or a bin of one unit, the column of the units is missing: " + String.join("", choices)
+        + "--unit-id none gives 1 unit; or call the column that names its unit: unit";
+  }
+}
