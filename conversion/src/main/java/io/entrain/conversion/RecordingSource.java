@@ -24,6 +24,7 @@ import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.TrialFile;
 import io.entrain.session.reading.Doubt;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.MissingOption;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.TrialReader;
@@ -111,7 +112,7 @@ public record RecordingSource(
       decision = Optional.empty();
     } catch (DataFileException | ConfigException e) {
       decision = Optional.of(
-          log.doubt().filter(doubt -> e instanceof DataFileException || log.hasLabelledSpikes() && doubt.needsChoice())
+          log.doubt().filter(doubt -> e instanceof DataFileException || doubt.needsChoice() && MissingOption.of(e).isEmpty())
               .flatMap(doubt -> Readings.decide(doubt, Optional.empty(), other)).orElseThrow(() -> e));
     }
     if (usual.isPresent() && log.doubt().isPresent()) {

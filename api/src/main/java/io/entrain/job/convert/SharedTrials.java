@@ -5,15 +5,19 @@ import io.entrain.attributes.EqualValues;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.session.KeyColumns;
+import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** One table with the trials of several sessions. Each session gets the rows that have its name, or its attributes. */
 final class SharedTrials {
+  private static final int MAX_LISTED = 10;
+
   private final Trials trials;
   private final List<String> columns = new ArrayList<>();
   private final List<List<String>> ofSessions;
@@ -55,6 +59,20 @@ final class SharedTrials {
     } else if (rows.length < trials.count()) {
       log.note("%d of the %d rows in the table of trials are selected by %s".formatted(rows.length, trials.count(), key));
     }
+    if (session == 0) {
+      dropped().ifPresent(log::note);
+    }
     return trials.select(rows);
+  }
+
+  /** Lists the rows that belong to no session; empty if there are none. */
+  private Optional<Note> dropped() {
+    Set<List<String>> known = Set.copyOf(ofSessions);
+    List<Integer> rows = IntStream.range(0, trials.count()).filter(row -> !known.contains(ofTrials.get(row))).boxed().toList();
+    List<String> names = rows.stream().map(row -> String.join(",", ofTrials.get(row))).distinct().toList();
+    String text = "%d of the %d rows in the table of trials are dropped, because no source has their %s, which is %s: rows %s".formatted(
+        rows.size(), trials.count(), String.join(",", columns), SafeText.list(names, MAX_LISTED, SafeText::quoted),
+        SafeText.list(rows, MAX_LISTED, row -> Integer.toString(row + 1)));
+    return Optional.of(Note.doubt(text)).filter(_ -> !rows.isEmpty());
   }
 }

@@ -38,6 +38,8 @@ final class StudyReader {
   private final ReadingOptions common;
   /** An option that every source contradicts fills no gap, so it must be meant to correct them. */
   private final Map<SourceOption, Supplier<Boolean>> overrides = new EnumMap<>(SourceOption.class);
+  /** A column "dataset" either names arrays, or describes the units, in all rows. */
+  private final Supplier<Boolean> namesDatasets;
   /** The tables of trials, by their file and the options with which they were read. */
   private final Map<List<Object>, TrialTable> trialTables = new ConcurrentHashMap<>();
 
@@ -54,6 +56,7 @@ final class StudyReader {
     sources.check(files, request.target());
     List<String> sessionId = table.filter(SessionTable::namesSessions).isPresent() ? List.of() : hints.sessionId();
     common = hints.resolve().withIds(new Identifiers(hints.unitId(), hints.trialId(), sessionId, request.by(), request.align()));
+    namesDatasets = new Lazy<>(() -> files.stream().anyMatch(file -> file.hasOwnDataset(common)));
     for (SourceOption option : SourceOption.values()) {
       overrides
           .put(option, new Lazy<>(() -> files.stream().allMatch(file -> file.own().contains(option) || file.contradicts(option, common))));
@@ -85,7 +88,8 @@ final class StudyReader {
         .anyMatch(source -> source.path().toAbsolutePath().normalize().equals(TrialPlace.of(file).file.toAbsolutePath().normalize()));
     RecordingFormat format = request.sources().isSingle()
         ? RecordingFormat.of(first)
-        : new SessionReader(session.files(), blockTrials, option -> Objects.requireNonNull(overrides.get(option)).get(), chosen);
+        : new SessionReader(
+            session.files(), blockTrials, option -> Objects.requireNonNull(overrides.get(option)).get(), namesDatasets::get, chosen);
     boolean unitGiven = request.reading().givesUnit() || session.files().stream().anyMatch(
         source -> !Collections.disjoint(source.own(), Set.of(SourceOption.TIME_UNIT, SourceOption.SAMPLING_RATE, SourceOption.SOURCE_BIN)));
     try {

@@ -90,6 +90,32 @@ class CalciumImagingTest {
     assertThatThrownBy(() -> convert(file)).hasMessageContaining("would move the last one by 0.4 s");
   }
 
+  /** Events that are filtered with a time constant, s, under a name that says nothing. */
+  private Path filtered(double tauS, double baseline, double noise) {
+    SplittableRandom random = new SplittableRandom(1);
+    double[][] frames = new double[FRAMES][5];
+    double[] calcium = new double[5];
+    for (double[] frame : frames) {
+      Arrays.setAll(calcium, cell -> calcium[cell] * Math.exp(-1 / (30 * tauS)) + (random.nextInt(30) == 0 ? random.nextDouble(9, 30) : 0));
+      Arrays.setAll(frame, cell -> baseline + calcium[cell] + noise * random.nextGaussian());
+    }
+    Path file = folder.resolve("traces.h5");
+    new Hdf5Writer(FileHeader.current("")).array("C", frames).write(file);
+    return file;
+  }
+
+  @Test
+  void shouldRecogniseFluorescenceOfAnyNameUnlessItIsCalledRates() {
+    Path target = folder.resolve("converted.h5");
+    ConvertOptions frames = ConvertOptions.defaults().samplingRate(30).bin(0.1);
+    assertThatThrownBy(() -> Entrain.convert(filtered(0.8, 0, 0), target, frames)).hasMessageContaining("rises quickly and decays slowly");
+    assertThatThrownBy(() -> Entrain.convert(filtered(0.8, 40, 2), target, frames)).hasMessageContaining("like raw fluorescence");
+    assertThat(Entrain.convert(filtered(0.05, 0, 0), target, frames).neurons().rows()).isEqualTo(5);
+    assertThat(Entrain.convert(filtered(0.8, 0, 0), target, frames.values("rates")).neurons().rows()).isEqualTo(5);
+    assertThat(Entrain.convert(filtered(0.8, 0, 0), target, frames.values("deconvolved").meanRate(2)).warnings())
+        .anyMatch(warning -> warning.message().contains("decays slowly"));
+  }
+
   @Test
   void shouldNotIgnoreAMeanRate() {
     Path file = folder.resolve("traces.h5");

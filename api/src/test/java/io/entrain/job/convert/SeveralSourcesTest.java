@@ -18,9 +18,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -166,6 +168,42 @@ class SeveralSourcesTest {
     assertThatThrownBy(first::get).hasMessageContaining("begin anew at 0 s");
     options.sessionId("none");
     assertThat(first.get().trials()).isEqualTo(2 * TRIALS);
+  }
+
+  @Test
+  void shouldListTheTrialsOfAnUnknownSession() {
+    List<String> trials = new ArrayList<>(
+        Stream.of("a", "b").flatMap(
+            session -> SyntheticSessions.trials(TRIALS, "left", "right").stream().map(trial -> trial + "," + session)).toList());
+    trials.set(14, trials.get(14) + "b");
+    options.trials(data.table("all", "start_time,stop_time,side,session", trials));
+    assertThat(Entrain.convert(List.of(folder.resolve("a.csv"), folder.resolve("b.csv")), target, options).warnings())
+        .anyMatch(
+            each -> each.message().contains("1 of the 24 rows in the table of trials are dropped")
+                && each.message().contains("'bb': rows 15"));
+  }
+
+  @Test
+  void shouldRefuseAMisspeltDatasetIfAnotherRowNamesAnArray() {
+    for (int seed = 0; seed < 2; seed++) {
+      new Hdf5Writer(FileHeader.current("")).array("counts", new KnownBins(seed).counts).array("good", new KnownBins(seed + 2).counts)
+          .write(folder.resolve(seed + ".h5"));
+    }
+    ConvertOptions binned = ConvertOptions.defaults().sourceBin(KnownBins.BIN_S);
+    Path misspelt = data.table("sessions", "source,dataset", List.of("0.h5,good", "1.h5,godo"));
+    assertThatThrownBy(() -> Entrain.convertSessions(misspelt, target, binned)).hasMessageContaining("no array godo");
+    Path studies = data.table("sessions", "source,dataset", List.of("0.h5,first study", "1.h5,second study"));
+    assertThat(Entrain.convertSessions(studies, target, binned).neurons().rows()).isEqualTo(2 * KnownBins.UNITS);
+  }
+
+  @Test
+  void shouldApplyTheKindOfValuesOnlyToTheSourcesWithBins() throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    Path spikes = data.table("spikes", "unit,time,amplitude", rows("a").stream().map(row -> row + "," + random.nextDouble()).toList());
+    Path bins =
+        data.table("bins", "unit,time,y", IntStream.range(0, 480).mapToObj(i -> i % 2 + "," + (i - i % 2) / 40.0 + "," + i % 3).toList());
+    Path table = data.table("sessions", "source,trials", List.of(spikes + ",a-trials.csv", bins + ",a-trials.csv"));
+    assertThat(Entrain.convertSessions(table, target, options.values("counts")).neurons().rows()).isEqualTo(5);
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.entrain.session.Meaning;
 import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
-import io.entrain.session.bins.TrialMatrices;
+import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.AttributeJoin;
 import io.entrain.session.reading.AxisNames;
@@ -15,6 +15,7 @@ import io.entrain.session.reading.Numbering;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
+import io.entrain.session.spikes.BetweenTrials;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeIds;
 import io.entrain.session.spikes.SpikeLists;
@@ -74,9 +75,13 @@ public final class ArrayLayout {
 
   private Recording read() throws IOException {
     ArrayChoice choice = ArrayChoice.of(file.path(), arrays, options.dataset());
-    Optional<SpikeArrays> spikes = choice.array().isPresent()
+    options.dataset().ifPresent(_ -> log.markDatasetFound());
+    Optional<SpikeArrays> spikes = choice.array().isPresent() && !isColumnOfValues(choice.array().get())
         ? SpikeArrays.of(choice.array().get(), arrays)
         : SpikeArrays.find(file.path(), choice.arrays());
+    if (spikes.isPresent() && options.dataset().isEmpty()) {
+      BinnedArrays.requireNoOptionOfBins(spikes.get().times(), arrays, options, log);
+    }
     List<NamedArray> numbered = spikes.isPresent() || choice.array().isPresent() ? List.of() : NumberedArrays.find(choice.arrays());
     Recording recording;
     if (!numbered.isEmpty()) {
@@ -94,6 +99,17 @@ public final class ArrayLayout {
     }
     account(recording);
     return recording;
+  }
+
+  /** Whether a chosen vector has the values of the rows of a long table. Unlike times, they do not mainly ascend. */
+  private boolean isColumnOfValues(NamedArray array) throws IOException {
+    boolean besideTimes = array.is(Form.NUMBERS) && array.isVector() && arrays.stream()
+        .anyMatch(other -> other != array && other.rank(Meaning.SPIKE_TIME) >= 0 && other.length() == array.length());
+    if (!besideTimes || array.rank(Meaning.SPIKE_TIME) >= 0) {
+      return false;
+    }
+    double[] values = array.numbers();
+    return 4 * IntStream.range(1, values.length).filter(i -> values[i] > values[i - 1]).count() < 3L * values.length;
   }
 
   /** Gives all arrays a role that have none yet. Those with a value for each unit or trial may be missed by the user. */
@@ -177,14 +193,22 @@ public final class ArrayLayout {
   }
 
   private Recording labelled(SpikeArrays spikes) throws IOException {
-    double[] timesS = seconds(spikes.times(), spikes.times().numbers());
-    LabelledSpikes labelled = spikes.labelled(timesS, arrays);
+    double[] timesS = spikes.times().numbers();
+    ReadingOptions scaled = TimeScale.of(spikes.times(), timesS, arrays, options, log);
+    LongTable table = spikes.labelled(timesS, arrays);
+    Optional<Recording> bins = table.readBins(scaled, log);
+    if (bins.isPresent()) {
+      return bins.get();
+    }
+    scaled.toSeconds(timesS, log);
     NamedArray unitArray = spikes.units().orElseThrow();
     ReadingLog preview = new ReadingLog();
     preview.addAll(log);
     Trials listed = options.trials().separate().isPresent()
         ? options.trials().separate().get()
         : Trials.of(descriptions(spikes.times().group(), preview).trials(), options.trialUnit());
+    LabelledSpikes labelled = BetweenTrials.of(table.rows()).filter(between -> between.areOnSessionClock(listed))
+        .map(BetweenTrials::withoutTrials).orElse(table.rows());
     SpikeIds ids = new SpikeIds(labelled, listed, options.ids());
     ids.unitParts().forEach(part -> log.use(unitArray.group() + part.name(), Role.SPIKE_UNITS));
     UnitLabels named = described(spikes.times(), labelled.units(ids, options.ids(), log), unitArray.name());
@@ -194,7 +218,7 @@ public final class ArrayLayout {
     if (composite.isPresent()) {
       return composite.get();
     }
-    return spikes.trials().isPresent()
+    return spikes.trials().isPresent() && labelled == table.rows()
         ? ofTrials(timesS, labels.unitOfSpike(), spikes.trials().get(), labels.units(), trials, names -> labelled.describe(names, log))
         : SpikesOfUnits.group(timesS, labels.unitOfSpike(), labels.units(), trials, log);
   }
@@ -242,8 +266,9 @@ public final class ArrayLayout {
       return tables(array, tables.get());
     }
     log.use(array.name(), Role.ACTIVITY);
-    List<NumberGrid> trials = TrialMatrices.timeFirst(array.name(), elements, options, log);
-    return binned(array).ofTrials(trials);
+    return elements.stream().anyMatch(element -> element.shape().length == 3)
+        ? binned(array).ofConditions(elements)
+        : binned(array).ofTrials(elements);
   }
 
   /** A table with the time and the unit of each spike for each trial. */

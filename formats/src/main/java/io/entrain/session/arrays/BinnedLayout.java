@@ -7,9 +7,11 @@ import io.entrain.session.Recording;
 import io.entrain.session.Segments;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.BinnedTable;
+import io.entrain.session.bins.ConditionArrays;
 import io.entrain.session.bins.ImagingTraces;
 import io.entrain.session.bins.StoredTimeAxis;
 import io.entrain.session.bins.TimeAxis;
+import io.entrain.session.bins.TrialMatrices;
 import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.BinTimes;
@@ -23,8 +25,10 @@ import io.entrain.session.storage.NumberGrid;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Reads an array of binned activity with what its file says of its axes, times, units and trials. */
 record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<PynappleFile> pynapple, ReadingOptions options, ReadingLog log) {
@@ -33,12 +37,25 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
   private static final Set<String> HERTZ = Set.of("hz", "spikes/s", "1/s", "sp/s");
   private static final Set<String> SPIKES = Set.of("spikes", "spike", "counts", "count", "spikes/bin");
 
-  /** Reads a list with a matrix for each trial, whose first axis is time. Other arrays of the same structure describe the trials. */
+  /** Reads a list with a matrix for each trial. Other arrays of the same structure describe the trials. */
   Recording ofTrials(List<NumberGrid> matrices) throws IOException {
+    BinnedTable table = TrialMatrices.join(array.name(), matrices, options, log);
     AttributeTable named = descriptions.trials();
     AttributeTable others = descriptions.unnamed(array.group(), matrices.size(), Role.TRIAL_COLUMN);
     AttributeTable trials = named.rows() == matrices.size() ? others.with(named) : others;
-    return recording(BinnedTable.ofTrials(array.name(), matrices), trials, Segments.from(0), options.withAxes("trial,time,unit"));
+    return recording(table, trials, Segments.from(0), options.withAxes("trial,time,unit"));
+  }
+
+  /** Reads a list with an array of three axes for each condition. Other arrays of the same length describe the conditions. */
+  Recording ofConditions(List<NumberGrid> arrays) throws IOException {
+    ConditionArrays joined = ConditionArrays.join(array.name(), arrays, options, log);
+    double[] numbers = IntStream.rangeClosed(1, arrays.size()).asDoubleStream().toArray();
+    AttributeTable conditions = AttributeTable.ofRows(arrays.size()).with("condition", numbers)
+        .with(descriptions.unnamed(array.group(), arrays.size(), Role.TRIAL_COLUMN));
+    AttributeTable trials = conditions.select(joined.conditionOfTrial());
+    AttributeTable named = descriptions.trials();
+    return recording(
+        joined.table(), named.rows() == trials.rows() ? trials.with(named) : trials, Segments.from(0), options.withAxes("trial,time,unit"));
   }
 
   /** Reads an array with two or three axes. {@code arrays}: all of the file. */
@@ -56,8 +73,9 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     int trials = descriptions.rows(AxisNames.TRIAL);
     Optional<StoredTimeAxis> stored = StoredTimeAxis.find(array, TimeAxis.positions(table, named)[1], arrays)
         .filter(time -> array.shape().length == 2 || time.axis() != 0 || time.array().length() != trials);
-    ReadingOptions ordered = stored.isPresent() && named.axes().isEmpty() ? TimeAxis.withTime(table, stored.get(), named) : named;
-    ReadingOptions known = TimeAxis.of(table, trials, descriptions.rows(AxisNames.UNIT), ordered, log);
+    int bins = stored.map(time -> Math.toIntExact(array.shape()[time.axis()])).orElse(0);
+    ReadingOptions known =
+        TimeAxis.of(table, Map.of("trial", trials, "time", bins, "unit", descriptions.rows(AxisNames.UNIT)), named, log);
     int axis = TimeAxis.positions(table, known)[1];
     Optional<BinTimes> times = Optional.empty();
     if (stored.isPresent() && stored.get().axis() == axis) {

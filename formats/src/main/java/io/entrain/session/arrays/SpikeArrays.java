@@ -1,8 +1,10 @@
 package io.entrain.session.arrays;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
 import io.entrain.session.Meaning;
 import io.entrain.session.Spelling;
+import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeLabels;
@@ -15,10 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -132,12 +137,14 @@ public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional
   }
 
   /** The spikes with all arrays beside them that have a value for each, if an array names their units. */
-  LabelledSpikes labelled(double[] timesS, List<NamedArray> arrays) throws IOException {
+  LongTable labelled(double[] timesS, List<NamedArray> arrays) throws IOException {
     NamedArray own = units.orElseThrow();
     UnitLabels labels = UnitLabels.of(own);
     SpikeLabels unit = new SpikeLabels(own.last(), timesS.length, spike -> labels.unitOfSpike()[spike], labels.units().texts("id"));
     List<SpikeLabels> columns = new ArrayList<>(List.of(unit));
     Optional<SpikeLabels> trial = Optional.empty();
+    Map<String, NamedArray> byName = new HashMap<>();
+    List<String> continuous = new ArrayList<>();
     for (NamedArray array : arrays) {
       boolean isTrial = trials.equals(Optional.of(array));
       boolean beside = array.isVector() && array.group().equals(own.group()) && array.length() == own.length() && array != own
@@ -146,9 +153,23 @@ public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional
         Optional<SpikeLabels> column = column(array, isTrial, unit);
         column.ifPresent(columns::add);
         trial = isTrial ? column : trial;
+        byName.put(array.last(), array);
+        if (column.isEmpty() && array.is(Form.NUMBERS)) {
+          continuous.add(array.last());
+        }
       }
     }
-    return new LabelledSpikes(timesS, columns, unit, trial, own.group(), true);
+    LabelledSpikes rows = new LabelledSpikes(timesS, columns, unit, trial, own.group(), true);
+    return new LongTable(own.file().path(), rows, times.last(), continuous, name -> numbers(byName.getOrDefault(name, own)));
+  }
+
+  private static IntToDoubleFunction numbers(NamedArray array) {
+    try {
+      double[] numbers = array.numbers();
+      return row -> numbers[row];
+    } catch (IOException e) {
+      throw IoFailures.reading(array.file().path(), e);
+    }
   }
 
   /** Reads an array; empty unless it is categorical. */

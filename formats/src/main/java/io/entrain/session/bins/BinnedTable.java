@@ -81,8 +81,10 @@ public record BinnedTable(String name, long[] shape, double[] values) {
     }
     Values kind = options.values().orElseGet(() -> guess(binWidthS, log));
     float[] counts = counts(axes, parts, bins, columns, kind == Values.RATES ? binWidthS : 1);
+    if (kind == Values.DECONVOLVED || kind == Values.RATES && options.values().isEmpty()) {
+      new TraceShapes(counts, bins, columns, binWidthS).check(name, kind == Values.DECONVOLVED, log);
+    }
     if (kind == Values.DECONVOLVED) {
-      ImagingTraces.requireNoBaseline(name, counts, columns);
       double meanHz = options.meanHz().orElseThrow(
           () -> MissingOption.refusal(
               "--mean-rate", "1.5", what
@@ -167,13 +169,27 @@ public record BinnedTable(String name, long[] shape, double[] values) {
     }
   }
 
-  private float[] counts(int[] axes, int parts, int bins, int columns, double factor) {
+  /** One trial, with the axes time and units. {@code axes}: as of {@link TimeAxis#positions}. */
+  NumberGrid trial(int[] axes, int trial) {
+    long[] strides = strides();
+    int units = size(axes[2]);
+    double[] own = new double[size(axes[1]) * units];
+    Arrays.setAll(own, i -> values[(int) (trial * strides[axes[0]] + i / units * strides[axes[1]] + i % units * strides[axes[2]])]);
+    return new NumberGrid(new long[] {size(axes[1]), units}, own);
+  }
+
+  private long[] strides() {
     long[] strides = new long[shape.length];
     long stride = 1;
     for (int axis = shape.length - 1; axis >= 0; axis--) {
       strides[axis] = stride;
       stride *= shape[axis];
     }
+    return strides;
+  }
+
+  private float[] counts(int[] axes, int parts, int bins, int columns, double factor) {
+    long[] strides = strides();
     double least = BinnedRecording.leastError(values);
     float[] counts = new float[values.length];
     int at = 0;

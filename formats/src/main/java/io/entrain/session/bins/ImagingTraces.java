@@ -7,18 +7,14 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
-/** Tells deconvolved traces of calcium imaging from fluorescence, whose slow decay a network would learn as activity. */
+/** Tells deconvolved traces of calcium imaging from fluorescence by their names. */
 public final class ImagingTraces {
   static final String DECONVOLVE = "deconvolve it first, for example with suite2p, CaImAn or CASCADE";
 
   private static final Pattern DECONVOLVED = Pattern.compile("(?i)deconv");
   private static final Pattern EVENTS = Pattern.compile("(?i)spks|spike|event");
   private static final Pattern FLUORESCENCE = Pattern.compile("(?i)fluorescence|(?<![a-z])df_?(over)?_?f|neuropil|^F(neu)?\\.npy$");
-  /** A deconvolved trace of this length comes nearer to 0 than this fraction of its mean. */
-  private static final int MIN_FRAMES = 500;
-  private static final double MAX_BASELINE = 0.3;
 
   private ImagingTraces() {}
 
@@ -48,17 +44,5 @@ public final class ImagingTraces {
     return new ConfigException(
         name + " is the fluorescence of calcium imaging, which decays too slowly for neural activity; " + DECONVOLVE
             + ". If it is deconvolved already, say so with --values deconvolved");
-  }
-
-  /** Refuses traces of which most stay far above 0. {@code traces}: {@code [frame * cells + cell]}. */
-  static void requireNoBaseline(String name, float[] traces, int cells) {
-    long raised = IntStream.range(0, cells).mapToObj(
-        cell -> IntStream.range(0, traces.length / cells).mapToDouble(frame -> traces[frame * cells + cell]).filter(Double::isFinite)
-            .summaryStatistics())
-        .filter(trace -> trace.getCount() >= MIN_FRAMES && trace.getMin() > MAX_BASELINE * trace.getAverage()).count();
-    if (2 * raised > cells) {
-      throw new ConfigException(
-          name + " stays far above 0, like raw fluorescence; " + DECONVOLVE + ". If it has firing rates, say so with --values rates");
-    }
   }
 }

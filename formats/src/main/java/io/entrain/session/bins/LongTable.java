@@ -46,8 +46,11 @@ public record LongTable(
   private static final double MIN_FILL = 0.02;
   /** No measure of spikes is 0 in so many rows. */
   private static final double MIN_ZEROS = 0.2;
-  /** Short bins with a spike rarely have another one. */
-  private static final double MIN_SINGLE_SPIKES = 0.75;
+  /** If zeros are omitted, this share of the rows has a single spike: on a coarse grid, and on a fine one. */
+  private static final double MIN_SINGLE_SPIKES = 0.2;
+  private static final double MIN_SINGLE_SPIKES_IF_FINE = 0.75;
+  private static final String SPARSE = "few points of the grid of times have a row";
+  private static final int MAX_LISTED = 8;
   private static final List<Meaning> ACTIVITY = List.of(Meaning.COUNTS, Meaning.RATES, Meaning.DECONVOLVED, Meaning.ACTIVITY);
 
   /** Whether a column or an array is called as binned activity is. */
@@ -79,7 +82,7 @@ public record LongTable(
     boolean named = candidates.stream().anyMatch(LongTable::isCalledActivity);
     return expected || named || isCoarse(stepS.getAsDouble(), first)
         ? onGrid(scaled, stepS.getAsDouble(), candidates, expected, options, log)
-        : asSpikes(candidates, false, "few points of the grid of times have a row", options, log);
+        : asSpikes(candidates, false, SPARSE, options, log);
   }
 
   private Optional<Recording> onGrid(
@@ -92,15 +95,17 @@ public record LongTable(
     List<String> unexplained = candidates.stream().filter(name -> !Meaning.SPIKE_FEATURE.occursIn(name)).toList();
     Occupancy occupancy = key.occupancy();
     boolean coarse = isCoarse(stepS, occupancy);
+    boolean counted = named.stream().anyMatch(name -> singleSpikes(name) >= (coarse ? MIN_SINGLE_SPIKES : MIN_SINGLE_SPIKES_IF_FINE));
+    boolean deconvolved = coarse && named.stream().anyMatch(Meaning.DECONVOLVED::fits);
     if (candidates.isEmpty()) {
       return Optional.empty();
     } else if (!occupancy.isUnique()) {
-      boolean contradicted = expected || occupancy.isComplete() || coarse && !named.isEmpty();
+      boolean contradicted = expected || occupancy.isComplete() || coarse && counted || deconvolved;
       return asSpikes(candidates, contradicted, repetition(occupancy.repeatedRow()), options, log);
     }
     boolean stated = options.values().isPresent() || options.meanHz().isPresent();
-    if (expected || occupancy.isComplete() && (!unexplained.isEmpty() || hasZeros(candidates.getFirst()))
-        || coarse && (stated || !named.isEmpty()) || named.stream().anyMatch(this::hasMostlySingleSpikes)) {
+    boolean complete = occupancy.isComplete() && (!unexplained.isEmpty() || hasZeros(candidates.getFirst()));
+    if (expected || complete || counted || deconvolved || coarse && stated) {
       String values = valueColumn(named.isEmpty() && unexplained.isEmpty() ? candidates : named.isEmpty() ? unexplained : named, options);
       log.use(rows.group() + values, Role.ACTIVITY);
       log.use(rows.group() + time, Role.BIN_TIMES);
@@ -112,11 +117,10 @@ public record LongTable(
     if (doubtful && occupancy.fill() >= MIN_FILL && occupancy.expectedRepeats() >= MIN_EXPECTED_REPEATS) {
       throw new ConfigException(gridWithoutRepeats() + "; choose how to read it: " + readings(unexplained));
     }
-    Optional<Recording> none = asSpikes(candidates, false, "few points of the grid of times have a row", options, log);
-    if (doubtful) {
+    if (doubtful && named.isEmpty()) {
       log.note(Note.doubt(gridWithoutRepeats() + ". Each row is read as a spike; " + readings(unexplained)));
     }
-    return none;
+    return asSpikes(candidates, false, SPARSE, options, log);
   }
 
   /**
@@ -165,7 +169,7 @@ public record LongTable(
         .filter(column -> !given.isCondition(column.name()) && !known(given).contains(column) && hasNumbers(column.values()))
         .filter(column -> !rows.unit().determines(column) && rows.trial().filter(trial -> trial.determines(column)).isEmpty());
     return Stream.concat(labels.map(SpikeLabels::name), continuous.stream())
-        .filter(name -> !name.equals("_") && !Meaning.BIN.fits(name) && !Meaning.BIN_TIME.fits(name)).toList();
+        .filter(name -> !name.matches("(?i)_|index|unnamed.*") && !Meaning.BIN.fits(name) && !Meaning.BIN_TIME.fits(name)).toList();
   }
 
   /** Whether most values are numbers. A few others may be typing errors, which are reported if the column is read. */
@@ -177,10 +181,10 @@ public record LongTable(
     return share(column, 0) >= MIN_ZEROS;
   }
 
-  private boolean hasMostlySingleSpikes(String column) {
+  /** The share of the rows with the least value, which is that of one spike if zeros are omitted. */
+  private double singleSpikes(String column) {
     IntToDoubleFunction values = numbers.apply(column);
-    double least = IntStream.range(0, rows.timesS().length).mapToDouble(values).min().orElseThrow();
-    return share(column, least) >= MIN_SINGLE_SPIKES;
+    return share(column, IntStream.range(0, rows.timesS().length).mapToDouble(values).filter(Double::isFinite).min().orElse(0));
   }
 
   private double share(String column, double value) {
@@ -206,7 +210,7 @@ public record LongTable(
 
   private String repetition(int row) {
     String trial = rows.trial().map(column -> " of " + column.name() + " " + SafeText.quoted(column.value(row))).orElse("");
-    return "%s %s has several rows for %s %s%s, and no other column tells them apart; remove the repeated rows, or add the missing column"
+    return "%s %s has several rows for %s %s%s, and no other column tells them apart"
         .formatted(rows.unit().name(), SafeText.quoted(rows.unit().value(row)), time, AttributeTable.cell(rows.timesS()[row]), trial);
   }
 
@@ -215,7 +219,7 @@ public record LongTable(
   }
 
   private String options(List<String> columns) {
-    return columns.stream().map(this::option).collect(Collectors.joining(" or "));
+    return columns.stream().limit(MAX_LISTED).map(this::option).collect(Collectors.joining(" or "));
   }
 
   private String option(String column) {

@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 final class OmittedZeros {
   /** If so many rows are expected in some bins, chance does not explain that there is none. */
   static final double MIN_MISSING_ROWS = 20;
+  /** Once the trials are known to differ in length, so many suffice. */
+  private static final double MIN_MISSING_ROWS_IF_UNEQUAL = 3;
 
   private OmittedZeros() {}
 
@@ -37,10 +39,13 @@ final class OmittedZeros {
     for (int bin = 0; bin < bins; bin++) {
       expectedBefore[bin + 1] = expectedBefore[bin] + rowsOfBin[bin] / Math.max(1, trialsOfBin[bin]);
     }
+    boolean unequal = IntStream.range(0, trials).filter(trial -> ends[trial] > 0)
+        .anyMatch(trial -> Math.max(expectedBefore[begins[trial]], expectedBefore[bins] - expectedBefore[ends[trial]]) >= MIN_MISSING_ROWS);
+    double minMissing = unequal ? MIN_MISSING_ROWS_IF_UNEQUAL : MIN_MISSING_ROWS;
     int shortened = 0;
     for (int trial = 0; trial < trials; trial++) {
-      int begin = expectedBefore[begins[trial]] < MIN_MISSING_ROWS ? 0 : begins[trial];
-      int end = expectedBefore[bins] - expectedBefore[ends[trial]] < MIN_MISSING_ROWS ? bins : ends[trial];
+      int begin = expectedBefore[begins[trial]] < minMissing ? 0 : begins[trial];
+      int end = expectedBefore[bins] - expectedBefore[ends[trial]] < minMissing ? bins : ends[trial];
       shortened += end - begin < bins ? 1 : 0;
       for (int at = (trial * bins + begin) * units; at < (trial * bins + end) * units; at++) {
         values[at] = hasRow.get(at) ? values[at] : 0;

@@ -22,6 +22,9 @@ final class RowBins {
   private static final double MARGIN_S = 1;
   /** Times may be rounded to this, s. */
   private static final double ROUNDING_S = 1e-3;
+  /** Times that miss the grid by less than this fraction of a step are exact. */
+  private static final double EXACT = 1e-3;
+  /** A gap of so many steps has room for the end of one grid and the beginning of another. */
   private static final int MIN_STEPS_OF_BREAK = 4;
 
   private final Path file;
@@ -72,7 +75,7 @@ final class RowBins {
   private void layOutSession(boolean omitsZeros, double marginS, ReadingLog log) {
     double[] ownS = times.of(0);
     boolean exact = Arrays.stream(times.intervalsS()).filter(intervalS -> intervalS < 1.5 * stepS)
-        .allMatch(intervalS -> Math.abs(intervalS - stepS) < 1e-3 * stepS);
+        .allMatch(intervalS -> Math.abs(intervalS - stepS) < EXACT * stepS);
     DoubleStream.Builder startsS = DoubleStream.builder();
     int margin = (int) (marginS / stepS);
     add(startsS, ownS[0] - margin * stepS, stepS, margin);
@@ -80,7 +83,7 @@ final class RowBins {
       binOfTime[0][time] = bins;
       double intervalS = time + 1 < ownS.length ? ownS[time + 1] - ownS[time] : (margin + 1) * stepS;
       int steps = omitsZeros ? (int) Math.max(1, Math.rint(intervalS / stepS)) : 1;
-      if (exact && steps >= MIN_STEPS_OF_BREAK && Math.abs(intervalS / stepS - steps) > ClockTimes.MAX_ROUNDING) {
+      if (exact && steps >= MIN_STEPS_OF_BREAK && Math.abs(intervalS / stepS - steps) > EXACT) {
         // The grid begins anew, as with each trial. Both grids continue up to a gap in the middle.
         int half = steps / 2 - 1;
         add(startsS, ownS[time], stepS, half + 1);
@@ -90,7 +93,7 @@ final class RowBins {
       }
     }
     double[] allS = startsS.build().toArray();
-    axis = BinTimes.of(file, allS, bin -> "the bin at " + AttributeTable.cell(allS[bin]) + " s", 0, log);
+    axis = BinTimes.of(file, allS, bin -> "the bin at " + AttributeTable.cell(Math.rint(allS[bin] * 1e6) / 1e6) + " s", 0, log);
   }
 
   private void add(DoubleStream.Builder startsS, double firstS, double widthS, int count) {

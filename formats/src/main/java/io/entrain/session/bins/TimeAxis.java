@@ -8,10 +8,10 @@ import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.reading.SourceOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the order of the axes of binned activity, if the user does not give it: from what is known of units and trials, and the values. */
@@ -36,47 +36,27 @@ public final class TimeAxis {
   }
 
   /**
-   * The options with the order of the axes that the length of a stored time axis shows.
-   *
-   * @throws ConfigException if time is not the usual one of three axes, so that the others are in doubt
-   */
-  public static ReadingOptions withTime(BinnedTable table, StoredTimeAxis time, ReadingOptions options) {
-    if (table.shape().length == 2) {
-      return options.withAxes(time.axis() == 0 ? "time,unit" : "unit,time");
-    } else if (time.axis() == 1) {
-      return options;
-    }
-    List<String> order = new ArrayList<>(List.of("trial", "unit"));
-    order.add(time.axis(), "time");
-    throw new ConfigException(
-        "%s is as long as axis %d of %s; name the order of the axes, such as --axes %s"
-            .formatted(time.array().name(), time.axis() + 1, table.name(), String.join(",", order)));
-  }
-
-  /**
    * The options with the order of the axes.
    *
-   * @param trials number of trials that the file describes; 0 if it does not
-   * @param units number of units that the file describes; 0 if it does not
-   * @throws ConfigException if the sizes do not fit the usual order
+   * @param sizes the number of the trials, bins and units, as far as the file describes them
    */
-  public static ReadingOptions of(BinnedTable table, int trials, int units, ReadingOptions options, ReadingLog log) {
+  public static ReadingOptions of(BinnedTable table, Map<String, Integer> sizes, ReadingOptions options, ReadingLog log) {
     if (options.axes().isPresent()) {
       return options;
     }
     long[] shape = table.shape();
-    if (shape.length == 3) {
-      requireUsual(table, trials);
-      if (trials != shape[0] && units != shape[2]) {
-        AxisEvidence.of(table).ifPresent(log::doubt);
-      }
-      return options;
+    int units = sizes.getOrDefault("unit", 0);
+    int bins = sizes.getOrDefault("time", 0);
+    if (shape.length == 2 && bins > 0) {
+      return options.withAxes(bins == shape[0] ? "time,unit" : "unit,time");
     }
-    boolean described = units > 1 && shape[0] == units && shape[1] != units;
-    boolean smooth = !(units > 1 && shape[1] == units) && options.values().orElse(Values.RATES) != Values.DECONVOLVED
+    boolean described = shape.length == 2 && units > 1 && shape[0] == units && shape[1] != units;
+    boolean smooth = shape.length == 2 && !(units > 1 && shape[1] == units) && options.values().orElse(Values.RATES) != Values.DECONVOLVED
         && Smoothness.isOnlyAlongRows(table.values(), (int) shape[0], (int) shape[1]);
     if (!described && !smooth) {
-      AxisEvidence.of(table).filter(_ -> units != shape[1]).ifPresent(log::doubt);
+      Map<String, Integer> known = new HashMap<>(sizes);
+      options.trials().separate().filter(_ -> shape[0] > 1).ifPresent(trials -> known.put("trial", trials.count()));
+      new AxisEvidence(table, known).doubt().ifPresent(log::doubt);
       return options;
     }
     log.note(
@@ -84,20 +64,6 @@ public final class TimeAxis {
             + (described ? "as many units are described" : "they change smoothly only along the second axis")
             + "; --axes time,unit says otherwise");
     return options.withAxes("unit,time");
-  }
-
-  private static void requireUsual(BinnedTable table, int trials) {
-    long[] shape = table.shape();
-    if (trials < 2 || shape[0] == trials || LongStream.of(shape).filter(extent -> extent == trials).count() != 1) {
-      return;
-    }
-    int axis = shape[1] == trials ? 1 : 2;
-    List<String> others = new ArrayList<>(List.of("unit", "time"));
-    others.add(axis, "trial");
-    throw new ConfigException(
-        table.name() + " has " + LongStream.of(shape).mapToObj(Long::toString).collect(Collectors.joining(" x "))
-            + " values, but there are "
-            + trials + " trials; name the order of the axes, such as --axes " + String.join(",", others));
   }
 
   /** The positions of the axes for trials (-1: there is none), time and units. */

@@ -3,6 +3,7 @@ package io.entrain.session.bins;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
+import io.entrain.parallel.Lazy;
 import io.entrain.session.Meaning;
 import io.entrain.session.Note;
 import io.entrain.session.Recording;
@@ -15,6 +16,7 @@ import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeIds;
 import io.entrain.session.spikes.SpikeLabels;
+import io.entrain.session.spikes.TrialSpans;
 import io.entrain.session.spikes.UnitLabels;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,13 +32,16 @@ import java.util.stream.Stream;
 record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
   /** A table with zeros has a row for most bins, unless the units have different times. */
   private static final double MIN_FILL = 0.5;
+  private static final int MAX_PERIODS = 50;
 
   /** {@code name}, {@code time}: the names of the columns with the values and the times. */
   Recording read(String name, IntToDoubleFunction values, String time, ReadingOptions options, ReadingLog log) {
     SpikeIds ids = new SpikeIds(rows, Trials.none(), identifiers(options.ids()));
     UnitLabels labels = rows.units(ids, options.ids(), log);
     AttributeTable units = AreaColumn.added(rows.describe(labels, ids, log));
-    warnOfRecordings(ids, options.ids(), log);
+    if (options.ids().unit().isEmpty() && !options.ids().deniesSessions()) {
+      checkPeriods(ids, options.ids(), log);
+    }
     int count = rows.timesS().length;
     Occupancy occupancy = key.occupancy();
     boolean hasZeros = IntStream.range(0, count).anyMatch(row -> values.applyAsDouble(row) == 0);
@@ -106,17 +112,24 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
     return flag + " " + SafeText.shellWord(String.join(",", SpikeIds.names(RowKey.joined(List.of(added), parts))));
   }
 
-  /** Units may be numbered anew in each recording, although the numbers of the trials or the times go on. */
-  private void warnOfRecordings(SpikeIds ids, Identifiers given, ReadingLog log) {
+  /** Units may be numbered anew in each period, although the numbers of the trials or the times go on. Asks if its name suggests that. */
+  private void checkPeriods(SpikeIds ids, Identifiers given, ReadingLog log) {
     SpikeLabels units = rows.combine(ids.unitParts());
-    rows.columns().stream().filter(column -> given.unit().isEmpty())
-        .filter(column -> column.isCalled(Meaning.SPIKE_SESSION) || column.isCalled(Meaning.RECORDING))
-        .filter(column -> !given.isCondition(column.name()) && !units.determines(column)).forEach(
-            column -> log.note(
-                Note.doubt(
-                    "the same %s occurs with several values of %s, and is read as one unit, as with --unit-id %s. If it is numbered anew: %s"
-                        .formatted(
-                            rows.unit().name(), column.name(), SafeText.shellWord(units.name()),
-                            option("--session-id", column, List.of())))));
+    Supplier<double[]> order = new Lazy<>(() -> rows.trial().map(SpikeLabels::numbers).orElse(rows.timesS()));
+    for (SpikeLabels column : rows.columns()) {
+      if (column.values().size() > MAX_PERIODS || column == rows.trial().orElse(null) || given.isCondition(column.name())
+          || units.determines(column)) {
+        continue;
+      }
+      String doubt =
+          "the same %s occurs with several values of %s, and may be one unit or several".formatted(rows.unit().name(), column.name());
+      String readings = "--unit-id %s keeps the units; %s numbers them anew for each"
+          .formatted(SafeText.shellWord(units.name()), option("--session-id", column, List.of()));
+      if (column.isCalled(Meaning.SPIKE_SESSION) || column.isCalled(Meaning.RECORDING)) {
+        throw new ConfigException(doubt + "; choose how to read it: " + readings);
+      } else if (TrialSpans.of(order.get(), column).areDisjoint()) {
+        log.note(Note.doubt(doubt + ". It is read as one; " + readings));
+      }
+    }
   }
 }

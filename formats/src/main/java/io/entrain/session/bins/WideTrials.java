@@ -10,6 +10,7 @@ import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeLabels;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -51,7 +52,9 @@ public record WideTrials(Path file, LabelledSpikes rows, String time) {
     List<SpikeLabels> parts = RowKey.joined(key.added(), known);
     Optional<SpikeLabels> unknown =
         key.added().stream().filter(column -> !RowKey.isOfTrials(column, options.ids()) && !certain).findFirst();
-    if (key.occupancy().fill() < Occupancy.MIN_COMPLETE) {
+    boolean mayOmitZeros =
+        units.rows() == 1 && key.occupancy().fill() < 1 && Arrays.stream(values).allMatch(value -> value > 0 && value % 1 == 0);
+    if (key.occupancy().fill() < Occupancy.MIN_COMPLETE || mayOmitZeros) {
       throw unequalSteps();
     } else if (unknown.isPresent()) {
       throw new ConfigException(

@@ -178,7 +178,7 @@ final class CsvFormat implements RecordingFormat {
     if (columns.isEmpty()) {
       return IntStream.range(0, header.size()).boxed()
           .filter(column -> Meaning.SPIKE_UNIT.fits(KeyColumns.stem(header.get(column))) && isOfUnits(header.get(column))).findFirst();
-    } else if (!certain.isEmpty() || table.hasEqualSteps(time)) {
+    } else if (!certain.isEmpty() || table.hasMainlyEqualSteps(time)) {
       return certain.stream().findFirst();
     }
     Optional<Integer> found = columns.stream().filter(column -> !table.countsRows(column)).findFirst();

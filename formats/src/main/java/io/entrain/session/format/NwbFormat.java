@@ -58,6 +58,7 @@ final class NwbFormat implements RecordingFormat {
       }
       options.expectSeconds(log);
       NwbTable table = new NwbTable(arrays, group(arrays, options, log));
+      options.dataset().ifPresent(_ -> log.markDatasetFound());
       double[] times = arrays.numbers(table.group() + TIMES);
       log.use(table.group() + TIMES, Role.SPIKE_TIMES);
       log.use(table.group() + TIMES + INDEX, Role.SPIKE_UNITS);

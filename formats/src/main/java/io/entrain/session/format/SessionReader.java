@@ -14,6 +14,7 @@ import io.entrain.session.reading.TrialReader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -22,10 +23,12 @@ import java.util.stream.IntStream;
  *
  * @param blockTrials if the sources are blocks of the same units, the trials of each; otherwise empty
  * @param overrides whether a common option applies to a source that states something else
+ * @param namesDatasets whether any source of the study has its own dataset
  * @param trialsChosen whether the user has chosen the trials of one source, so that those of the others do not count
  */
 public record SessionReader(
-    List<SourceFile> sources, List<TrialReader> blockTrials, Predicate<SourceOption> overrides, boolean trialsChosen)
+    List<SourceFile> sources, List<TrialReader> blockTrials, Predicate<SourceOption> overrides, BooleanSupplier namesDatasets,
+    boolean trialsChosen)
     implements RecordingFormat {
   /** The column of the units with the name of their source, if there are several. */
   private static final String SOURCE = "source";
@@ -69,7 +72,7 @@ public record SessionReader(
     TrialReader trials = blockTrials.isEmpty() ? TrialReader.NONE : blockTrials.get(index);
     ReadingLog own = new ReadingLog();
     try {
-      return trials.join((common, target) -> source.read(common, overrides, target), options, own);
+      return trials.join((common, target) -> source.read(common, overrides, namesDatasets, target), options, own);
     } catch (ConfigException e) {
       throw index == 0 ? e : new ConfigException("its source " + source.path() + ": " + e.getMessage(), e);
     } finally {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
@@ -66,6 +67,11 @@ public record SourceFile(Path path, AttributeTable attributes, Set<SourceOption>
     return attempt(over(common)).log.contradictions().containsKey(option);
   }
 
+  /** Reads the source to find out whether it has the dataset that is given for it alone. */
+  public boolean hasOwnDataset(ReadingOptions common) {
+    return own.contains(SourceOption.DATASET) && attempt(over(common)).log.isDatasetFound();
+  }
+
   /** {@code result}: returns the recording, or throws what prevented reading it. */
   private record Attempt(Supplier<Recording> result, ReadingLog log, boolean lacksData) {}
 
@@ -87,8 +93,9 @@ public record SourceFile(Path path, AttributeTable attributes, Set<SourceOption>
    * Reads the source. A common option applies only if the source does not state something else.
    *
    * @param overrides whether a common option applies all the same
+   * @param namesDatasets whether any source of the study has its own dataset, so that a missing one is a mistake
    */
-  Recording read(ReadingOptions common, Predicate<SourceOption> overrides, ReadingLog log) {
+  Recording read(ReadingOptions common, Predicate<SourceOption> overrides, BooleanSupplier namesDatasets, ReadingLog log) {
     ReadingOptions options = over(common);
     Attempt attempt = attempt(options);
     for (SourceOption option : SourceOption.values()) {
@@ -100,7 +107,7 @@ public record SourceFile(Path path, AttributeTable attributes, Set<SourceOption>
         attempt = attempt(options);
       }
     }
-    if (attempt.lacksData && own.contains(SourceOption.DATASET)) {
+    if (attempt.lacksData && own.contains(SourceOption.DATASET) && !namesDatasets.getAsBoolean()) {
       attempt = withoutOwnDataset(SourceOption.DATASET.copy(common, options), log).orElse(attempt);
     }
     log.addSource(attempt.log);

@@ -6,10 +6,12 @@ import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
+import io.entrain.linalg.Quantiles;
 import io.entrain.session.Meaning;
 import io.entrain.session.reading.Identifiers;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +107,13 @@ public record CsvRows(List<String> header, List<Row> start, TableReader reader) 
   public boolean hasEqualSteps(int column) {
     double step = start.size() > 2 ? number(1, column) - number(0, column) : 0;
     return step > 0 && steps(column, each -> Math.abs(each - step) < 0.01 * step);
+  }
+
+  /** Whether most of their steps are equal. The others may be gaps, or the beginnings of trials. */
+  public boolean hasMainlyEqualSteps(int column) {
+    double[] steps = IntStream.range(1, start.size()).mapToDouble(row -> number(row, column) - number(row - 1, column)).toArray();
+    double usual = Quantiles.of(steps).median();
+    return steps.length > 1 && 10 * Arrays.stream(steps).filter(step -> Math.abs(step - usual) < 0.01 * usual).count() >= 9L * steps.length;
   }
 
   private boolean steps(int column, DoublePredicate test) {

@@ -130,7 +130,7 @@ final class UnitColumns {
     if (others.size() == candidates.size()) {
       return Map.of();
     } else if (!doubtful.isEmpty()) {
-      String example = numbered.isEmpty() ? "'*'" : SafeText.shellWord(family(numbered.getFirst()));
+      String example = SafeText.shellWord(numbered.isEmpty() ? "*" : family(numbered.getFirst()));
       log.note(
           Note.doubt(
               "%s: read as units, but unlike the other columns; --dataset lists the columns that are units, such as --dataset %s"

@@ -9,6 +9,7 @@ import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.BinnedTable;
+import io.entrain.session.bins.LongTable;
 import io.entrain.session.bins.RowTimes;
 import io.entrain.session.bins.WideTrials;
 import io.entrain.session.reading.BinTimes;
@@ -92,7 +93,7 @@ public final class WideRows {
         ? new WideTrials(file, rows.get(), header.get(time)).read(values, units, judged.areNumbered(), options, log)
         : session(times, values, units, log);
     for (int column : others.stream().filter(each -> !log.knows(header.get(each))).toList()) {
-      String reason = reasons.containsKey(column) ? reasons.get(column) + "; --dataset '*' reads all columns as units" : "it is no unit";
+      String reason = reasons.containsKey(column) ? reasons.get(column) + "; --dataset \"*\" reads all columns as units" : "it is no unit";
       log.leaveOut(header.get(column), lines.hasNumbers(column) ? reason : "it has no numbers");
     }
     log.ignore(header, "it counts the lines");
@@ -101,7 +102,7 @@ public final class WideRows {
 
   /** The index of pandas has no name. */
   private boolean isIndex(int column) {
-    return header.get(column).equals(CsvRows.UNNAMED) && table.countsRows(column);
+    return header.get(column).equals(CsvRows.UNNAMED) && (column == 0 || table.countsRows(column));
   }
 
   /** Whether an option or its name says that a column describes the trials or the bins. */
@@ -112,7 +113,7 @@ public final class WideRows {
         || given.trial().stream().anyMatch(name::equalsIgnoreCase) || Meaning.BIN.fits(name);
   }
 
-  /** The rows with the columns that may describe trials; empty if the table is one session without trials. {@code certain}: whether the units are numbered. */
+  /** The rows with the columns that may describe trials; empty for a session without any. {@code certain}: the units are numbered. */
   private Optional<LabelledSpikes> withTrials(double[] times, boolean ascending, List<Integer> others, boolean certain, ReadingLog log) {
     if (trial.isEmpty() && ascending && !Meaning.BIN.fits(header.get(time)) && !RowTimes.countFrames(times, options)) {
       return Optional.empty();
@@ -155,7 +156,8 @@ public final class WideRows {
   /** Says what the other readings of the table lack, with the columns that could supply it. */
   private String lackOfUnits() {
     List<String> choices = IntStream.range(0, header.size()).filter(column -> column != time && !isNamed(column) && !isIndex(column))
-        .limit(MAX_LISTED).boxed().flatMap(column -> lines.labels(header.get(column), column).stream())
+        .filter(column -> !LongTable.isCalledActivity(header.get(column))).limit(MAX_LISTED).boxed()
+        .flatMap(column -> lines.labels(header.get(column), column).stream())
         .filter(labels -> 2 * labels.values().size() <= lines.size())
         .map(labels -> "--unit-id %s gives %d units; ".formatted(SafeText.shellWord(labels.name()), labels.values().size())).toList();
     return "if each line is a spike or a bin of one unit, the column of the units is missing: " + String.join("", choices)

@@ -120,7 +120,8 @@ public record NumpyArchive(Path path, ZipFile zip, Set<String> found) implements
         if (NumpyArray.headerText(path, "array " + name, in).contains("|O")) {
           throw new DataFileException(
               path, "array " + name + " contains Python objects, which are not read",
-              "save all spike times in one vector spike_times, and the unit of each spike in spike_clusters; texts with x.astype(str)");
+              "save all spike times in one vector spike_times, and the unit of each spike in spike_clusters; texts with x.astype(str); "
+                  + "and binned trials of different lengths in one array, filled up with NaN");
         }
       }
     }

@@ -165,7 +165,9 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       throw new DataFileException(file, what, "must contain plain numbers or texts; save each column as a separate array");
     }
     if (type.group(1).contains("O")) {
-      throw new DataFileException(file, what, "contains Python objects, which are not read; save numbers, or texts with x.astype(str)");
+      throw new DataFileException(
+          file, what,
+          "contains Python objects, which are not read; save numbers, or texts with x.astype(str); fill up short trials with NaN");
     }
     long[] extents = Arrays.stream(shape.group(1).split(",")).map(text -> text.replace("L", "").strip()).filter(text -> !text.isEmpty())
         .mapToLong(text -> extent(file, what, text)).toArray();
