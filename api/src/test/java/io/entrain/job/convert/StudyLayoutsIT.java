@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.ConversionResult;
 import io.entrain.ConvertOptions;
+import io.entrain.Entrain;
 import io.entrain.config.ConfigException;
+import io.entrain.files.DataFileException;
 import io.entrain.recording.ConvertedRecording;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +43,23 @@ class StudyLayoutsIT {
         return;
       } catch (ConfigException e) {
         assertThat(refusals < MAX_REFUSALS && follow(e.getMessage(), layout, options)).as("%s: %s", layout, e.getMessage()).isTrue();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldGiveTheTrueRatesOfBinnedActivityOrARemedyThatDoes(long seed, @TempDir Path folder) {
+    KnownBins truth = new KnownBins(seed);
+    BinsLayout layout = new BinsLayout((int) seed, truth, folder);
+    Path source = layout.write();
+    ConvertOptions options = layout.options();
+    for (int refusals = 0;; refusals++) {
+      try {
+        truth.assertRates(Entrain.convert(source, folder.resolve("converted.h5"), options), layout);
+        return;
+      } catch (ConfigException | DataFileException e) {
+        assertThat(refusals <= MAX_REFUSALS && layout.follow(e.getMessage(), options)).as("%s: %s", layout, e.getMessage()).isTrue();
       }
     }
   }
