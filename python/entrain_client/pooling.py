@@ -8,7 +8,7 @@ import numpy as np
 
 from . import arguments, command
 from .command import EntrainError
-from .sessions import Session, session_file, trials_file
+from .sessions import Session, has_time_column, session_file, trials_file
 
 _TIMES = ("clock_offset", "source_bin")
 _LISTS_OF_NAMES = ("unit_id", "trial_id", "axes")
@@ -28,7 +28,7 @@ def is_list_of_sources(session: Any, trials: object, units: object) -> bool:
 
 
 def _is_source(each: Any) -> bool:
-    is_table = any("time" in str(name).lower() for name in getattr(each, "columns", ()))
+    is_table = has_time_column(getattr(each, "columns", ()))
     return is_path(each) or isinstance(each, Mapping) or hasattr(each, "session_start_time") or getattr(each, "ndim", 0) == 3 or is_table
 
 

@@ -288,9 +288,9 @@ def inspect(
     """Says what a recording contains, and what each part of it is read as.
 
     ``session``: a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple or
-    an NWBFile; or binned activity as a TsdFrame, or as an array (time, units) or (trials, time, units). ``source_bin``: the width of the
-    bins of such an array. ``time_unit``: that of spike times and trials, ``"s"`` or ``"ms"``. ``dataset``: the array or table to read, if a
-    file has several. Other options are those of ``entrain inspect``.
+    an NWBFile; or binned activity as a long or wide DataFrame, a TsdFrame, an array (time, units) or (trials, time, units), or a list with
+    an array for each trial. ``source_bin``: the width of the bins of such an array. ``time_unit``: that of spike times and trials, ``"s"``
+    or ``"ms"``. ``dataset``: the array, table or columns to read, if there are several. Other options are those of ``entrain inspect``.
 
     >>> entrain.inspect("session.nwb").trials.columns
     ['cue', 'id', 'side', 'start_time', 'stop_time']

@@ -12,8 +12,8 @@ import numpy as np
 from .command import EntrainError, warn
 from .units import joined
 
-# A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity; a
-# DataFrame; a TsGroup or TsdFrame of pynapple; an NWBFile.
+# A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity, or
+# a list with one for each trial; a DataFrame; a TsGroup or TsdFrame of pynapple; an NWBFile.
 Session = Union[str, "os.PathLike[str]", Mapping[Any, Any], Sequence[Any], Any]
 
 # A file; or a table with a row for each trial: a mapping of columns, a DataFrame, or an IntervalSet of pynapple.
@@ -38,14 +38,14 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
         file = _nwb_file(session, folder / "session.nwb")
     elif hasattr(session, "to_csv") and getattr(session, "ndim", 0) == 2:
         return _save_table(session, _for_each_spike(session, units), folder / "session.csv")
-    elif isinstance(session, Mapping) and _unit_column(session) and any("time" in str(name).lower() for name in session):
+    elif isinstance(session, Mapping) and _unit_column(session) and has_time_column(session):
         return _save_columns({**session, **_for_each_spike(session, units)}, folder / "session.csv")
     elif hasattr(session, "time_support") and hasattr(session, "d"):
         _save_frame(session, file)
         keys = list(getattr(session, "columns", ())) or None
-    elif not hasattr(session, "items") and (binned or _is_binned(session)):
+    elif not hasattr(session, "items") and (binned or _is_binned(session) or _has_matrices(session)):
         with h5py.File(file, "w") as target:
-            target["activity"] = np.asarray(session, dtype=float)
+            target["activity"] = _padded(session) if _has_matrices(session) else np.asarray(session, dtype=float)
     else:
         keys = list(dict(session.items())) if hasattr(session, "items") else None
         _save_units(dict(session.items()) if hasattr(session, "items") else dict(enumerate(session)), file)
@@ -65,18 +65,40 @@ def _unit_column(table: Any) -> Optional[str]:
     return next((name for name in table.keys() if re.fullmatch(r"(?i)(spike.?)?(unit|cluster|neuron|cell)s?.?(id)?", str(name))), None)
 
 
+def has_time_column(names: Iterable[Any]) -> bool:
+    """Whether a table has times, or numbers of bins."""
+    return any(re.search(r"(?i)time|^(t|bin|frame)(_?(index|id|number|start|cent(er|re)))?$", str(name)) for name in names)
+
+
 def _for_each_spike(table: Any, units: Optional[Mapping[str, Any]]) -> Mapping[str, Any]:
     """The attributes of units, as columns for a table with a row for each spike."""
     if units is None:
         return {}
     column = _unit_column(table)
     if column is None:
-        raise EntrainError("units: can only be joined to a table with a row for each spike and a column unit")
+        raise EntrainError("units: can only be joined to a table with a column unit, and a row for each spike or bin")
     ids, rows = np.unique(np.asarray(table[column]), return_inverse=True)
     described = joined({"id" if name == column else name: values for name, values in units.items()}, ids.tolist())
     if any(len(values) != len(ids) for values in described.values()):
         raise EntrainError(f"units: must have a column id, or a row for each of the {len(ids)} units in the order of their ids")
     return {name: _column(values)[rows] for name, values in described.items() if name not in ("id", "unit_id")}
+
+
+def _has_matrices(session: Any) -> bool:
+    """Whether it lists a matrix of numbers for each trial. Spike times may come as single rows or columns."""
+    is_list = isinstance(session, (list, tuple)) or isinstance(session, np.ndarray) and session.dtype == object and session.ndim == 1
+    return is_list and all(getattr(each, "ndim", 0) == 2 for each in session) and any(min(each.shape) > 1 for each in session)
+
+
+def _padded(matrices: Any) -> np.ndarray:
+    """One array of all trials, in which NaN fills up the short ones."""
+    rows, columns = zip(*(matrix.shape for matrix in matrices))
+    if len(set(rows)) > 1 and len(set(columns)) > 1:
+        raise EntrainError("session: its matrices differ in both dimensions; all trials must have the same units")
+    padded = np.full((len(matrices), max(rows), max(columns)), np.nan)
+    for trial, matrix in enumerate(matrices):
+        padded[trial, : rows[trial], : columns[trial]] = matrix
+    return padded
 
 
 def _is_binned(session: Any) -> bool:
@@ -130,7 +152,12 @@ def _nwb_file(nwb: Any, file: Path) -> Path:
 
 
 def _save_units(units: Mapping[Any, Any], file: Path) -> Path:
-    times = [np.asarray(getattr(spikes, "t", spikes), dtype=float) for spikes in units.values()]
+    try:
+        times = [np.asarray(getattr(spikes, "t", spikes), dtype=float) for spikes in units.values()]
+    except ValueError:
+        raise EntrainError(
+            "session: must have one array of spike times for each unit; give spikes by trial as a DataFrame with the columns trial, unit "
+            "and spike_time") from None
     with h5py.File(file, "w") as target:
         target["spike_times"] = np.concatenate(times) if times else np.empty(0)
         target["spike_clusters"] = np.repeat(_save_ids(list(units), target), [len(spikes) for spikes in times])

@@ -47,6 +47,18 @@ class RecordingsTest(unittest.TestCase):
         peaks = recording.rates_hz[0].argmax(axis=0)
         self.assertTrue((np.diff(peaks) >= 0).all() and peaks[-1] > peaks[0])
 
+    def test_converts_long_tables_and_trials_of_different_lengths(self) -> None:
+        counts = np.random.default_rng(1).poisson([0.2, 0.6, 0.3, 0.8], (TRIALS, 25, 4))
+        trial, step, unit = np.indices(counts.shape).reshape(3, -1)
+        columns = {"trial": trial, "unit": unit, "bin": step, "count": counts.ravel()}
+        for table in columns, {name: values[counts.ravel() > 0] for name, values in columns.items()}:
+            np.testing.assert_allclose(self.convert(table, source_bin=0.02).rates_hz[0], counts.mean(axis=0) / 0.02, rtol=1e-5)
+        trials = [own[: 25 - 5 * (index % 2)] for index, own in enumerate(counts)]
+        for matrices in trials, [own.T for own in trials]:
+            rates_hz = self.convert(matrices, source_bin=0.02).rates_hz[0]
+            np.testing.assert_allclose(rates_hz[:20], counts[:, :20].mean(axis=0) / 0.02, rtol=1e-5)
+            np.testing.assert_allclose(rates_hz[20:], counts[::2, 20:].mean(axis=0) / 0.02, rtol=1e-5)
+
     def test_pools_a_list_of_sessions_as_each_is_converted_alone(self) -> None:
         alone = [self.convert(session(seed), by="side").rates_hz for seed in (1, 2)]
         pooled = entrain.convert([session(1), session(2)], self.folder / "study.h5", [TABLE, TABLE], by="side", smooth="none")
