@@ -204,7 +204,7 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** The array with the activity, the group with one of several recordings, or the table of units in an NWB file. */
+  /** The array or the columns with the activity, the group with one of several recordings, or the table of units in an NWB file. */
   public ConvertOptions dataset(String name) {
     dataset = name;
     return this;

@@ -63,8 +63,8 @@ final class ReadingArguments {
 
   @Option(
       names = "--dataset", paramLabel = "NAME",
-      description = "Array with the activity, group with one of several recordings, or table of units in an NWB file (default: found by "
-          + "its name).")
+      description = "Array with the activity, group with one of several recordings, or table of units in an NWB file. Of a table: its "
+          + "sheet, or the columns with the activity, such as count or Neuron* (default: found by name).")
   @Nullable
   String dataset;
 
@@ -88,7 +88,8 @@ final class ReadingArguments {
       paramLabel = "COLUMNS",
       hideParamSyntax = true,
       split = ",",
-      description = "Columns or arrays that together name the unit of a spike, such as tetrode,cluster (default: found in the file).")
+      description = "Columns or arrays that together name the unit of a spike or bin, such as tetrode,cluster, or none for a "
+          + "single neuron (default: found in the file).")
   List<String> unitId = List.of();
 
   @Option(
@@ -96,7 +97,7 @@ final class ReadingArguments {
       paramLabel = "COLUMNS",
       hideParamSyntax = true,
       split = ",",
-      description = "Columns or arrays that together name the trial of a spike, such as block,trial (default: found in the file).")
+      description = "Columns or arrays that together name the trial of a spike or bin, such as block,trial (default: found in the file).")
   List<String> trialId = List.of();
 
   @Option(
