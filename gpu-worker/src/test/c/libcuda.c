@@ -3,12 +3,16 @@
 // kernels do nothing. CUDA_DEVICES and CUDA_DRIVER_VERSION in the environment say what it finds; with CUDA_HANGS, kernels do not end.
 // From the first use of the function or kernel on that CUDA_FAILS names, nothing works, as after an error that ends CUDA in a process.
 // With CUDA_COMPILES, loading kernels lasts until the test closes the named pipe at this path.
+// As with NVIDIA's driver, a module has one function for each name. Its limit of dynamic shared memory is the value that was set last,
+// and a launch above it fails.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 typedef unsigned long long address;
+typedef struct Function { char *name; int shared_limit; struct Function *next; } Function;
+typedef struct { char *text; Function *functions; } Module;
 
 static int number(const char *name, int otherwise) {
   const char *value = getenv(name);
@@ -67,31 +71,42 @@ int cuMemsetD32Async(address target, unsigned value, size_t words, void *stream)
   for (size_t i = 0; i < words; i++) ((unsigned *)target)[i] = value;
   return 0;
 }
-int cuModuleLoadDataEx(void **module, const char *text, unsigned count, int *options, void **values) {
+int cuModuleLoadDataEx(Module **module, const char *text, unsigned count, int *options, void **values) {
   WORKS;
   if (getenv("CUDA_COMPILES")) {
     alarm(120);
     fgetc(fopen(getenv("CUDA_COMPILES"), "r"));
   }
   if (strstr(text, ".entry")) {
-    *module = strdup(text);
+    *module = calloc(1, sizeof(Module));
+    (*module)->text = strdup(text);
     return 0;
   }
   for (unsigned i = 0; i < count; i++)
     if (options[i] == 5) strcpy(values[i], "ptxas error: no entry");
   return 218;
 }
-int cuModuleUnload(void *module) { WORKS; free(module); return 0; }
-int cuModuleGetFunction(void **function, void *module, const char *name) {
+int cuModuleUnload(Module *module) { WORKS; free(module->text); free(module); return 0; }
+int cuModuleGetFunction(Function **function, Module *module, const char *name) {
   WORKS;
-  if (!strstr(module, name)) return 500;
-  *function = strdup(name);
+  if (!strstr(module->text, name)) return 500;
+  for (*function = module->functions; *function; *function = (*function)->next)
+    if (!strcmp((*function)->name, name)) return 0;
+  *function = malloc(sizeof(Function));
+  **function = (Function){strdup(name), 48 << 10, module->functions};
+  module->functions = *function;
   return 0;
 }
-int cuFuncSetAttribute(void *function, int attribute, int value) { return attribute == 8 && value <= 232448 ? 0 : 1; }
+int cuFuncSetAttribute(Function *function, int attribute, int value) {
+  if (attribute != 8 || value > 232448) return 1;
+  function->shared_limit = value;
+  return 0;
+}
 
-static int launch(const char *kernel, int blocks, int threads, int shared, int cooperative, void **parameters) {
+static int launch(Function *function, int blocks, int threads, int shared, int cooperative, void **parameters) {
+  const char *kernel = function->name;
   if (broken(kernel)) return 719;
+  if (shared > function->shared_limit) return 1;
   started = 1;
   if (!strncmp(kernel, "echo_", 5)) {
     size_t bytes = atoi(kernel + 5);

@@ -237,7 +237,7 @@ public final class PtxDriver implements GpuDriver {
     last = null;
   }
 
-  private void launch(Program program, Launch launch, KernelArguments arguments) {
+  private void launch(Program program, int permittedBytes, Launch launch, KernelArguments arguments) {
     if (failure != null) {
       throw failure;
     }
@@ -245,7 +245,7 @@ public final class PtxDriver implements GpuDriver {
     if (bytes != program.parameterBytes()) {
       throw new GpuException("kernel " + program.name() + " expects " + program.parameterBytes() + " bytes of arguments, not " + bytes);
     }
-    if (launch.blocks() < 1 || launch.threads() < 1 || launch.threads() > program.maxThreads() || launch.sharedBytes() > SHARED_BYTES) {
+    if (launch.blocks() < 1 || launch.threads() < 1 || launch.threads() > program.maxThreads() || launch.sharedBytes() > permittedBytes) {
       throw new GpuException("kernel " + program.name() + " cannot be started with " + launch);
     }
     if (launch.cooperative() && launch.blocks() > MULTIPROCESSORS * residentBlocks(launch.threads(), launch.sharedBytes())) {
@@ -276,6 +276,7 @@ public final class PtxDriver implements GpuDriver {
 
   private final class Module implements KernelModule {
     private final Map<String, Program> programs;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
     Module(Map<String, Program> programs) {
       this.programs = programs;
@@ -287,7 +288,7 @@ public final class PtxDriver implements GpuDriver {
       if (program == null) {
         throw new GpuException("there is no kernel " + name + ", but " + programs.keySet());
       }
-      return new Entry(program);
+      return entries.computeIfAbsent(name, _ -> new Entry(program));
     }
 
     @Override
@@ -298,6 +299,7 @@ public final class PtxDriver implements GpuDriver {
 
   private final class Entry implements Kernel {
     private final Program program;
+    private int permittedBytes = DEFAULT_SHARED_BYTES;
 
     Entry(Program program) {
       this.program = program;
@@ -309,8 +311,16 @@ public final class PtxDriver implements GpuDriver {
     }
 
     @Override
+    public void permitSharedBytes(int bytes) {
+      if (bytes > SHARED_BYTES) {
+        throw new GpuException("kernel " + program.name() + " gets no " + bytes + " bytes of shared memory");
+      }
+      permittedBytes = bytes;
+    }
+
+    @Override
     public void launch(Launch launch, KernelArguments arguments) {
-      PtxDriver.this.launch(program, launch, arguments);
+      PtxDriver.this.launch(program, permittedBytes, launch, arguments);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
+import io.entrain.gpu.driver.KernelModule;
 import io.entrain.gpu.driver.Launch;
 import java.lang.foreign.MemorySegment;
 import java.util.Map;
@@ -67,6 +68,19 @@ final class PtxDriverTest {
     buffer.fill(0);
     device.load(INCREMENT).kernel("increment").launch(Launch.of(2, 32, 0), new KernelArguments().pointer(buffer).int32(64));
     assertThat(device.work()).containsExactly(Map.entry("increment", new Work(2 * 15, 8, 8)));
+  }
+
+  @Test
+  void shouldRefuseMoreSharedMemoryThanWasPermittedLast() {
+    KernelModule module = device.load(INCREMENT);
+    Kernel kernel = module.kernel("increment");
+    KernelArguments arguments = new KernelArguments().nullPointer().int32(0);
+    Launch launch = Launch.of(1, 1, 100_000);
+    assertThatThrownBy(() -> kernel.launch(launch, arguments)).hasMessage("kernel increment cannot be started with " + launch);
+    kernel.permitSharedBytes(100_000);
+    kernel.launch(launch, arguments);
+    module.kernel("increment").permitSharedBytes(99_999);
+    assertThatThrownBy(() -> kernel.launch(launch, arguments)).hasMessage("kernel increment cannot be started with " + launch);
   }
 
   @Test

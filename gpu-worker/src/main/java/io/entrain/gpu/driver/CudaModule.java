@@ -36,12 +36,8 @@ final class CudaModule implements KernelModule {
   }
 
   private final class CudaKernel implements Kernel {
-    /** What every kernel may use without asking. */
-    private static final int DEFAULT_SHARED_BYTES = 48 << 10;
-
     private final String name;
     private final long function;
-    private int sharedBytes = DEFAULT_SHARED_BYTES;
 
     CudaKernel(String name, long function) {
       this.name = name;
@@ -54,9 +50,14 @@ final class CudaModule implements KernelModule {
     }
 
     @Override
+    public void permitSharedBytes(int bytes) {
+      driver.enter();
+      driver.check(library.permitSharedBytes(function, bytes), "kernel " + name + " gets no " + bytes + " bytes of shared memory");
+    }
+
+    @Override
     public void launch(Launch launch, KernelArguments arguments) {
       driver.enter();
-      permit(launch.sharedBytes());
       int result;
       try {
         result = library.launch(function, launch, arguments.structure().address());
@@ -64,14 +65,6 @@ final class CudaModule implements KernelModule {
         Reference.reachabilityFence(arguments);
       }
       driver.check(result, "kernel " + name + " cannot be started with " + launch);
-    }
-
-    private void permit(int bytes) {
-      if (bytes > sharedBytes) {
-        driver.check(
-            library.permitSharedBytes(function, bytes), "kernel " + name + " gets no " + bytes + " bytes of shared memory");
-        sharedBytes = bytes;
-      }
     }
   }
 }

@@ -130,7 +130,7 @@ public final class Device {
 
   /** Finds a kernel by its name without the precision. */
   public Kernel kernel(String name) {
-    return shared.kernels().kernel(name + switch (precision) {
+    return shared.kernel(name + switch (precision) {
       case FLOAT32 -> "_f32";
       case FLOAT64 -> "_f64";
     });

@@ -3,9 +3,12 @@ package io.entrain.gpu.kernel;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.driver.GpuException;
+import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelModule;
 import io.entrain.simulation.DeviceFailedException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +32,9 @@ public final class SharedDevice {
   private final Supplier<GpuDriver> opener;
   private final String ptx;
   private final Duration waitLimit;
+  private final Map<String, Kernel> kernels = new HashMap<>();
   private @Nullable GpuDriver driver;
-  private @Nullable KernelModule kernels;
+  private @Nullable KernelModule module;
   private volatile @Nullable GpuException failure;
 
   /**
@@ -88,7 +92,7 @@ public final class SharedDevice {
    */
   public long freeBytes(long wanted) {
     return call(() -> {
-      kernels();
+      module();
       collectGarbage(wanted);
       return driver().freeBytes();
     });
@@ -154,12 +158,16 @@ public final class SharedDevice {
     return open;
   }
 
-  /** The compiled kernels. Only for work that {@link #call} runs. */
-  KernelModule kernels() {
-    KernelModule loaded = kernels;
+  /** Finds a kernel, which all networks share. Only for work that {@link #call} runs. */
+  Kernel kernel(String kernelName) {
+    return kernels.computeIfAbsent(kernelName, _ -> new SharedKernel(module().kernel(kernelName)));
+  }
+
+  private KernelModule module() {
+    KernelModule loaded = module;
     if (loaded == null) {
       loaded = driver().load(ptx);
-      kernels = loaded;
+      module = loaded;
     }
     return loaded;
   }

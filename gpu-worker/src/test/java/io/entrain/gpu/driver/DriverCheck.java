@@ -58,6 +58,7 @@ final class DriverCheck {
       Kernel kernel = module.kernel("echo_32");
       KernelArguments arguments = new KernelArguments().pointer(buffer).int32(5).float64(0.5).float32(0.25f);
       int[] words = new int[12];
+      kernel.permitSharedBytes(100_000);
       kernel.launch(Launch.of(3, 64, 100_000), arguments);
       gpu.synchronise();
       buffer.read(0, MemorySegment.ofArray(words));
@@ -66,6 +67,8 @@ final class DriverCheck {
       buffer.read(0, MemorySegment.ofArray(words));
       System.out.println("together " + Arrays.toString(Arrays.copyOfRange(words, 8, 12)));
       print(() -> kernel.launch(Launch.of(1, 2000, 0), arguments));
+      module.kernel("echo_32").permitSharedBytes(99_999);
+      print(() -> kernel.launch(Launch.of(3, 64, 100_000), arguments));
     }
   }
 
