@@ -58,7 +58,6 @@ int cuMemAlloc_v2(address *result, size_t bytes) {
 int cuMemFree_v2(address memory) { WORKS; free((void *)memory); return 0; }
 int cuMemHostAlloc(void **result, size_t bytes, unsigned flags) { WORKS; *result = malloc(bytes); return flags & 2 ? 0 : 1; }
 int cuMemHostGetDevicePointer_v2(address *result, void *host, unsigned flags) { WORKS; *result = (address)host; return 0; }
-int cuMemFreeHost(void *host) { WORKS; free(host); return 0; }
 int cuMemcpyHtoD_v2(address target, const void *source, size_t bytes) { WORKS; memcpy((void *)target, source, bytes); return 0; }
 int cuMemcpyDtoH_v2(void *target, address source, size_t bytes) { WORKS; memcpy(target, (void *)source, bytes); return 0; }
 int cuMemcpyDtoDAsync_v2(address target, address source, size_t bytes, void *stream) {

@@ -123,13 +123,12 @@ final class ControlFlowIT {
           shl.b32 %r4, %r4, 1;
           st.release.sys.global.u32 [%rd0+4], %r4;
         """;
-    try (MappedBuffer buffer = device.allocateMapped(8)) {
-      device.load(KernelText.of(answer)).kernel("test").launch(Launch.cooperative(1, 1, 0), new KernelArguments().pointer(buffer));
-      assertThat(device.busy()).isTrue();
-      INT.setRelease(buffer.memory(), 0L, 21);
-      device.synchronise();
-      assertThat((int) INT.getAcquire(buffer.memory(), 4L)).isEqualTo(42);
-    }
+    MappedBuffer buffer = device.allocateMapped(8);
+    device.load(KernelText.of(answer)).kernel("test").launch(Launch.cooperative(1, 1, 0), new KernelArguments().pointer(buffer));
+    assertThat(device.busy()).isTrue();
+    INT.setRelease(buffer.memory(), 0L, 21);
+    device.synchronise();
+    assertThat((int) INT.getAcquire(buffer.memory(), 4L)).isEqualTo(42);
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.entrain.gpu.driver.GpuException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ final class DeviceMemory extends CheckedMemory {
   private @Nullable Allocation[] allocations = new Allocation[16];
 
   private int count;
-  private final List<@Nullable HostMemory> mapped = new ArrayList<>();
+  private final List<HostMemory> mapped = new ArrayList<>();
   private final long capacity;
   private long used;
 
@@ -72,7 +71,7 @@ final class DeviceMemory extends CheckedMemory {
   }
 
   boolean hasMappedMemory() {
-    return mapped.stream().anyMatch(each -> each != null);
+    return !mapped.isEmpty();
   }
 
   /** Returns the address of new memory, which nobody has written. */
@@ -104,14 +103,8 @@ final class DeviceMemory extends CheckedMemory {
     if (address == 0) {
       return;
     }
-    int index = (int) (address >>> OFFSET_BITS) - 1;
-    if (index >= FIRST_MAPPED) {
-      Objects.requireNonNull(host(address)).release();
-      mapped.set(index - FIRST_MAPPED, null);
-    } else {
-      used -= find(address, 0).bytes;
-      allocations[index] = null;
-    }
+    used -= find(address, 0).bytes;
+    allocations[(int) (address >>> OFFSET_BITS) - 1] = null;
   }
 
   /** For copies by the host: the allocation that contains a range. */

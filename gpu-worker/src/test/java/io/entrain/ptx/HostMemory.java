@@ -3,11 +3,12 @@ package io.entrain.ptx;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,8 @@ final class HostMemory {
   private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
   private static final VarHandle LONG = ValueLayout.JAVA_LONG.varHandle();
 
-  /** All memory of this kind, by the address of the host. */
-  private static final Map<Long, HostMemory> ALL = new ConcurrentHashMap<>();
+  /** All memory of this kind, by the address of the host. Each lives as long as a device that uses it. */
+  private static final Map<Long, WeakReference<HostMemory>> ALL = new HashMap<>();
 
   private final MemorySegment memory;
 
@@ -61,12 +62,10 @@ final class HostMemory {
   }
 
   /** The memory at an address of the host. */
-  static HostMemory of(MemorySegment segment) {
-    return ALL.computeIfAbsent(segment.address(), _ -> new HostMemory(segment));
-  }
-
-  void release() {
-    ALL.remove(memory.address());
+  static synchronized HostMemory of(MemorySegment segment) {
+    HostMemory host = Optional.ofNullable(ALL.get(segment.address())).map(WeakReference::get).orElseGet(() -> new HostMemory(segment));
+    ALL.put(segment.address(), new WeakReference<>(host));
+    return host;
   }
 
   long bytes() {

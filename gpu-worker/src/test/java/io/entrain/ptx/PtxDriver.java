@@ -120,7 +120,7 @@ public final class PtxDriver implements GpuDriver {
   public MappedBuffer allocateMapped(long bytes) {
     synchronise();
     MemorySegment host = Arena.ofAuto().allocate(bytes, Long.BYTES);
-    return new MappedBuffer(this, host, memory.map(host));
+    return new MappedBuffer(host, memory.map(host));
   }
 
   @Override
@@ -131,12 +131,6 @@ public final class PtxDriver implements GpuDriver {
 
   @Override
   public void free(DeviceBuffer buffer) {
-    await();
-    memory.release(buffer.address());
-  }
-
-  @Override
-  public void free(MappedBuffer buffer) {
     await();
     memory.release(buffer.address());
   }

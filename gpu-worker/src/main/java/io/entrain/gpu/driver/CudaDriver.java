@@ -78,7 +78,7 @@ final class CudaDriver implements GpuDriver {
     long[] host = new long[1];
     check(library.allocateMapped(host, bytes), "there is no memory of " + bytes + " bytes that host and GPU can share");
     MemorySegment memory = MemorySegment.ofAddress(host[0]).reinterpret(bytes);
-    return new MappedBuffer(this, memory.fill((byte) 0), address(host[0]));
+    return new MappedBuffer(memory.fill((byte) 0), address(host[0]));
   }
 
   @Override
@@ -98,14 +98,6 @@ final class CudaDriver implements GpuDriver {
     if (!closed && buffer.address() != 0) {
       awaitKernels();
       check(library.release(buffer.address()), "memory of the GPU cannot be released");
-    }
-  }
-
-  @Override
-  public void free(MappedBuffer buffer) {
-    if (!closed) {
-      synchronise();
-      check(library.releaseMapped(buffer.memory().address()), "memory that host and GPU share cannot be released");
     }
   }
 

@@ -70,8 +70,6 @@ interface DriverLibrary {
   /** Allocates memory of the host that all devices can use. */
   int allocateMapped(long[] address, long bytes);
 
-  int releaseMapped(long address);
-
   /** The address at which kernels see memory of the host. */
   int mappedAddress(long[] address, long host);
 

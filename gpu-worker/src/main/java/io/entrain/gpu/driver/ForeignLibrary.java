@@ -154,11 +154,6 @@ final class ForeignLibrary implements DriverLibrary {
   }
 
   @Override
-  public int releaseMapped(long address) {
-    return call("cuMemFreeHost", address);
-  }
-
-  @Override
   public int mappedAddress(long[] address, long host) {
     return result(address, at -> call("cuMemHostGetDevicePointer_v2", at, host, 0));
   }

@@ -31,7 +31,8 @@ public interface GpuDriver extends AutoCloseable {
   DeviceBuffer allocate(long bytes);
 
   /**
-   * Allocates memory of the host that kernels can read and write while the host does. Its contents are zero.
+   * Allocates memory of the host that kernels can read and write while the host does. Its contents are zero. It lives as long as this
+   * driver: {@code cuMemFreeHost} can wait for the kernels of all devices, while these wait for a launch on this one.
    *
    * @param bytes at least one
    * @throws GpuException if there is too little memory
@@ -43,9 +44,6 @@ public interface GpuDriver extends AutoCloseable {
 
   /** Releases device memory after all work before this call. {@link DeviceBuffer#close} calls it. */
   void free(DeviceBuffer buffer);
-
-  /** Releases mapped memory after all work of this device before this call. {@link MappedBuffer#close} calls it. */
-  void free(MappedBuffer buffer);
 
   /**
    * Copies from the host to the device. Returns when the source may change again. {@link DeviceBuffer#write} calls it with checked bounds.

@@ -18,7 +18,6 @@ import static jcuda.driver.JCudaDriver.cuLaunchCooperativeKernel;
 import static jcuda.driver.JCudaDriver.cuLaunchKernel;
 import static jcuda.driver.JCudaDriver.cuMemAlloc;
 import static jcuda.driver.JCudaDriver.cuMemFree;
-import static jcuda.driver.JCudaDriver.cuMemFreeHost;
 import static jcuda.driver.JCudaDriver.cuMemGetInfo;
 import static jcuda.driver.JCudaDriver.cuMemHostAlloc;
 import static jcuda.driver.JCudaDriver.cuMemHostGetDevicePointer;
@@ -188,11 +187,6 @@ final class JCudaLibrary implements DriverLibrary {
     int code = cuMemHostAlloc(host, bytes, PORTABLE | MAPPED);
     address[0] = host.value();
     return code;
-  }
-
-  @Override
-  public int releaseMapped(long address) {
-    return cuMemFreeHost(new HostAddress(address));
   }
 
   @Override

@@ -9,14 +9,7 @@ import java.lang.foreign.MemorySegment;
  * Where host and kernels hand over data while a kernel runs, each side writes the data first and then a word that says so, with release and
  * acquire semantics.
  *
- * @param driver the driver that has allocated it
  * @param memory the memory as the host sees it
  * @param address the address that kernels use
  */
-public record MappedBuffer(GpuDriver driver, MemorySegment memory, long address) implements AutoCloseable {
-  /** Releases the memory, which nobody may use afterwards. */
-  @Override
-  public void close() {
-    driver.free(this);
-  }
-}
+public record MappedBuffer(MemorySegment memory, long address) {}

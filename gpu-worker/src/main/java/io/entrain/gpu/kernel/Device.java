@@ -238,19 +238,19 @@ public final class Device {
   }
 
   /**
-   * Allocates memory of the host, filled with zeros, that the host and kernels use at the same time.
+   * Returns at least so many bytes of the host, filled with zeros, that the host and kernels use at the same time. Another network gets
+   * them when nobody refers to the result any more.
    *
    * @param users all devices whose kernels use it
    */
   public MappedBuffer mapped(long bytes, List<SharedDevice> users) {
-    GpuDriver driver = shared.driver();
-    MappedBuffer memory = driver.allocateMapped(bytes);
-    MappedBuffer handle = new MappedBuffer(driver, memory.memory(), memory.address());
-    CLEANER.register(handle, release(shared, memory, List.copyOf(users)));
+    MappedBuffer memory = shared.takeMapped(bytes);
+    MappedBuffer handle = new MappedBuffer(memory.memory(), memory.address());
+    CLEANER.register(handle, recycle(shared, memory, List.copyOf(users)));
     return handle;
   }
 
-  private static Runnable release(SharedDevice owner, MappedBuffer memory, List<SharedDevice> users) {
+  private static Runnable recycle(SharedDevice owner, MappedBuffer memory, List<SharedDevice> users) {
     return () -> {
       for (SharedDevice user : users) {
         try {
@@ -259,7 +259,7 @@ public final class Device {
           return; // It may still use the memory.
         }
       }
-      owner.run(memory::close);
+      owner.recycle(memory);
     };
   }
 

@@ -5,9 +5,13 @@ import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelModule;
+import io.entrain.gpu.driver.MappedBuffer;
 import io.entrain.simulation.DeviceFailedException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,6 +37,10 @@ public final class SharedDevice {
   private final String ptx;
   private final Duration waitLimit;
   private final Map<String, Kernel> kernels = new HashMap<>();
+
+  /** Mapped memory that no network uses any more. It cannot be freed, see {@link GpuDriver#allocateMapped}. */
+  private final List<MappedBuffer> unusedMapped = new ArrayList<>();
+
   private @Nullable GpuDriver driver;
   private @Nullable KernelModule module;
   private volatile @Nullable GpuException failure;
@@ -109,6 +117,21 @@ public final class SharedDevice {
         return;
       }
     }
+  }
+
+  /** Mapped memory of at least this size, filled with zeros: the smallest that is unused, or new. Only for work that {@link #call} runs. */
+  MappedBuffer takeMapped(long bytes) {
+    MappedBuffer buffer =
+        unusedMapped.stream().filter(unused -> unused.memory().byteSize() >= bytes)
+            .min(Comparator.comparingLong(unused -> unused.memory().byteSize())).orElseGet(() -> driver().allocateMapped(bytes));
+    unusedMapped.remove(buffer);
+    buffer.memory().fill((byte) 0);
+    return buffer;
+  }
+
+  /** Takes back memory of {@link #takeMapped} that neither the host nor a kernel uses any more. */
+  synchronized void recycle(MappedBuffer buffer) {
+    unusedMapped.add(buffer);
   }
 
   /** Measures how many bytes a second the device reads and writes when it copies an array; both count. */

@@ -35,9 +35,8 @@ final class DriverCheck {
     // Longer than the memory through which copies go.
     double[] values = new double[1 << 20];
     Arrays.setAll(values, i -> i);
-    try (DeviceBuffer first = gpu.allocate(8L << 20);
-        DeviceBuffer second = gpu.allocate(8L << 20);
-        MappedBuffer mapped = gpu.allocateMapped(16)) {
+    MappedBuffer mapped = gpu.allocateMapped(16);
+    try (DeviceBuffer first = gpu.allocate(8L << 20); DeviceBuffer second = gpu.allocate(8L << 20)) {
       first.write(0, MemorySegment.ofArray(values));
       first.copyTo(second);
       double[] copy = new double[values.length];
