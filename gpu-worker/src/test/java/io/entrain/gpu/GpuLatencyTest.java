@@ -1,6 +1,7 @@
 package io.entrain.gpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.simulation.NetworkSize;
@@ -29,5 +30,26 @@ class GpuLatencyTest {
     NetworkSize network = new NetworkSize(ConfigLoader.parse("seed = 1, " + parameters, Path.of("")).experiment(), inputs, lists, true);
     SpeedEstimate speed = SpeedEstimate.of(network, new GpuBackend());
     assertThat(speed.onGpus(SpeedEstimate.THREADS_PER_GPU, nodes) < speed.onProcessors(2)).as("%s", speed).isEqualTo(faster);
+  }
+
+  /** A trial of a fitted network with 970 neurons and 1600 steps was measured to take 1.8 ms on one thread. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "Ncells = 970; 1.9; false",
+        "Ncells = 4000; 7.7; false",
+        "Ncells = 10000; 19.2; true",
+        "Ncells = 4000, K = 100; 25.6; true",
+        "Ncells = 4000, noise_generator = computed; 25.6; true",
+        "Ncells = 4000, cell_model = glif5; 25.6; true"
+      })
+  void shouldBeFasterInTheTrialsOfAFittedNetworkOnlyIfItIsLarge(String parameters, double oneThreadMs, boolean faster) {
+    String fitted =
+        FIT + "seed = 1, noise_generator = table, stim_on = 0 ms, stim_off = 200 ms, train_duration = 600 ms, u0_skip_time = 0\n";
+    NetworkSize network = new NetworkSize(ConfigLoader.parse(fitted + parameters, Path.of("")).experiment(), 1034, 1, false);
+    SpeedEstimate speed = SpeedEstimate.of(network, new GpuBackend());
+    assertThat(1000 * speed.oneThread()).isCloseTo(oneThreadMs, within(0.05));
+    assertThat(speed.onGpus(SpeedEstimate.THREADS_PER_GPU, false) < speed.oneThread() / 2).as("%s", speed).isEqualTo(faster);
   }
 }

@@ -1,5 +1,8 @@
 package io.entrain.training;
 
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.LifConfig;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.TimeConfig;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkSize;
@@ -23,13 +26,23 @@ public record SpeedEstimate(double oneThread, int maxThreads, double latency, do
 
   private static final double ELEMENT_UPDATE = 0.6e-9;
 
+  /** Seconds for a step of a neuron in the benchmark of whole fits: a LIF cell without static synapses, with noise from a table. */
+  private static final double FITTED_NEURON_STEP = 1.2e-9;
+
   public static SpeedEstimate of(NetworkSize network, Backend gpus) {
     TimeConfig time = network.config().time();
     long elements = network.inputLists() * network.covarianceLength() + (long) network.neurons() * network.plasticInputs();
     double learning = network.learns() ? ELEMENT_UPDATE * time.targetRows() * elements : 0;
     return new SpeedEstimate(
-        NEURON_STEP * time.steps() * network.neurons() + learning, NetworkTrainer.maxThreads(network.config()),
+        neuronStep(network.config()) * time.steps() * network.neurons() + learning, NetworkTrainer.maxThreads(network.config()),
         gpus.latencySeconds(network, false), gpus.latencySeconds(network, true));
+  }
+
+  private static double neuronStep(ExperimentConfig config) {
+    boolean likeFitted =
+        config.dynamics().cell() instanceof LifConfig && config.dynamics().synapses().k() == 0
+            && config.dynamics().noise().generator() == NoiseGenerator.TABLE;
+    return likeFitted ? FITTED_NEURON_STEP : NEURON_STEP;
   }
 
   /** The duration if these threads simulate a trial together. */
