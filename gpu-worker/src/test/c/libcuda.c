@@ -3,6 +3,7 @@
 // kernels do nothing. CUDA_DEVICES and CUDA_DRIVER_VERSION in the environment say what it finds; with CUDA_HANGS, kernels do not end.
 // From the first use of the function or kernel on that CUDA_FAILS names, nothing works, as after an error that ends CUDA in a process.
 // With CUDA_COMPILES, loading kernels lasts until the test closes the named pipe at this path.
+// CUDA_INIT_ERROR and CUDA_LOAD_ERROR are the errors with which the start of the driver and the loading of kernels fail.
 // As with NVIDIA's driver, a module has one function for each name. Its limit of dynamic shared memory is the value that was set last,
 // and a launch above it fails.
 #include <stdio.h>
@@ -29,10 +30,11 @@ static int broken(const char *use) {
 
 int cuGetErrorName(int error, const char **name) {
   *name = error == 1 ? "CUDA_ERROR_INVALID_VALUE" : error == 218 ? "CUDA_ERROR_INVALID_PTX" : error == 500 ? "CUDA_ERROR_NOT_FOUND"
-        : error == 719 ? "CUDA_ERROR_LAUNCH_FAILED" : 0;
+        : error == 719 ? "CUDA_ERROR_LAUNCH_FAILED" : error == 221 ? "CUDA_ERROR_JIT_COMPILER_NOT_FOUND"
+        : error == 802 ? "CUDA_ERROR_SYSTEM_NOT_READY" : 0;
   return *name ? 0 : 1;
 }
-int cuInit(unsigned flags) { return number("CUDA_DEVICES", 1) ? 0 : 100; }
+int cuInit(unsigned flags) { return number("CUDA_DEVICES", 1) ? number("CUDA_INIT_ERROR", 0) : 100; }
 int cuDriverGetVersion(int *version) { *version = number("CUDA_DRIVER_VERSION", 13000); return 0; }
 int cuDeviceGetCount(int *count) { *count = number("CUDA_DEVICES", 1); return 0; }
 int cuDeviceGet(int *device, int ordinal) { *device = ordinal; return 0; }
@@ -72,6 +74,7 @@ int cuMemsetD32Async(address target, unsigned value, size_t words, void *stream)
 }
 int cuModuleLoadDataEx(Module **module, const char *text, unsigned count, int *options, void **values) {
   WORKS;
+  if (getenv("CUDA_LOAD_ERROR")) return number("CUDA_LOAD_ERROR", 0);
   if (getenv("CUDA_COMPILES")) {
     alarm(120);
     fgetc(fopen(getenv("CUDA_COMPILES"), "r"));

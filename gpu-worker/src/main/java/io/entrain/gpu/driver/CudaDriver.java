@@ -212,7 +212,7 @@ final class CudaDriver implements GpuDriver {
     if (result == DriverLibrary.OUT_OF_MEMORY) {
       throw GpuException.outOfMemory(message + ": " + library.error(result));
     } else if (result != DriverLibrary.SUCCESS) {
-      throw new GpuException(message + ": " + library.error(result), ENDING_CUDA.contains(result));
+      throw new GpuException(message + ": " + DriverErrors.describe(library, result), ENDING_CUDA.contains(result));
     }
   }
 }

@@ -124,7 +124,7 @@ public final class Devices {
     if (result == DriverLibrary.NO_DEVICE || result == DriverLibrary.SUCCESS && value[0] == 0) {
       throw new GpuException("An NVIDIA driver is installed, but it finds no GPU.");
     } else if (result != DriverLibrary.SUCCESS) {
-      throw new GpuException("The NVIDIA driver does not work: " + library.error(result) + ".");
+      throw new GpuException("The NVIDIA driver does not work: " + DriverErrors.describe(library, result) + ".");
     }
     List<Device> all = new ArrayList<>();
     for (int i = 0; i < value[0]; i++) {

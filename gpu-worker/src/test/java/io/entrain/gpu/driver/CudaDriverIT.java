@@ -73,6 +73,15 @@ final class CudaDriverIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void shouldGiveAdviceOnErrorsOfTheInstallation(boolean direct) throws IOException {
+    assertThat(run(direct, Map.of("CUDA_INIT_ERROR", "802"))).singleElement().asString()
+        .startsWith("The NVIDIA driver does not work: CUDA_ERROR_SYSTEM_NOT_READY (").contains("start nvidia-fabricmanager");
+    assertThat(run(direct, Map.of("CUDA_LOAD_ERROR", "221"), "load")).last().asString()
+        .startsWith("the driver refuses the kernels: CUDA_ERROR_JIT_COMPILER_NOT_FOUND (").contains("install libnvidia-ptxjitcompiler");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void shouldSayThatThereIsNoDriver(boolean direct) throws IOException {
     assumeTrue(!hasDriver(), "this machine has a driver");
     assertThat(run(direct, Map.of("LD_LIBRARY_PATH", ""))).containsExactly("No NVIDIA driver is installed.");

@@ -23,6 +23,10 @@ final class DriverCheck {
         print(() -> buffer.read(0, MemorySegment.ofArray(new int[2])));
         return;
       }
+      if (args[0].equals("load")) {
+        print(() -> gpu.load(".entry echo_8"));
+        return;
+      }
       copyEverywhere(gpu);
       launch(gpu);
       print(() -> gpu.allocate(1L << 40));
