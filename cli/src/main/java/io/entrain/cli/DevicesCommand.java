@@ -2,10 +2,14 @@ package io.entrain.cli;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.Experiment;
+import io.entrain.learning.DivergenceException;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.simulation.Backend;
+import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.training.BackendSpeed;
+import io.entrain.training.DeviceCheck;
+import io.entrain.training.DeviceEvidence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -20,10 +24,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Lists the hardware that can simulate networks, and measures how fast it is. */
+/** Lists the hardware that can simulate networks, measures how fast it is, and checks its results. */
 @Command(
     name = "devices",
     description = "List the processors and GPUs that can simulate networks.",
+    exitCodeList = {
+      ExitCode.OK_TEXT, "1:with --measure: digests differ, a GPU has failed, or no device could be measured", ExitCode.BAD_INPUT_TEXT
+    },
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain devices",
@@ -38,7 +45,8 @@ final class DevicesCommand extends BaseCommand {
 
   @Option(
       names = "--measure",
-      description = "Train a network in memory on each device for some seconds, and print how fast it is.")
+      description = "Train a network in memory on each device for some seconds, and print how fast it is. Check that all compute the "
+          + "same weights, also for a small network like that of a fit.")
   private boolean measure;
 
   @Option(
@@ -57,6 +65,13 @@ final class DevicesCommand extends BaseCommand {
   private String parameters;
 
   @Option(
+      names = "--evidence",
+      paramLabel = "DIR",
+      description = "With --measure: if the check fails, keep a report and checkpoints in a new folder in DIR (default: the directory for "
+          + "temporary files).")
+  private Path evidence = Path.of(System.getProperty("java.io.tmpdir"));
+
+  @Option(
       names = "--backend",
       paramLabel = "NAME",
       description = "Only these devices: cpu, gpu, or another name that this command lists (default: all).")
@@ -70,8 +85,8 @@ final class DevicesCommand extends BaseCommand {
       return ExitCode.OK;
     }
     String network = "seed = 1, Ncells = " + neurons + "\n" + parameters;
-    boolean measured = Measurement.print(spec().commandLine(), backend, network, threads.count(neurons), screen);
-    return measured ? ExitCode.OK : ExitCode.FAILED;
+    List<Listed> devices = Listed.all(spec().commandLine(), backend);
+    return new Measurement(network, threads.count(neurons), evidence, screen).print(devices) ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /** A device as JSON. */
@@ -120,36 +135,67 @@ final class DevicesCommand extends BaseCommand {
     }
   }
 
-  /** Measures devices one after the other. A separate class, so that a list does not load the engine. */
+  /** Measures and checks devices one after the other. A separate class, so that a list does not load the engine. */
   private static final class Measurement {
     private static final Duration AT_LEAST = Duration.ofSeconds(2);
 
-    private Measurement() {}
+    private final Screen screen;
+    private final Experiment experiment;
+    private final DeviceCheck check;
+    private final DeviceVerdict verdict;
+    private final TextTable table =
+        new TextTable("DEVICE", "COPY (GB/s)", "STEP (us)", "UPDATE (us)", "P (GB/s)", "TRIAL (s)", "LOOP (s)", "DIGEST");
 
-    /** Returns whether any device could be measured. If one fails, the results of the others are printed first. */
-    static boolean print(CommandLine line, @Nullable String backend, String parameters, int threads, Screen screen) {
-      List<Listed> devices = Listed.all(line, backend);
-      Experiment experiment =
-          BackendSpeed.generate(ConfigLoader.parse(parameters, Path.of("")).experiment(), PluginLoader.ofAnySource(), threads);
-      TextTable table =
-          new TextTable("DEVICE", "COPY (GB/s)", "STEP (us)", "UPDATE (us)", "P (GB/s)", "TRIAL (s)", "LOOP (s)", "DIGEST");
+    /** {@code folder}: where the evidence of a failed check is kept. */
+    Measurement(String parameters, int threads, Path folder, Screen screen) {
+      this.screen = screen;
+      experiment = BackendSpeed.generate(ConfigLoader.parse(parameters, Path.of("")).experiment(), PluginLoader.ofAnySource(), threads);
+      DeviceEvidence evidence = new DeviceEvidence(folder, screen::notice);
+      check = new DeviceCheck(experiment, threads, evidence);
+      verdict = new DeviceVerdict(screen, evidence);
+      verdict.addToReport("parameters: " + parameters.strip());
+    }
+
+    /** Returns whether a device could be measured, and none has failed the check. */
+    boolean print(List<Listed> devices) {
       try {
-        for (Listed device : devices) {
-          Optional<String> obstacle = obstacle(device, experiment);
-          if (device.backend() == null || obstacle.isPresent()) {
-            screen.notice(device.name() + ": " + obstacle.orElse(device.description()));
-            continue;
-          }
-          BackendSpeed speed = BackendSpeed.measure(device.backend().using(device.count()), experiment, threads, AT_LEAST);
-          table.add(
-              device.name(), text(speed.copyRate() * 1e-9), text(speed.stepSeconds() * 1e6), text(speed.updateSeconds() * 1e6),
-              share(speed), text(speed.trialSeconds()), text(speed.loopSeconds()), HexFormat.of().toHexDigits(speed.digest()));
-          screen.result(new Result(device.name(), speed));
-        }
+        devices.forEach(this::add);
       } finally {
         table.lines().forEach(screen::line);
       }
-      return table.rows() > 0;
+      table.lines().forEach(verdict::addToReport);
+      return verdict.print(check.comparisons()) && table.rows() > 0;
+    }
+
+    private void add(Listed device) {
+      verdict.addToReport(device.name() + ": " + device.description());
+      Backend hardware = device.backend();
+      Optional<String> obstacle = obstacle(device, experiment);
+      if (hardware != null && obstacle.isPresent() && hardware.unavailable().isPresent()) {
+        verdict.incomplete(device.name(), device.name() + ": " + obstacle.get());
+      } else if (hardware == null || obstacle.isPresent()) {
+        screen.notice(device.name() + ": " + obstacle.orElse(device.description()));
+      } else {
+        try {
+          measure(device.name(), hardware.using(device.count()));
+        } catch (DeviceFailedException | DivergenceException e) {
+          if (device.name().equals(Backend.CPU)) {
+            throw e;
+          }
+          verdict.incomplete(device.name(), String.valueOf(e.getMessage()));
+        }
+      }
+    }
+
+    private void measure(String name, Backend device) {
+      BackendSpeed speed = check.measure(name, device, AT_LEAST);
+      table.add(
+          name, text(speed.copyRate() * 1e-9), text(speed.stepSeconds() * 1e6), text(speed.updateSeconds() * 1e6), share(speed),
+          text(speed.trialSeconds()), text(speed.loopSeconds()), HexFormat.of().toHexDigits(speed.digest()));
+      if (!name.equals(Backend.CPU)) {
+        check.compareFitLike(name, device);
+      }
+      screen.result(new Result(name, speed, check.comparisons().stream().filter(each -> each.device().equals(name)).toList()));
     }
 
     private static Optional<String> obstacle(Listed device, Experiment experiment) {
@@ -169,6 +215,6 @@ final class DevicesCommand extends BaseCommand {
     }
   }
 
-  /** The speed of a device as JSON. */
-  private record Result(String device, BackendSpeed speed) {}
+  /** The speed and the digests of a device as JSON. */
+  private record Result(String device, BackendSpeed speed, List<DeviceCheck.Comparison> comparisons) {}
 }

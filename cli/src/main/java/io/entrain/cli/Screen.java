@@ -208,6 +208,11 @@ final class Screen {
     lines("entrain: " + text).forEach(line -> print(err, line));
   }
 
+  /** Prints a command that belongs to a notice to standard error, in one line, so that it can be copied. */
+  synchronized void suggest(String command) {
+    print(err, "  " + command);
+  }
+
   /** Draws the bar; an empty text removes it. */
   synchronized void drawBar(String text) {
     if (interactive && !text.equals(bar)) {

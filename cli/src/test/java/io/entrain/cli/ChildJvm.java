@@ -4,20 +4,33 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The {@code entrain} command in a separate JVM. Standard error is merged into its output. */
 final class ChildJvm implements AutoCloseable {
+  private static final String DEFAULT_SIGNALS = "--default-signal=INT,TERM,HUP";
+
   private final Process process;
   private final BufferedReader output;
 
   ChildJvm(List<String> options, Object... args) throws IOException {
-    this("--default-signal=INT,TERM,HUP", options, args);
+    this(DEFAULT_SIGNALS, options, args);
   }
 
   /** {@code signals}: option of {@code env}. Without it, the child would also ignore the signals that this JVM ignores. */
   ChildJvm(String signals, List<String> options, Object... args) throws IOException {
+    this(signals, Map.of(), options, args);
+  }
+
+  /** {@code environment}: further variables. */
+  ChildJvm(Map<String, String> environment, List<String> options, Object... args) throws IOException {
+    this(DEFAULT_SIGNALS, environment, options, args);
+  }
+
+  private ChildJvm(String signals, Map<String, String> environment, List<String> options, Object... args) throws IOException {
     // As in the script 'entrain', so that the JVM does not use USR2 itself.
     List<String> words = new ArrayList<>(List.of("env", signals, "_JAVA_SR_SIGNUM=50"));
+    environment.forEach((name, value) -> words.add(name + "=" + value));
     words.add(ProcessHandle.current().info().command().orElseThrow());
     // The networks are so small that the second compiler would cost more than it saves. Vectors need it.
     words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));

@@ -21,11 +21,13 @@ import io.entrain.network.SynapseTable;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.CorrelationMeter;
+import io.entrain.simulation.LearnedState;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkSize;
 import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver;
 import java.time.Duration;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,11 +68,16 @@ public record BackendSpeed(
    * @param atLeast how long trials of each kind are repeated. The fastest one counts
    */
   public static BackendSpeed measure(Backend backend, Experiment experiment, int threads, Duration atLeast) {
+    return measure(backend, experiment, threads, atLeast, (_, _) -> {});
+  }
+
+  /** As the other method. {@code afterFirstLoop} gets the learned state, which is valid during this call, and its digest. */
+  static BackendSpeed measure(
+      Backend backend, Experiment experiment, int threads, Duration atLeast, ObjLongConsumer<LearnedState> afterFirstLoop) {
     double copyRate = backend.copyRate(threads);
     Trials trials = new Trials(backend, experiment, threads, atLeast);
     try {
-      trials.run(TrialKind.TRAINING, false);
-      return measure(trials, experiment, copyRate, trials.digest());
+      return measure(trials, experiment, copyRate, trials.firstLoop(afterFirstLoop));
     } finally {
       trials.release();
     }
@@ -84,6 +91,16 @@ public record BackendSpeed(
     double loop = trials.seconds(TrialKind.TRAINING, true);
     double rate = update > 0 ? bytesPerUpdate(experiment) / update : 0;
     return new BackendSpeed(copyRate, trial, trial / time.steps(), update, rate, loop, digest);
+  }
+
+  /** Runs only the first loop of a measurement. */
+  static void trainOnce(Backend backend, Experiment experiment, int threads, ObjLongConsumer<LearnedState> afterFirstLoop) {
+    Trials trials = new Trials(backend, experiment, threads, Duration.ZERO);
+    try {
+      trials.firstLoop(afterFirstLoop);
+    } finally {
+      trials.release();
+    }
   }
 
   /** Bytes of P that an update reads and writes on average. */
@@ -141,8 +158,12 @@ public record BackendSpeed(
       IntStream.range(0, part.ranges().size()).forEach(part::release);
     }
 
-    long digest() {
-      return IntStream.range(0, part.ranges().size()).mapToLong(part::weightDigest).sum();
+    /** Trains for one loop, and returns the digest of the weights. */
+    long firstLoop(ObjLongConsumer<LearnedState> after) {
+      run(TrialKind.TRAINING, false);
+      long digest = IntStream.range(0, part.ranges().size()).mapToLong(part::weightDigest).sum();
+      after.accept(part.learned(), digest);
+      return digest;
     }
   }
 }
