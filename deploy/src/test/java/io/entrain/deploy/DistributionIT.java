@@ -76,6 +76,18 @@ class DistributionIT {
     assertThat(run("sh", "-e", "-c", script, "sh", copy.toString())).contains("PASS  ricciardi");
   }
 
+  @Test
+  @Tag("slow")
+  void shouldKeepTheOutputOfAFailedCheckOfGpus(@TempDir Path temporary) throws IOException, InterruptedException {
+    String script =
+        """
+        CUDA_VISIBLE_DEVICES= TMPDIR=$1 benchmarks/gpu.sh all || echo "exit code $?"
+        sed 's/^/kept: /' "$1"/entrain-gpu-*/messages.txt
+        """;
+    assertThat(run("sh", "-e", "-c", script, "sh", temporary.toString()))
+        .contains("bin/entrain' devices", "kept in " + temporary, "Report a failure", "exit code 1", "kept: no GPU can be used");
+  }
+
   /** The script gives names in octal, because the locale of this JVM may not support the letters. */
   @Test
   void shouldFindADirectoryWithAccentsWithoutALocale() throws IOException, InterruptedException {
