@@ -116,6 +116,8 @@ class BinnedTablesTest {
     assertThatThrownBy(() -> convert(repeated)).hasMessageContaining("neuron '3' has several rows for time 0.5 of trial '2'");
     Path typed = Files.writeString(longTable("count", _ -> true), "2,0,3,1.0,1x\n", StandardOpenOption.APPEND);
     assertThatThrownBy(() -> convert(typed)).hasMessageContaining("line 4802 contains '1x'");
+    Path condition = Files.writeString(longTable("count", _ -> true), "2,O,3,1.0,1\n", StandardOpenOption.APPEND);
+    assertThatThrownBy(() -> convert(condition)).hasMessageContaining("is both '0' and 'O' for trial '2'");
   }
 
   @Test

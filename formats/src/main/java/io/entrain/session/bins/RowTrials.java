@@ -3,6 +3,7 @@ package io.entrain.session.bins;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
+import io.entrain.files.SafeText;
 import io.entrain.linalg.Vectors;
 import io.entrain.session.Meaning;
 import io.entrain.session.Trials;
@@ -60,6 +61,7 @@ record RowTrials(SpikeLabels clocks, double[] timesS, Trials trials) {
     } else if (between.isPresent()) {
       throw between.get().refusal();
     }
+    rows.columns().stream().filter(column -> options.ids().isCondition(column.name())).forEach(column -> requireOneValue(column, labels));
     TrialNames names = names(parts, labels, !complete && timesS.length < MIN_ROWS_PER_TRIAL * labels.values().size(), options);
     Trials described = Trials.of(rows.describe(names, log), options.trialUnit());
     // Trials are joined with their table in the order of their numbers.
@@ -74,6 +76,21 @@ record RowTrials(SpikeLabels clocks, double[] timesS, Trials trials) {
     Trials trials = ordered.withTable(ordered.table().without(POSITION));
     boolean ownClocks = spans.latestS() - spans.earliestS() <= MAX_SPAN_RATIO * (spans.longestS() + stepS);
     return new RowTrials(clocks, ownClocks ? timesS : sinceBeginnings(timesS, clocks, trials, options), trials);
+  }
+
+  private static void requireOneValue(SpikeLabels condition, SpikeLabels trials) {
+    int[] firstRows = new int[trials.values().size()];
+    Arrays.fill(firstRows, -1);
+    for (int row = 0; row < trials.spikes(); row++) {
+      int trial = trials.code(row);
+      firstRows[trial] = firstRows[trial] < 0 ? row : firstRows[trial];
+      if (condition.code(row) != condition.code(firstRows[trial])) {
+        throw new ConfigException(
+            "--by %s: must have one value in each trial, but is both %s and %s for %s %s".formatted(
+                condition.name(), SafeText.quoted(condition.value(firstRows[trial])), SafeText.quoted(condition.value(row)), trials.name(),
+                SafeText.quoted(trials.value(row))));
+      }
+    }
   }
 
   /**
