@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the scheduler of runs, which may be on another node. */
 final class SchedulerClient {
@@ -48,22 +47,13 @@ final class SchedulerClient {
             ControlProtocol.Reason.UNAVAILABLE, "the scheduler of runs did not answer within " + timeout.toSeconds() + " s");
     Behavior<Reply> receiver = Behaviors.setup(context -> {
       context.setReceiveTimeout(timeout.plus(waiting), silence);
-      return receiving(null, answer);
+      return Behaviors.receiveMessage(reply -> {
+        answer.complete(reply);
+        return Behaviors.stopped();
+      });
     });
     scheduler.tell(request.apply(system.systemActorOf(receiver, "api-request-" + REQUESTS.incrementAndGet(), Props.empty())));
     return answer.thenApply(reply -> of(expected, reply));
-  }
-
-  /** Receives a reply, which may come in several parts. {@code before}: the parts so far; null: none. */
-  private static Behavior<Reply> receiving(@Nullable Reply before, CompletableFuture<Reply> answer) {
-    return Behaviors.receiveMessage(part -> {
-      Reply received = before == null ? part : part.after(before);
-      if (part.more()) {
-        return receiving(received, answer);
-      }
-      answer.complete(received);
-      return Behaviors.stopped();
-    });
   }
 
   private static <T extends Reply> T of(Class<T> expected, Reply reply) {

@@ -29,7 +29,11 @@ import org.jspecify.annotations.Nullable;
  * is another member, and gets new channels. The actor stops if one of Akka's controllers fails.
  */
 final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Command> {
+  /** Space in a frame for the sequence number and the addresses of a chunk. */
+  private static final int HEADER_BYTES = 4 << 10;
+
   private final UniqueAddress self;
+  private final ProducerController.Settings producerSettings;
   private final ActorRef<ProducerController.RequestNext<Envelope>> demands;
   private final ActorRef<ConsumerController.Delivery<Envelope>> deliveries;
   private final Map<Address, Peer> peers = new HashMap<>();
@@ -70,6 +74,8 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
     context.setLoggerName(DeliveryActor.class);
     Cluster cluster = Cluster.get(context.getSystem());
     self = cluster.selfMember().uniqueAddress();
+    int frameBytes = Math.toIntExact(context.getSystem().settings().config().getBytes("akka.remote.artery.advanced.maximum-frame-size"));
+    producerSettings = ProducerController.Settings$.MODULE$.create(context.getSystem()).withChunkLargeMessagesBytes(frameBytes - HEADER_BYTES);
     demands = context.messageAdapter(ProducerController.requestNextClass(), Demanded::new);
     deliveries = context.messageAdapter(ConsumerController.deliveryClass(), Received::new);
     ActorRef<ClusterEvent.MemberEvent> changes = context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
@@ -137,8 +143,9 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
         getContext().spawn(ConsumerController.create(), channel(member, self), DispatcherSelector.sameAsParent());
     consumer.tell(new ConsumerController.Start<>(deliveries));
     ActorRef<ProducerController.Command<Envelope>> producer =
-        getContext()
-            .spawn(ProducerController.create(Envelope.class, outgoing, Optional.empty()), outgoing, DispatcherSelector.sameAsParent());
+        getContext().spawn(
+            ProducerController.create(Envelope.class, outgoing, Optional.empty(), producerSettings), outgoing,
+            DispatcherSelector.sameAsParent());
     producer.tell(new ProducerController.Start<>(demands));
     String otherEnd = producer.path().toStringWithAddress(member.address());
     producer.tell(new ProducerController.RegisterConsumer<>(ActorRefResolver.get(getContext().getSystem()).resolveActorRef(otherEnd)));

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Writes an {@link Envelope} as the length of its recipient, the recipient and the payload. Akka carries its type as the manifest. */
-public class EnvelopeSerializer extends SerializerWithStringManifest {
+public final class EnvelopeSerializer extends SerializerWithStringManifest {
   /** Akka reserves the numbers up to 40. */
   private static final int IDENTIFIER = 100;
 

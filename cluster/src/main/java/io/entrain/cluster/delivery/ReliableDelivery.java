@@ -10,7 +10,7 @@ import io.entrain.cluster.protocol.WireMessage;
 /**
  * Sends messages to actors that may be on another node. Unlike {@code tell}, it loses none when a connection breaks: the messages from one
  * node to another arrive once and in their order, unless either node is removed from the cluster. They may arrive after the news that their
- * sender has stopped. Thread-safe.
+ * sender has stopped. A message may have any size: one that does not fit into a frame of Akka is sent in chunks. Thread-safe.
  */
 public final class ReliableDelivery implements Extension {
   private static final ExtensionId<ReliableDelivery> ID = new ExtensionId<>() {

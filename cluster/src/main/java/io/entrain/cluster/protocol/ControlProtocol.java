@@ -7,14 +7,13 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.operation.OperationKind;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Messages between the API server of any node and the scheduler of runs. */
 public final class ControlProtocol {
   private ControlProtocol() {}
 
-  /** A request. Each is answered by one {@link Reply}, or by several that are its parts. */
+  /** A request. Each is answered by one {@link Reply}. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
   @JsonSubTypes({
     @JsonSubTypes.Type(Submit.class),
@@ -122,17 +121,7 @@ public final class ControlProtocol {
     @JsonSubTypes.Type(Removed.class),
     @JsonSubTypes.Type(Refused.class)
   })
-  public sealed interface Reply extends WireMessage {
-    /** Whether the next part of this reply follows. Messages between nodes have a maximum size, and lists can be longer. */
-    default boolean more() {
-      return false;
-    }
-
-    /** This part together with those before it. */
-    default Reply after(Reply earlier) {
-      return this;
-    }
-  }
+  public sealed interface Reply extends WireMessage {}
 
   /** {@code created}: true if this request created the run, false if an earlier one with the same key did. */
   public record Submitted(RunView run, boolean created) implements Reply {}
@@ -144,12 +133,7 @@ public final class ControlProtocol {
    * @param problems files that cannot be read, as messages for the user
    * @param lastEvent number of the last event whose effects the runs show
    */
-  public record Runs(List<RunView> runs, Map<String, Long> counts, List<String> problems, long lastEvent, boolean more) implements Reply {
-    @Override
-    public Reply after(Reply earlier) {
-      return earlier instanceof Runs before ? new Runs(joined(before.runs, runs), counts, problems, lastEvent, more) : this;
-    }
-  }
+  public record Runs(List<RunView> runs, Map<String, Long> counts, List<String> problems, long lastEvent) implements Reply {}
 
   /** State and progress of one run. */
   public record Run(RunView run) implements Reply {}
@@ -158,12 +142,7 @@ public final class ControlProtocol {
   public record OperationIs(OperationView operation) implements Reply {}
 
   /** Events in ascending order of their numbers. */
-  public record Events(List<RunEvent> events, boolean more) implements Reply {
-    @Override
-    public Reply after(Reply earlier) {
-      return earlier instanceof Events before ? new Events(joined(before.events, events), more) : this;
-    }
-  }
+  public record Events(List<RunEvent> events) implements Reply {}
 
   /**
    * All nodes that the cluster knows.
@@ -180,10 +159,6 @@ public final class ControlProtocol {
 
   /** The request was refused. */
   public record Refused(Reason reason, String message) implements Reply {}
-
-  private static <T> List<T> joined(List<T> first, List<T> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
-  }
 
   /** Reason for a refusal. */
   public enum Reason {

@@ -1,6 +1,5 @@
 package io.entrain.cluster.scheduling;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunEvent;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +66,7 @@ final class EventFeed {
     served.forEach(
         waiter -> {
           timers.cancel(waiter);
-          replies.send(waiter.request.replyTo(), new ControlProtocol.Events(List.of(event), false));
+          replies.send(waiter.request.replyTo(), new ControlProtocol.Events(List.of(event)));
         });
     return event;
   }
@@ -88,12 +86,8 @@ final class EventFeed {
   /** Answers a request for events. {@code directory}: data directory of the requested run; null: events of all runs are requested. */
   void answer(ControlProtocol.GetEvents request, @Nullable Path directory) {
     List<RunEvent> events = log.after(request.after(), request.run(), directory, Math.clamp(request.limit(), 1, MAX_EVENTS));
-    ActorRef<ControlProtocol.Reply> replyTo = request.replyTo();
     if (!events.isEmpty() || request.waitMs() <= 0) {
-      Iterator<List<RunEvent>> parts = MessageParts.of(events).iterator();
-      while (parts.hasNext()) {
-        replies.send(replyTo, new ControlProtocol.Events(parts.next(), parts.hasNext()));
-      }
+      replies.send(request.replyTo(), new ControlProtocol.Events(events));
       return;
     }
     Waiter waiter = new Waiter(request);
@@ -104,7 +98,7 @@ final class EventFeed {
 
   void endWait(Waiter waiter) {
     if (waiters.remove(waiter)) {
-      replies.send(waiter.request.replyTo(), new ControlProtocol.Events(List.of(), false));
+      replies.send(waiter.request.replyTo(), new ControlProtocol.Events(List.of()));
     }
   }
 }

@@ -6,7 +6,6 @@ import io.entrain.cluster.protocol.ControlProtocol.Refused;
 import io.entrain.cluster.protocol.ControlProtocol.Reply;
 import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunEvent.Kind;
-import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.FailureKind;
@@ -29,7 +28,6 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.RunLockedException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,7 +60,6 @@ final class RunRequestHandler {
     try {
       switch (request) {
         case ControlProtocol.GetEvents get -> events.answer(get, get.run() == null ? null : queue.directory(known(get.run())));
-        case ControlProtocol.ListRuns list -> sendRuns(list);
         default -> replies.send(request.replyTo(), reply(request, active));
       }
     } catch (NotFoundException e) {
@@ -92,12 +89,13 @@ final class RunRequestHandler {
       case ControlProtocol.GetOperation(String id, var _) ->
           new ControlProtocol.OperationIs(
               RunViews.of(operations.find(id).orElseThrow(() -> new NotFoundException("there is no operation " + id))));
-      case ControlProtocol.ListRuns _, ControlProtocol.GetEvents _, ControlProtocol.ListNodes _, ControlProtocol.Drain _ ->
+      case ControlProtocol.ListRuns list -> runs(list);
+      case ControlProtocol.GetEvents _, ControlProtocol.ListNodes _, ControlProtocol.Drain _ ->
           throw new IllegalArgumentException(request + ": is not handled here");
     };
   }
 
-  private void sendRuns(ControlProtocol.ListRuns list) {
+  private ControlProtocol.Runs runs(ControlProtocol.ListRuns list) {
     String relative = list.directory() == null ? null : queue.relative(list.directory());
     RunRegistry.Overview overview = queue.overview();
     List<RunRegistry.RunStatus> runs =
@@ -105,10 +103,7 @@ final class RunRequestHandler {
     Map<String, Long> counts =
         runs.stream().collect(Collectors.groupingBy(run -> run.record().state().toString(), TreeMap::new, Collectors.counting()));
     List<String> problems = overview.problems().stream().limit(MAX_PROBLEMS).toList();
-    Iterator<List<RunView>> parts = MessageParts.of(newest(runs, list.limit()).stream().map(queue::view).toList()).iterator();
-    while (parts.hasNext()) {
-      replies.send(list.replyTo(), new ControlProtocol.Runs(parts.next(), counts, problems, events.last(), parts.hasNext()));
-    }
+    return new ControlProtocol.Runs(newest(runs, list.limit()).stream().map(queue::view).toList(), counts, problems, events.last());
   }
 
   /** Returns at most {@code limit} runs. Omits the oldest ended runs first. */

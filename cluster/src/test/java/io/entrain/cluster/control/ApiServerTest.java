@@ -121,13 +121,13 @@ class ApiServerTest {
       case ControlProtocol.GetRun(String run, var _) when run.equals("r1") -> new ControlProtocol.Run(RUN);
       case ControlProtocol.Prioritise _ -> new ControlProtocol.Run(RUN);
       case ControlProtocol.GetRun _ -> new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, "there is no such run");
-      case ControlProtocol.ListRuns _ -> new ControlProtocol.Runs(List.of(RUN), Map.of("running", 1L), List.of(), 7, false);
+      case ControlProtocol.ListRuns _ -> new ControlProtocol.Runs(List.of(RUN), Map.of("running", 1L), List.of(), 7);
       case ControlProtocol.Operate operate when operate.kind() == OperationKind.STOP ->
           new ControlProtocol.Refused(ControlProtocol.Reason.CONFLICT, "not now");
       case ControlProtocol.Operate operate ->
           new ControlProtocol.OperationIs(new OperationView("o1", operate.kind(), operate.run(), Operation.State.PENDING, "", NOON, null));
       case ControlProtocol.ListNodes _ -> new ControlProtocol.Nodes(List.of(), List.of());
-      case ControlProtocol.GetEvents events -> new ControlProtocol.Events(events.after() < 7 ? List.of(EVENT) : List.of(), false);
+      case ControlProtocol.GetEvents events -> new ControlProtocol.Events(events.after() < 7 ? List.of(EVENT) : List.of());
       default -> new ControlProtocol.Refused(ControlProtocol.Reason.UNAVAILABLE, "later");
     };
   }

@@ -1,5 +1,9 @@
 package io.entrain.cluster.delivery;
 
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.delivery.ConsumerController;
+import akka.actor.typed.delivery.internal.ChunkedMessage;
+import akka.cluster.typed.internal.delivery.ReliableDeliverySerializer;
 import io.entrain.cluster.protocol.WireMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,17 +16,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Makes the nodes of this process lose the first message of each kind: Akka drops a message whose serialisation fails. */
-public final class LossySerializer extends EnvelopeSerializer {
+public final class LossySerializer extends ReliableDeliverySerializer {
   /** The settings of Akka that install this class and {@link UnreliableMessages}. */
   public static final String SETTINGS = """
-      akka.actor.serializers.envelope = "%s"
-      akka.remote.artery.advanced.instruments = ["%s"]
+      akka.actor.serializers.reliable-delivery = "%1$s"
+      akka.actor.serialization-identifiers { "%1$s" = 36 }
+      akka.remote.artery.advanced.instruments = ["%2$s"]
       akka.reliable-delivery.consumer-controller { resend-interval-min = 100ms, resend-interval-max = 100ms }
       """.formatted(LossySerializer.class.getName(), UnreliableMessages.class.getName());
 
   /** How often each kind was sent, including repetitions. */
   private static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
   private static final Map<Map.Entry<String, Integer>, Runnable> FAULTS = new ConcurrentHashMap<>();
+
+  /** Called by Akka. */
+  public LossySerializer(ExtendedActorSystem system) {
+    super(system);
+  }
 
   /** The names of the classes of which a message was lost. */
   public static Set<String> dropped() {
@@ -51,12 +61,17 @@ public final class LossySerializer extends EnvelopeSerializer {
 
   @Override
   public byte[] toBinary(Object message) {
-    String kind = ((Envelope) message).type();
+    if (message instanceof ConsumerController.SequencedMessage<?> sent && sent.message() instanceof ChunkedMessage chunk) {
+      disturb(chunk.manifest());
+    }
+    return super.toBinary(message);
+  }
+
+  private static void disturb(String kind) {
     int count = COUNTS.merge(kind, 1, Integer::sum);
     FAULTS.getOrDefault(Map.entry(kind, count), () -> {}).run();
     if (count == 1) {
       throw new IllegalStateException("this message is lost on purpose");
     }
-    return super.toBinary(message);
   }
 }

@@ -31,7 +31,7 @@ class ControlProtocolTest {
                 "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null),
                 new RunTimes(noon, null, noon, null)))
         .toList();
-    ControlProtocol.Runs sent = new ControlProtocol.Runs(runs, Map.of(), List.of(), 7, false);
+    ControlProtocol.Runs sent = new ControlProtocol.Runs(runs, Map.of(), List.of(), 7);
 
     assertThat(ShardProtocolTest.received(sent)).isEqualTo(sent);
   }
@@ -45,7 +45,7 @@ class ControlProtocolTest {
         new RunView.Progress(5, 12, 4, 0, "", new LoopView(5, 1, 0.5, 6, 0.25, List.of(0.25), "00ff", null), noon),
         new RunTimes(noon, noon, noon, null), new RunView.Sharing(2, "ada", "bob", "waits for 2 nodes", ""),
         new JobProgress("training", 1, 2));
-    ControlProtocol.Runs sent = new ControlProtocol.Runs(List.of(run), Map.of("running", 1L), List.of(), 7, false);
+    ControlProtocol.Runs sent = new ControlProtocol.Runs(List.of(run), Map.of("running", 1L), List.of(), 7);
 
     assertThat(ShardProtocolTest.received(sent)).usingRecursiveComparison().isEqualTo(sent);
   }
