@@ -14,7 +14,6 @@ import akka.cluster.ClusterEvent;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
-import io.entrain.cluster.protocol.WireMessage;
 import io.entrain.files.SafeText;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -42,7 +41,7 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
 
   sealed interface Command {}
 
-  record Send(ActorRef<WireMessage> recipient, WireMessage message) implements Command {}
+  record Send(Address node, Envelope envelope) implements Command {}
 
   private record Demanded(ProducerController.RequestNext<Envelope> request) implements Command {}
 
@@ -75,7 +74,8 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
     Cluster cluster = Cluster.get(context.getSystem());
     self = cluster.selfMember().uniqueAddress();
     int frameBytes = Math.toIntExact(context.getSystem().settings().config().getBytes("akka.remote.artery.advanced.maximum-frame-size"));
-    producerSettings = ProducerController.Settings$.MODULE$.create(context.getSystem()).withChunkLargeMessagesBytes(frameBytes - HEADER_BYTES);
+    producerSettings =
+        ProducerController.Settings$.MODULE$.create(context.getSystem()).withChunkLargeMessagesBytes(frameBytes - HEADER_BYTES);
     demands = context.messageAdapter(ProducerController.requestNextClass(), Demanded::new);
     deliveries = context.messageAdapter(ConsumerController.deliveryClass(), Received::new);
     ActorRef<ClusterEvent.MemberEvent> changes = context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
@@ -89,7 +89,7 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Send(ActorRef<WireMessage> recipient, WireMessage message) -> send(recipient, message);
+      case Send(Address node, Envelope envelope) -> send(node, envelope);
       case Demanded(var request) -> {
         Peer peer = byChannel.get(request.producerId());
         if (peer != null) {
@@ -108,16 +108,11 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
   }
 
   /** A message for a node that is no member any more is dropped. Its sender learns of that by watching the node. */
-  private void send(ActorRef<WireMessage> recipient, WireMessage message) {
-    Peer peer = peers.get(recipient.path().address());
-    if (peer == null) {
-      return;
-    }
-    try {
-      peer.waiting.add(Envelope.of(getContext().getSystem(), recipient, message));
+  private void send(Address node, Envelope envelope) {
+    Peer peer = peers.get(node);
+    if (peer != null) {
+      peer.waiting.add(envelope);
       peer.sendNext();
-    } catch (Exception e) { // also checked ones, which Scala does not declare
-      getContext().getLog().error("a message {} cannot be sent to {}", message.getClass().getSimpleName(), recipient, e);
     }
   }
 

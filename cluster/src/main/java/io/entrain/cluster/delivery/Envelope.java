@@ -16,15 +16,23 @@ import io.entrain.cluster.protocol.WireMessage;
  * @param type name of the class of the message
  */
 record Envelope(String recipient, String type, byte[] payload) {
-  static Envelope of(ActorSystem<?> system, ActorRef<WireMessage> recipient, WireMessage message) {
+  /** Fails if the message cannot be serialised, or if its recipient could not read it. Only here can the sender still be told. */
+  static Envelope of(ActorSystem<?> system, ActorRef<?> recipient, WireMessage message) {
     byte[] payload = SerializationExtension.get(system).serialize(message).get();
-    return new Envelope(ActorRefResolver.get(system).toSerializationFormat(recipient), message.getClass().getName(), payload);
+    Envelope envelope = new Envelope(ActorRefResolver.get(system).toSerializationFormat(recipient), message.getClass().getName(), payload);
+    var _ = envelope.message(system);
+    return envelope;
   }
 
-  /** Gives the message to its recipient. Like Akka itself, this refuses all classes but those of a {@link WireMessage}. */
+  /** Gives the message to its recipient. */
   void deliver(ActorSystem<?> system) {
+    ActorRefResolver.get(system).resolveActorRef(recipient).tell(message(system));
+  }
+
+  /** Like Akka itself, this refuses all classes but those of a {@link WireMessage}. */
+  private WireMessage message(ActorSystem<?> system) {
     Serialization serialization = SerializationExtension.get(system);
     int serializer = serialization.findSerializerFor(ShardProtocol.Idle.IDLE).identifier();
-    ActorRefResolver.get(system).resolveActorRef(recipient).tell((WireMessage) serialization.deserialize(payload, serializer, type).get());
+    return (WireMessage) serialization.deserialize(payload, serializer, type).get();
   }
 }

@@ -9,12 +9,16 @@ import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.protocol.ShardProtocol;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * Runs a job in a child process, and passes messages between it and its supervisor, which may be on another node. The job is stopped on
  * request, or when the supervisor has stopped. The actor stops when the process has ended, so that the node does one thing at a time.
- * It always reports its end: a death watch on it could overtake a report that has to be sent again.
+ * It always reports its end: a death watch on it could overtake a report that has to be sent again. If a report cannot be
+ * sent at all, the job is stopped, and ends with this failure.
  */
 public final class JobHost {
   /** Time for the process to end if nobody waits for its checkpoint, as after a cancellation. */
@@ -46,6 +50,9 @@ public final class JobHost {
       Runnable started = () -> self.tell(new Reported(new JobProtocol.Started(order.attempt(), commands)));
       Thread.ofPlatform().daemon().name("entrain-job").start(() -> self.tell(new Reported(jobs.run(order, node, process, started))));
       AtomicBoolean ended = new AtomicBoolean();
+      AtomicReference<Failure> unsent = new AtomicReference<>();
+      Consumer<Failure> reportFailure =
+          failure -> ReliableDelivery.send(context.getSystem(), order.supervisor(), new JobProtocol.Ended(order.attempt(), false, failure));
       return Behaviors.receive(Command.class)
           .onMessage(End.class, end -> {
             context.getLog().info("{} in {} is stopped: {}", order.job().command(), order.directory(), end.reason());
@@ -62,15 +69,22 @@ public final class JobHost {
             return Behaviors.same();
           })
           .onMessage(Reported.class, reported -> {
-            ReliableDelivery.send(context.getSystem(), order.supervisor(), jobs.forUsers(reported.report()));
+            if (unsent.get() == null) {
+              ReliableDelivery.send(context.getSystem(), order.supervisor(), jobs.forUsers(reported.report())).ifPresent(failure -> {
+                unsent.set(failure);
+                process.stop(failure.message(), SHORT_GRACE);
+              });
+            }
             ended.set(reported.report() instanceof JobProtocol.Ended);
+            if (ended.get()) {
+              Optional.ofNullable(unsent.get()).ifPresent(reportFailure);
+            }
             return ended.get() ? Behaviors.stopped() : Behaviors.same();
           })
           .onSignal(PostStop.class, _ -> {
             process.stop("the node ends", SHORT_GRACE);
             if (!ended.get()) {
-              Failure loss = Failure.loss("node " + node + " was lost");
-              ReliableDelivery.send(context.getSystem(), order.supervisor(), new JobProtocol.Ended(order.attempt(), false, loss));
+              reportFailure.accept(Failure.loss("node " + node + " was lost"));
             }
             return Behaviors.same();
           })

@@ -6,6 +6,7 @@ import io.entrain.cluster.control.ApiServer;
 import io.entrain.cluster.control.ApiServerSetup;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.LocalNodeStatus;
+import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.security.AccessList;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.ConfinedRoots;

@@ -2,6 +2,7 @@ package io.entrain.cluster.node;
 
 import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.MemberStatus;
+import io.entrain.cluster.protocol.MemberName;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
 import io.entrain.cluster.job.NodeJobs;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeProcess;
 import io.entrain.cluster.scheduling.SchedulerSettings;

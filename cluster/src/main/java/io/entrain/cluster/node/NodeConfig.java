@@ -3,6 +3,7 @@ package io.entrain.cluster.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.entrain.cluster.placement.RefusedNodes;
+import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.cluster.security.TlsMaterial;

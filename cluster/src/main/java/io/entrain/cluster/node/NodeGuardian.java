@@ -27,6 +27,7 @@ import akka.cluster.typed.SingletonActor;
 import akka.cluster.typed.Subscribe;
 import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.protocol.WireMessage;

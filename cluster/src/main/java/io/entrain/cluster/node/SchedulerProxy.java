@@ -33,7 +33,9 @@ final class SchedulerProxy {
           .min(Member.ageOrdering())
           .map(oldest -> ActorRefResolver.get(system).<WireMessage>resolveActorRef(singleton.path().toStringWithAddress(oldest.address())))
           .orElse(singleton);
-      ReliableDelivery.send(system, nearest, request);
+      ReliableDelivery.send(system, nearest, request).ifPresent(
+          failure -> ReliableDelivery
+              .reply(system, request.replyTo(), new ControlProtocol.Refused(ControlProtocol.Reason.INVALID, failure.message())));
       return Behaviors.same();
     });
   }

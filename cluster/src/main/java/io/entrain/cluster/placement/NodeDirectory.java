@@ -136,11 +136,11 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
       }
       case NodeProtocol.Waited(String run, LoopWaits waits) -> perform(allocation.waited(run, waits));
       case ListNodes(Map<String, List<NodeShare>> shares, ActorRef<ControlProtocol.Reply> replyTo) ->
-          send(replyTo, new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
+          reply(replyTo, new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
       case Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) when allocation.nodes().get(node) == null ->
-          send(replyTo, new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(node)));
+          reply(replyTo, new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(node)));
       case Drain(String node, ActorRef<ControlProtocol.Reply> replyTo) -> {
-        send(replyTo, new ControlProtocol.Draining(node));
+        reply(replyTo, new ControlProtocol.Draining(node));
         perform(allocation.drain(node));
       }
       case Listed(Receptionist.Listing listing) -> perform(allocation.register(listing.getServiceInstances(NodeManager.KEY)));
@@ -256,6 +256,10 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   private String unknown(String node) {
     return "there is no node " + node + "; there are "
         + allocation.nodes().known().stream().map(known -> known.facts().name()).sorted().collect(Collectors.joining(", "));
+  }
+
+  private void reply(ActorRef<ControlProtocol.Reply> recipient, ControlProtocol.Reply reply) {
+    ReliableDelivery.reply(getContext().getSystem(), recipient, reply);
   }
 
   private <T extends WireMessage> void send(ActorRef<T> recipient, T message) {

@@ -42,6 +42,8 @@ public enum FailureKind {
   STORAGE_UNREACHABLE(true, Cause.DISK),
   /** The parameters or a file cannot be used. */
   BAD_INPUT(false, Cause.INPUT),
+  /** A message of the run cannot be serialised. This would happen again. */
+  UNSENDABLE(false, Cause.DEFECT),
   /** Another process is working on the run. It may finish soon. */
   OCCUPIED(true, Cause.NODE_LOST),
   /** The node that led the run was shut down, so another one leads it. */

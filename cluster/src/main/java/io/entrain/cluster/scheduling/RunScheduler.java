@@ -76,7 +76,7 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     context.watch(directory);
     queue = new RunQueue(settings);
     demands = new Demands(queue::footprint);
-    ReplySender replies = (recipient, reply) -> ReliableDelivery.send(context.getSystem(), recipient, reply);
+    ReplySender replies = (recipient, reply) -> ReliableDelivery.reply(context.getSystem(), recipient, reply);
     events = new EventFeed(
         timers, EventLog.begin(InstantSource.system(), queue.directories()), new Notifier(settings.notification(), settings.root())::on,
         replies);

@@ -124,10 +124,8 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
       case TaskReceived(ShardProtocol.SavePart(CheckpointId id)) ->
           onFileDispatcher(Objects.requireNonNull(shards)::prepareSave, copy -> new SavePrepared(id, copy));
       case SavePrepared(CheckpointId id, StateCopy copy) -> {
-        if (copy.copied()) {
-          ReliableDelivery.send(getContext().getSystem(), epoch, new ShardProtocol.StateCopied(order.node()));
-        }
-        yield onFileDispatcher(() -> copy.write(id), PartWritten::new);
+        onFileDispatcher(() -> copy.write(id), PartWritten::new);
+        yield copy.copied() ? report(new ShardProtocol.StateCopied(order.node())) : this;
       }
       case PartWritten(CheckpointPart part) -> report(new ShardProtocol.PartSaved(order.node(), part));
       case SavingFailed(Throwable thrown) -> report(new ShardProtocol.HostFailed(order.node(), Failure.of(thrown)));
@@ -174,10 +172,11 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
     return report.map(this::report).orElse(this);
   }
 
-  /** Stops after the report of a failure. */
+  /** Stops after the report of a failure. A report that cannot be sent is such a failure. */
   private Behavior<Command> report(ShardProtocol.Report report) {
-    ReliableDelivery.send(getContext().getSystem(), epoch, report);
-    return switch (report) {
+    Optional<ShardProtocol.Report> substitute = send(report).map(failure -> new ShardProtocol.HostFailed(order.node(), failure));
+    substitute.ifPresent(this::send);
+    return switch (substitute.orElse(report)) {
       case ShardProtocol.HostFailed(int _, Failure failure) -> {
         hardware.failed(NodeHardware.Part.of(order), failure);
         yield stop(failure.message());
@@ -185,6 +184,10 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
       case ShardProtocol.RestoreRefused(int _, String message) -> stop(message);
       default -> this;
     };
+  }
+
+  private Optional<Failure> send(ShardProtocol.Report report) {
+    return ReliableDelivery.send(getContext().getSystem(), epoch, report);
   }
 
   private <T> Behavior<Command> onFileDispatcher(Supplier<T> task, Function<T, Command> done) {

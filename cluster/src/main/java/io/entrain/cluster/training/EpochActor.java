@@ -19,9 +19,9 @@ import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.ShardTime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One epoch: an attempt to train a run on a fixed set of nodes. Asks each node to open its shards, sends each loop to all of them, and
@@ -37,7 +37,8 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
   private final ActorRef<Event> supervisor;
   private final TimerScheduler<Command> timers;
   private final EpochReports reports;
-  private final List<ActorRef<ShardProtocol.Task>> hosts = new ArrayList<>();
+  /** By the numbers of their nodes. */
+  private final Map<Integer, ActorRef<ShardProtocol.Task>> hosts = new TreeMap<>();
   /** Whether the epoch has failed and its shards were told to close. */
   private boolean closing;
 
@@ -50,7 +51,7 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
     ActorRef<ShardProtocol.Report> replyTo = context.messageAdapter(ShardProtocol.Report.class, Reported::new);
     for (int node = 0; node < members.size(); node++) {
       context.watchWith(members.get(node).manager(), new NodeLost(node));
-      send(members.get(node).manager(), new ShardProtocol.OpenShards(order.of(node), replyTo));
+      send(node, members.get(node).manager(), new ShardProtocol.OpenShards(order.of(node), replyTo));
     }
     timers.startSingleTimer(Timeout.OPENING, OPENING);
   }
@@ -73,6 +74,8 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
   private record Reported(ShardProtocol.Report report) implements Command {}
 
   private record NodeLost(int node) implements Command {}
+
+  private record SendFailed(int node, Failure failure) implements Command {}
 
   private enum Timeout implements Command {
     OPENING, FAILURE_REPORTS
@@ -143,12 +146,13 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
       }
       case Reported(ShardProtocol.Report report) -> {
         if (report instanceof ShardProtocol.ShardsOpened opened) {
-          hosts.add(opened.host());
-          reports.closeReason().ifPresent(reason -> send(opened.host(), new ShardProtocol.Close(reason)));
+          hosts.put(opened.node(), opened.host());
+          reports.closeReason().ifPresent(reason -> send(opened.node(), opened.host(), new ShardProtocol.Close(reason)));
         }
         yield publish(reports.on(report));
       }
       case NodeLost(int node) -> publish(reports.lost(node, Failure.loss("node " + reports.name(node) + " was lost")));
+      case SendFailed(int node, Failure failure) -> publish(reports.lost(node, failure));
       case Timeout.OPENING -> publish(reports.openingTimedOut());
       case Timeout.FAILURE_REPORTS -> publish(reports.end());
     };
@@ -174,11 +178,12 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
   }
 
   private Behavior<Command> tellAll(ShardProtocol.Task task) {
-    hosts.forEach(host -> send(host, task));
+    hosts.forEach((node, host) -> send(node, host, task));
     return this;
   }
 
-  private <T extends WireMessage> void send(ActorRef<T> recipient, T message) {
-    ReliableDelivery.send(getContext().getSystem(), recipient, message);
+  private <T extends WireMessage> void send(int node, ActorRef<T> recipient, T message) {
+    ReliableDelivery.send(getContext().getSystem(), recipient, message)
+        .ifPresent(failure -> getContext().getSelf().tell(new SendFailed(node, failure)));
   }
 }

@@ -72,6 +72,7 @@ final class JobLeader {
         case JobSupervisor.FromShards(int number, TrainingEvent event) -> shards(number).ifPresent(shards -> onShards(shards, event, now));
         case JobSupervisor.ShardsStopped(int number) -> shards(number).ifPresent(shards -> onShardsStopped(shards, now));
         case JobSupervisor.Lost(int process) -> onLost(process, "was lost", now);
+        case JobSupervisor.SendFailed(Failure failure) -> onFailure(failure, now);
         case Timer timer when timer == Timer.RETRY && phase == NoProcess.WAITING -> proceed();
         case Timer timer when timer == Timer.START -> processes.notStarted()
             .forEach(process -> onLost(process, "did not start the job within " + JobProcesses.START_LIMIT.toMinutes() + " min", now));

@@ -15,6 +15,7 @@ import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.protocol.ShardProtocol;
+import io.entrain.cluster.protocol.WireMessage;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RetryPolicy;
@@ -99,6 +100,9 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
   /** The node of an attempt was lost. */
   record Lost(int attempt) implements Command {}
+
+  /** A message to a node cannot be sent. */
+  record SendFailed(Failure failure) implements Command {}
 
   /** An event of the shards that serve the call with this number. */
   record FromShards(int call, TrainingEvent event) implements Command {}
@@ -186,13 +190,12 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       case Effect.Start(int attempt, Member node, boolean joining) -> {
         getContext().watchWith(node.manager(), new Lost(attempt));
         watched.put(attempt, node.manager());
-        ReliableDelivery.send(
-            getContext().getSystem(), node.manager(),
+        send(
+            node.manager(),
             new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, joining, reports));
       }
       case Effect.Unwatch(int attempt) -> getContext().unwatch(Objects.requireNonNull(watched.remove(attempt)));
-      case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) ->
-          ReliableDelivery.send(getContext().getSystem(), host, command);
+      case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> send(host, command);
       case Effect.Wait(Timer timer, Duration time) -> timers.startSingleTimer(timer, time);
       case Effect.Reserve(Demand.Work work) -> {
         served = null;
@@ -211,6 +214,11 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
         nodes.tell(new NodeProtocol.Release(setup.run));
       }
     }
+  }
+
+  private <T extends WireMessage> void send(ActorRef<T> recipient, T message) {
+    ReliableDelivery.send(getContext().getSystem(), recipient, message)
+        .ifPresent(failure -> getContext().getSelf().tell(new SendFailed(failure)));
   }
 
   private void serve(Effect.Serve order) {

@@ -37,7 +37,8 @@ class LargeMessagesIT {
     String parameters = "Ncells = %d\npree = 0.02\ndt = 0.5 ms\nrefrac = 0.5 ms\nsynaptic_delay = 10 ms\n".formatted(16 * shards);
     SmallNetwork.init(root.resolve("net"), parameters);
     long expected = SmallNetwork.trainLocally(SmallNetwork.init(folder.resolve("alone"), parameters), 2).getLast().digest();
-    try (TestCluster cluster = new TestCluster(root, folder.resolve("token"), "akka.remote.artery.advanced.maximum-frame-size = " + frame)) {
+    try (
+        TestCluster cluster = new TestCluster(root, folder.resolve("token"), "akka.remote.artery.advanced.maximum-frame-size = " + frame)) {
       TestNode leader = cluster.start("a", Map.of("roles", List.of("controller")));
       cluster.start("b", Map.of("roles", List.of("worker"), "shards", shards, "links.spin", "0s"));
       String run = TestCluster.submit(leader, "net", new RunOptions(VALIDATED, 0));

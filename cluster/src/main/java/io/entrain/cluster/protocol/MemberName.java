@@ -1,4 +1,4 @@
-package io.entrain.cluster.node;
+package io.entrain.cluster.protocol;
 
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
@@ -11,16 +11,16 @@ import java.util.stream.StreamSupport;
  * Names of cluster members. A node publishes its name as an Akka role, so all members know it as soon as the node has joined. A node
  * without a name is called by host and port.
  */
-final class MemberName {
+public final class MemberName {
   private static final String ROLE = "name:";
 
   private MemberName() {}
 
-  static String role(String name) {
+  public static String role(String name) {
     return ROLE + name;
   }
 
-  static String of(Member member) {
+  public static String of(Member member) {
     return member.getRoles()
         .stream()
         .filter(role -> role.startsWith(ROLE))
@@ -30,7 +30,7 @@ final class MemberName {
   }
 
   /** Returns the oldest member with the name of {@code self}, unless that is {@code self}. */
-  static Optional<Member> older(CurrentClusterState state, UniqueAddress self) {
+  public static Optional<Member> older(CurrentClusterState state, UniqueAddress self) {
     List<Member> members = StreamSupport.stream(state.getMembers().spliterator(), false).toList();
     String name = of(members.stream().filter(member -> member.uniqueAddress().equals(self)).findFirst().orElseThrow());
     return members.stream()
