@@ -202,9 +202,10 @@ final class SpikeExchange {
     return late.isEmpty() ? links.stream().filter(PeerLink::holdsOutput).map(PeerLink::peer).toList() : late;
   }
 
-  /** Message about an incomplete exchange that names the step, the time, and the nodes for which this node waits. */
+  /** Message about an incomplete exchange that names this node, the step, the time, and the nodes for which it waits. */
   String describeWait(long nanos) {
-    return "no spikes of " + own + " in " + epoch + " within " + nanos / 1_000_000 + " ms from " + epoch.names(culprits());
+    return epoch.name(epoch.self()) + " has received no spikes of " + own + " in " + epoch + " within " + nanos / 1_000_000 + " ms from "
+        + epoch.names(culprits());
   }
 
   /** Tells the peers because of which node this one is about to close its links, if the failure concerns a node. */

@@ -126,7 +126,7 @@ final class LinkMeshIT {
   void shouldNameTheStepThatAPeerDoesNotReach() {
     LinkMesh mesh = open(2, TestNodes.SETTINGS.withSilence(Duration.ofMillis(200))).get(1);
     LinkException failure = failure(() -> TestNodes.exchange(mesh, 2, 17)).join();
-    assertThat(failure).hasMessage("no spikes of step 17 of trial 2 in epoch 1 of run a run within 200 ms from node 0");
+    assertThat(failure).hasMessage("node 1 has received no spikes of step 17 of trial 2 in epoch 1 of run a run within 200 ms from node 0");
     assertThat(failure.kind()).isEqualTo(Kind.TIMED_OUT);
     assertThat(failure.peer()).isZero();
   }
