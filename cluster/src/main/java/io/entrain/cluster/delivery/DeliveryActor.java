@@ -11,10 +11,14 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ClusterEvent;
+import akka.cluster.Member;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
+import io.entrain.cluster.protocol.MemberName;
+import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.files.SafeText;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a channel of Akka's reliable delivery to and from each other member of the cluster. A node that is restarted under the same address
  * is another member, and gets new channels. The actor stops if one of Akka's controllers fails.
+ *
+ * <p>Each channel also carries heartbeats, so acknowledgements keep coming however long a loop takes. If they stop, the connections to that
+ * node are replaced. If new ones do not work either, the cluster finds the node unreachable.
  */
 final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Command> {
   /** Space in a frame for the sequence number and the addresses of a chunk. */
@@ -33,6 +40,7 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
 
   private final UniqueAddress self;
   private final ProducerController.Settings producerSettings;
+  private final ArteryConnections connections;
   private final ActorRef<ProducerController.RequestNext<Envelope>> demands;
   private final ActorRef<ConsumerController.Delivery<Envelope>> deliveries;
   private final Map<Address, Peer> peers = new HashMap<>();
@@ -49,20 +57,40 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
 
   private record MemberChanged(ClusterEvent.MemberEvent event) implements Command {}
 
+  private enum Heartbeat implements Command {
+    HEARTBEAT
+  }
+
   /** Another member, and the messages for it that its channel has not taken yet. */
-  private static final class Peer {
+  private final class Peer {
+    private final Member member;
+    private final ConnectionMonitor monitor;
     private final List<ActorRef<?>> controllers;
     private final Deque<Envelope> waiting = new ArrayDeque<>();
     /** Takes the next message; null: the channel has not asked for one. */
-    private @Nullable ActorRef<Envelope> next;
+    private ProducerController.@Nullable RequestNext<Envelope> next;
 
-    Peer(List<ActorRef<?>> controllers) {
+    Peer(Member member, ConnectionMonitor monitor, List<ActorRef<?>> controllers) {
+      this.member = member;
+      this.monitor = monitor;
       this.controllers = controllers;
+    }
+
+    void sendHeartbeat() {
+      if (waiting.isEmpty()) {
+        waiting.add(Envelope.HEARTBEAT);
+        sendNext();
+      }
     }
 
     void sendNext() {
       if (next != null && !waiting.isEmpty()) {
-        next.tell(waiting.remove());
+        Envelope envelope = waiting.remove();
+        if (envelope.isHeartbeat()) { // Akka acknowledges other messages in batches
+          next.askNextTo().tell(new ProducerController.MessageWithConfirmation<>(envelope, getContext().getSystem().ignoreRef()));
+        } else {
+          next.sendNextTo().tell(envelope);
+        }
         next = null;
       }
     }
@@ -76,6 +104,7 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
     int frameBytes = Math.toIntExact(context.getSystem().settings().config().getBytes("akka.remote.artery.advanced.maximum-frame-size"));
     producerSettings =
         ProducerController.Settings$.MODULE$.create(context.getSystem()).withChunkLargeMessagesBytes(frameBytes - HEADER_BYTES);
+    connections = new ArteryConnections(context.getSystem());
     demands = context.messageAdapter(ProducerController.requestNextClass(), Demanded::new);
     deliveries = context.messageAdapter(ConsumerController.deliveryClass(), Received::new);
     ActorRef<ClusterEvent.MemberEvent> changes = context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
@@ -83,7 +112,10 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
   }
 
   static Behavior<Command> create() {
-    return Behaviors.setup(DeliveryActor::new);
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(Heartbeat.HEARTBEAT, ConnectionMonitor.HEARTBEAT_INTERVAL);
+      return Behaviors.setup(DeliveryActor::new);
+    });
   }
 
   @Override
@@ -93,7 +125,8 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
       case Demanded(var request) -> {
         Peer peer = byChannel.get(request.producerId());
         if (peer != null) {
-          peer.next = request.sendNextTo();
+          peer.monitor.acknowledged(request.confirmedSeqNr());
+          peer.next = request;
           peer.sendNext();
         }
       }
@@ -102,7 +135,8 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
         delivery.confirmTo().tell(ConsumerController.confirmed());
       }
       case MemberChanged(ClusterEvent.MemberRemoved removed) -> disconnect(removed.member().uniqueAddress());
-      case MemberChanged(ClusterEvent.MemberEvent event) -> connect(event.member().uniqueAddress());
+      case MemberChanged(ClusterEvent.MemberEvent event) -> connect(event.member());
+      case Heartbeat _ -> peers.values().forEach(this::onHeartbeat);
     }
     return this;
   }
@@ -114,6 +148,18 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
       peer.waiting.add(envelope);
       peer.sendNext();
     }
+  }
+
+  private void onHeartbeat(Peer peer) {
+    akka.cluster.Cluster cluster = akka.cluster.Cluster.get(getContext().getSystem());
+    Address node = peer.member.address();
+    if (peer.monitor.onHeartbeat(cluster.failureDetector().isAvailable(node))) {
+      getContext().getLog().warn(
+          "node {} gets no answer from node {} at {}, and connects to it anew", MemberName.of(cluster.selfMember()),
+          MemberName.of(peer.member), NodeFacts.text(node));
+      connections.reset(node);
+    }
+    peer.sendHeartbeat();
   }
 
   private void deliver(Envelope envelope) {
@@ -129,7 +175,8 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
     return Long.toHexString(from.longUid()) + "-to-" + Long.toHexString(to.longUid());
   }
 
-  private void connect(UniqueAddress member) {
+  private void connect(Member other) {
+    UniqueAddress member = other.uniqueAddress();
     String outgoing = channel(self, member);
     if (member.equals(self) || byChannel.containsKey(outgoing)) {
       return;
@@ -144,10 +191,12 @@ final class DeliveryActor extends AbstractOnMessageBehavior<DeliveryActor.Comman
     producer.tell(new ProducerController.Start<>(demands));
     String otherEnd = producer.path().toStringWithAddress(member.address());
     producer.tell(new ProducerController.RegisterConsumer<>(ActorRefResolver.get(getContext().getSystem()).resolveActorRef(otherEnd)));
-    Peer peer = new Peer(List.of(producer, consumer));
+    Duration pause = getContext().getSystem().settings().config().getDuration("akka.cluster.failure-detector.acceptable-heartbeat-pause");
+    Peer peer = new Peer(other, new ConnectionMonitor(pause), List.of(producer, consumer));
     peer.controllers.forEach(getContext()::watch);
     peers.put(member.address(), peer);
     byChannel.put(outgoing, peer);
+    peer.sendHeartbeat();
   }
 
   private void disconnect(UniqueAddress member) {

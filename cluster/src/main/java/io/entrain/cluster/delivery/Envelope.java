@@ -16,6 +16,9 @@ import io.entrain.cluster.protocol.WireMessage;
  * @param type name of the class of the message
  */
 record Envelope(String recipient, String type, byte[] payload) {
+  /** Has no recipient. It is sent only to be acknowledged. */
+  static final Envelope HEARTBEAT = new Envelope("", "heartbeat", new byte[0]);
+
   /** Fails if the message cannot be serialised, or if its recipient could not read it. Only here can the sender still be told. */
   static Envelope of(ActorSystem<?> system, ActorRef<?> recipient, WireMessage message) {
     byte[] payload = SerializationExtension.get(system).serialize(message).get();
@@ -24,9 +27,15 @@ record Envelope(String recipient, String type, byte[] payload) {
     return envelope;
   }
 
+  boolean isHeartbeat() {
+    return recipient.isEmpty();
+  }
+
   /** Gives the message to its recipient. */
   void deliver(ActorSystem<?> system) {
-    ActorRefResolver.get(system).resolveActorRef(recipient).tell(message(system));
+    if (!isHeartbeat()) {
+      ActorRefResolver.get(system).resolveActorRef(recipient).tell(message(system));
+    }
   }
 
   /** Like Akka itself, this refuses all classes but those of a {@link WireMessage}. */

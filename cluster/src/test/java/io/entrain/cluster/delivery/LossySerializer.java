@@ -61,7 +61,8 @@ public final class LossySerializer extends ReliableDeliverySerializer {
 
   @Override
   public byte[] toBinary(Object message) {
-    if (message instanceof ConsumerController.SequencedMessage<?> sent && sent.message() instanceof ChunkedMessage chunk) {
+    if (message instanceof ConsumerController.SequencedMessage<?> sent && sent.message() instanceof ChunkedMessage chunk
+        && !chunk.manifest().equals(Envelope.HEARTBEAT.type())) {
       disturb(chunk.manifest());
     }
     return super.toBinary(message);

@@ -21,8 +21,61 @@ import java.util.function.Predicate;
 final class NetworkProxy implements Closeable {
   private final ServerSocket server;
   private final int target;
-  private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+  private final List<Connection> connections = new CopyOnWriteArrayList<>();
   private volatile Predicate<InetAddress> interrupt = _ -> false;
+
+  /** A connection through the proxy. */
+  final class Connection {
+    private final InetAddress source;
+    private final Socket client;
+    private final Socket node;
+    private volatile boolean forgotten;
+
+    private Connection(Socket client, Socket node) {
+      source = client.getInetAddress();
+      this.client = client;
+      this.node = node;
+    }
+
+    InetAddress source() {
+      return source;
+    }
+
+    /** From now on, neither end gets a byte or learns that the other has closed, as behind a firewall that has forgotten them. */
+    void forget() {
+      forgotten = true;
+    }
+
+    /** Whether the end that has opened the connection has given it up. */
+    boolean isClosed() {
+      return client.isClosed();
+    }
+
+    private void forward(Socket from, Socket to) {
+      byte[] part = new byte[1 << 14];
+      try (from) {
+        InputStream in = from.getInputStream();
+        OutputStream out = to.getOutputStream();
+        for (int length = in.read(part); length >= 0; length = in.read(part)) {
+          if (!forgotten && !interrupt.test(source)) {
+            out.write(part, 0, length);
+            out.flush();
+          }
+        }
+      } catch (IOException _) {
+        // one end has closed the connection
+      }
+      if (!forgotten || to.isClosed()) {
+        close();
+      }
+    }
+
+    private void close() {
+      connections.remove(this);
+      NetworkProxy.close(client);
+      NetworkProxy.close(node);
+    }
+  }
 
   /** Forwards connections to a port of 127.0.0.1. */
   NetworkProxy(int target) {
@@ -39,6 +92,11 @@ final class NetworkProxy implements Closeable {
     return server.getLocalPort();
   }
 
+  /** The connections that carry bytes, oldest first. */
+  List<Connection> connections() {
+    return connections.stream().filter(connection -> !connection.forgotten).toList();
+  }
+
   /** Discards all bytes from and to these addresses from now on. */
   void interrupt(Predicate<InetAddress> from) {
     interrupt = from;
@@ -47,9 +105,7 @@ final class NetworkProxy implements Closeable {
   /** Ends the interruption. Closes all connections, because some have lost bytes. */
   void restore() {
     interrupt = _ -> false;
-    List<Socket> open = List.copyOf(sockets);
-    sockets.removeAll(open);
-    open.forEach(NetworkProxy::close);
+    connections.forEach(Connection::close);
   }
 
   /** Discards all bytes of some proxies for a time, and then closes their connections, as a firewall or a VPN may do. */
@@ -75,29 +131,12 @@ final class NetworkProxy implements Closeable {
       Socket to = new Socket(InetAddress.getLoopbackAddress(), target);
       from.setTcpNoDelay(true);
       to.setTcpNoDelay(true);
-      sockets.addAll(List.of(from, to));
-      InetAddress source = from.getInetAddress();
-      Thread.ofVirtual().start(() -> forward(source, from, to));
-      Thread.ofVirtual().start(() -> forward(source, to, from));
+      Connection connection = new Connection(from, to);
+      connections.add(connection);
+      Thread.ofVirtual().start(() -> connection.forward(from, to));
+      Thread.ofVirtual().start(() -> connection.forward(to, from));
     } catch (IOException _) {
       close(from);
-    }
-  }
-
-  private void forward(InetAddress source, Socket from, Socket to) {
-    byte[] part = new byte[1 << 14];
-    try (from;
-        to) {
-      InputStream in = from.getInputStream();
-      OutputStream out = to.getOutputStream();
-      for (int length = in.read(part); length >= 0; length = in.read(part)) {
-        if (!interrupt.test(source)) {
-          out.write(part, 0, length);
-          out.flush();
-        }
-      }
-    } catch (IOException _) {
-      // one end has closed the connection
     }
   }
 
@@ -116,6 +155,6 @@ final class NetworkProxy implements Closeable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    sockets.forEach(NetworkProxy::close);
+    connections.forEach(Connection::close);
   }
 }

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token,
- * a read-only directory or too little memory try to join; and the connections of actors, spikes and clients are reset. One run lasts for
- * the whole test, and shares the nodes with short runs of different sizes and priorities, and with fits, tests, perturbations and
- * cross-validations. Run it manually with
+ * a read-only directory or too little memory try to join; and the connections of actors, spikes and clients are reset, or dropped in
+ * silence. One run lasts for the whole test, and shares the nodes with short runs of different sizes and priorities, and with fits, tests,
+ * perturbations and cross-validations. Run it manually with
  * {@code mvn verify -Dtest=none -Dit.test=RandomFaultsIT -Dentrain.soak.minutes=30}.
  */
 @EnabledIfSystemProperty(named = "entrain.soak.minutes", matches = "\\d+")
@@ -84,13 +84,15 @@ class RandomFaultsIT {
         jobs.keepBusy();
         LockSupport.parkNanos(Duration.ofMillis(random.nextInt(500, 15_000)).toNanos());
         if (faults % 10 == 4) {
-          resetClient(cluster, laptop, "client" + faults, outage(random));
+          disturbClient(cluster, laptop, "client" + faults, random);
         } else if (faults % 2 == 0) {
           resetNodes(random);
         } else {
           injectFault(cluster, random, folder);
         }
-        faults++;
+        if (++faults % 3 == 0) {
+          dropConnection(random);
+        }
         resources.measure();
         JsonNode view = cluster.awaitState(run, "running");
         cluster.awaitLoop(run, view.path("completed_loop").asInt() + 1);
@@ -134,9 +136,23 @@ class RandomFaultsIT {
         outage);
   }
 
-  /** Resets the only connection of a client as soon as its run is submitted. The client must still see the end of the run. */
-  private static void resetClient(ProcessCluster cluster, Laptop laptop, String name, Duration outage) throws IOException {
-    print("reset a client for " + outage);
+  /** Drops one connection of actors or spikes in silence. The next fault may come before the nodes have noticed this one. */
+  private void dropConnection(RandomGenerator random) {
+    int node = random.nextInt(1, 4);
+    boolean ofActors = random.nextInt(4) > 0;
+    List<NetworkProxy.Connection> open =
+        (ofActors ? ProxiedCluster.arteryOf(proxies, node) : ProxiedCluster.dataOf(proxies, node)).connections();
+    if (!open.isEmpty()) {
+      print("drop a connection of " + (ofActors ? "actors" : "spikes") + " to node " + node);
+      open.get(random.nextInt(open.size())).forget();
+    }
+  }
+
+  /** Resets or drops the only connection of a client as soon as its run is submitted. The client must still see the end of the run. */
+  private static void disturbClient(ProcessCluster cluster, Laptop laptop, String name, RandomGenerator random) throws IOException {
+    boolean silently = random.nextBoolean();
+    Duration outage = outage(random);
+    print(silently ? "drop the connection of a client" : "reset a client for " + outage);
     Path data = cluster.init(name);
     cluster.awaitNodes(3);
     try (NetworkProxy proxy = new NetworkProxy(URI.create(cluster.apiAddress()).getPort())) {
@@ -146,7 +162,11 @@ class RandomFaultsIT {
               "--address", "http://127.0.0.1:" + proxy.port()),
           Thread.ofVirtual()::start);
       Patience.await("the submission").until(() -> client.isDone() || Files.exists(data.resolve("events.jsonl")));
-      NetworkProxy.reset(List.of(proxy), outage);
+      if (silently) {
+        proxy.connections().forEach(NetworkProxy.Connection::forget);
+      } else {
+        NetworkProxy.reset(List.of(proxy), outage);
+      }
       assertThat(client).succeedsWithin(Patience.LIMIT);
       cluster.assertCompletedLikeReference(Laptop.idOf(client.join()), name, SHORT_LOOPS);
     }
