@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.run.Cause;
+import io.entrain.files.LineReader;
 import io.entrain.files.TextFile;
 import io.entrain.training.LoopView;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -46,6 +48,8 @@ final class EventLog {
   private static final int CLOCK_SHIFT = 10;
   /** The last event is in the last part of a file. */
   private static final int END_BYTES = 64 << 10;
+  /** A binary search ends when so much of the file is left. */
+  private static final int SEARCHED_BYTES = 8 << 10;
   private static final ObjectMapper JSON =
       JsonMapper.builder()
           .addModule(new JavaTimeModule())
@@ -129,15 +133,42 @@ final class EventLog {
    */
   List<RunEvent> after(long known, @Nullable String run, @Nullable Path directory, int limit) {
     Predicate<RunEvent> filter = event -> event.number() > known && (run == null || run.equals(event.run()));
-    if (directory == null || (!recent.isEmpty() && recent.getFirst().number() <= known + 1)) {
+    if (run == null || directory == null || (!recent.isEmpty() && recent.getFirst().number() <= known + 1)) {
       return recent.stream().filter(filter).limit(limit).toList();
     }
-    try (Stream<String> lines = Files.lines(directory.resolve(FILE))) {
-      return lines.flatMap(EventLog::parse).filter(filter).limit(limit).toList();
+    try (LineReader lines = new LineReader(directory.resolve(FILE))) {
+      skipKnown(lines, run, known);
+      List<RunEvent> events = new ArrayList<>();
+      for (String line = lines.next(); line != null && events.size() < limit; line = lines.next()) {
+        parse(line, run).filter(filter).ifPresent(events::add);
+      }
+      return events;
     } catch (IOException | RuntimeException e) {
       LOG.debug("cannot read events from {}", directory, e);
       return recent.stream().filter(filter).limit(limit).toList();
     }
+  }
+
+  /** Moves to a line shortly before the first event after a known one, by binary search. Only the numbers within one run must ascend. */
+  private static void skipKnown(LineReader lines, String run, long known) throws IOException {
+    long low = 0;
+    long high = lines.size();
+    while (high - low > SEARCHED_BYTES) {
+      long middle = (low + high) / 2;
+      lines.seek(middle);
+      Optional<RunEvent> first = Optional.empty();
+      String line = lines.next(); // the rest of a line
+      while (first.isEmpty() && lines.position() < high && line != null) {
+        line = lines.next();
+        first = line == null ? first : parse(line, run);
+      }
+      if (first.isPresent() && first.get().number() <= known) {
+        low = lines.position();
+      } else {
+        high = middle;
+      }
+    }
+    lines.seek(low);
   }
 
   /**
@@ -158,6 +189,11 @@ final class EventLog {
       LOG.warn("run {}: not all repeated loops can be compared, because {} cannot be read: {}", run, directory.resolve(FILE), e.toString());
     }
     return digests;
+  }
+
+  /** The event of a line, if it belongs to this run. Lines without its id are not parsed, because earlier runs may have left many. */
+  private static Optional<RunEvent> parse(String line, String run) {
+    return line.contains(run) ? parse(line).filter(event -> run.equals(event.run())).findAny() : Optional.empty();
   }
 
   private static Stream<RunEvent> parse(String line) {

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,32 @@ class EventLogTest {
     Files.writeString(directory.resolve(EventLog.FILE), "{\"number\": 7, half a li", StandardOpenOption.APPEND);
     EventLog later = new EventLog(1000);
     assertThat(later.after(0, "a", directory, 10)).containsExactly(submitted, loop);
+  }
+
+  /** The other runs come from a cluster whose clock was ahead, and from one whose clock was behind. */
+  @Test
+  void shouldFindEachPlaceInALongFileAmongTheEventsOfOtherRuns() throws IOException {
+    EventLog ahead = new EventLog(1_000_000);
+    EventLog own = new EventLog(1000);
+    EventLog behind = new EventLog(0);
+    add(ahead, "before", directory, Kind.QUEUED, "submitted", null);
+    IntStream.range(0, 100).forEach(_ -> add(ahead, "before", "text"));
+    List<RunEvent> events = IntStream.range(0, 200).mapToObj(loop -> add(own, "ours", "\u20ac".repeat(loop))).toList();
+    IntStream.range(0, 100).forEach(_ -> add(behind, "after", "resumes ours"));
+    Files.writeString(directory.resolve(EventLog.FILE), "{\"number\": 7, half a li", StandardOpenOption.APPEND);
+    for (int known = 0; known <= 200; known++) {
+      assertThat(new EventLog(2_000_000).after(1000 + known, "ours", directory, 3))
+          .isEqualTo(events.subList(known, Math.min(known + 3, 200)));
+    }
+  }
+
+  /** The first line has a number that would be returned if it were read. */
+  @Test
+  void shouldNotReadALongFileFromItsStart() {
+    add(new EventLog(1_000_000), "a", directory, Kind.QUEUED, "submitted", null);
+    EventLog earlier = new EventLog(0);
+    List<RunEvent> events = IntStream.range(0, 300).mapToObj(_ -> add(earlier, "a", "text")).toList();
+    assertThat(new EventLog(2_000_000).after(298, "a", directory, 10)).isEqualTo(events.subList(298, 300));
   }
 
   @Test
