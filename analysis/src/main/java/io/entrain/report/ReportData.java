@@ -40,8 +40,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -59,7 +57,6 @@ public final class ReportData {
   private static final int MOST_CHANGES = 3000;
   private static final int MAX_PERTURBATIONS = 200;
   private static final String EVENTS = "events.jsonl";
-  private static final int MOST_EVENTS = 500;
 
   /** Files whose changes the page follows. Those that change with every loop are missing here. */
   private static final Pattern SHOWN =
@@ -69,6 +66,7 @@ public final class ReportData {
               + Pattern.quote(ShardTimesFile.NAME));
 
   private final String program;
+  private final ShownEvents events = new ShownEvents();
   private @Nullable TestFile lastTest;
 
   /** {@code program}: name and version of this program. */
@@ -99,7 +97,7 @@ public final class ReportData {
     json.put("name", directory.toAbsolutePath().normalize().getFileName().toString());
     json.put("program", program);
     if (Files.exists(directory.resolve(EVENTS))) {
-      json.set("events", events(directory.resolve(EVENTS)));
+      json.set("events", events.of(directory.resolve(EVENTS)));
     }
     return json;
   }
@@ -293,23 +291,5 @@ public final class ReportData {
       }
     }
     return json;
-  }
-
-  /** The last events of a run on a cluster, without those of single loops. */
-  private static ArrayNode events(Path file) {
-    Deque<ObjectNode> last = new ArrayDeque<>();
-    try (Stream<String> lines = Files.lines(file)) {
-      lines.flatMap(EventLine::parse).forEach(event -> {
-        last.addLast(event);
-        if (last.size() > MOST_EVENTS) {
-          last.removeFirst();
-        }
-      });
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
-    ArrayNode array = JsonNodeFactory.instance.arrayNode();
-    last.forEach(array::add);
-    return array;
   }
 }
