@@ -24,9 +24,13 @@ const Runs = ({ runs, ...rest }) => {
 /** A further line in a cell. */
 const detail = text => text && html`<div class="soft">${text}</div>`;
 
-/** Estimated from the last loop, unless that was the slow first one. */
-const timeLeft = ({ state, last_loop, completed_loop, last_loop_result }) => state === "running" && last_loop_result
+/** Time for work between two loops, such as a checkpoint. */
+const ALLOWED_PAUSE_S = 10;
+
+/** Estimated from the last loop, unless that was the slow first one, or the next one is overdue. */
+const timeLeft = ({ state, last_loop, completed_loop, last_loop_result, last_progress }) => state === "running" && last_loop_result
   && completed_loop > 1 && completed_loop < last_loop
+  && (Date.now() - Date.parse(last_progress)) / 1000 <= 2 * last_loop_result.elapsed_seconds + ALLOWED_PAUSE_S
   && detail(duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds) + " left");
 
 /** Who submitted a run, and who stopped or cancelled it. Nothing if no personal token was used. */

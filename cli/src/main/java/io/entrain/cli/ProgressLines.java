@@ -46,7 +46,7 @@ final class ProgressLines implements AutoCloseable {
       done = 0;
       left = new TimeLeft();
     }
-    left.advanced(finished, System.nanoTime());
+    left.advanced(finished, System.nanoTime() - phaseStart);
     done = Math.max(done, finished);
     total = steps;
   }
@@ -58,7 +58,8 @@ final class ProgressLines implements AutoCloseable {
   /** What is done, and the time left; if that is not known, the time since the beginning. */
   static String text(String phase, long done, long total, Duration elapsed, TimeLeft left) {
     String steps = total > 1 ? phase + ": " + done + " of " + total : phase;
-    return steps + left.until(total).map(time -> ", " + RunText.time(time) + " left").orElse(", for " + RunText.time(elapsed));
+    return steps
+        + left.until(total, elapsed.toNanos()).map(time -> ", " + RunText.time(time) + " left").orElse(", for " + RunText.time(elapsed));
   }
 
   @Override

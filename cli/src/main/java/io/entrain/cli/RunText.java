@@ -67,14 +67,19 @@ final class RunText {
     return correlation(loop.path("correlation").asDouble(Double.NaN));
   }
 
-  /** Remaining time, estimated from the last loop; empty if the run is not being trained. */
-  static String timeLeft(JsonNode run) {
+  /** Remaining time, estimated from the last loop; empty if the run is not being trained, or does not progress. */
+  static String timeLeft(JsonNode run, Instant now) {
     JsonNode loop = run.path("last_loop_result");
     if (!run.path("state").asText().equals("running") || loop.isMissingNode() || loop.isNull() || !job(run).isEmpty()) {
       return "";
     }
     if (run.path("completed_loop").asInt() <= 1) {
       return ""; // the first loop is slow, because code is compiled in it
+    }
+    JsonNode progress = run.path("last_progress"); // missing in the answers of early releases
+    Duration step = Duration.ofMillis(Math.round(1000 * loop.path("elapsed_seconds").asDouble()));
+    if (progress.isTextual() && TimeLeft.isStalled(Duration.between(Instant.parse(progress.asText()), now), step)) {
+      return "";
     }
     int left = run.path("last_loop").asInt() - run.path("completed_loop").asInt();
     return time(Duration.ofMillis(Math.round(1000 * left * loop.path("elapsed_seconds").asDouble())));

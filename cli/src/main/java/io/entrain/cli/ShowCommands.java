@@ -35,7 +35,7 @@ final class ShowCommands {
             run.path("state").asText(),
             RunText.loops(run),
             RunText.correlation(run.path("last_loop_result")),
-            RunText.timeLeft(run),
+            RunText.timeLeft(run, now),
             RunText.age(run.path("submitted"), now),
             RunText.owner(run),
             run.path("directory").asText());
@@ -89,7 +89,7 @@ final class ShowCommands {
       line("stage", view.path("stage").asText());
       line("tasks", RunText.tasks(view));
       line("loops", RunText.job(view).isEmpty() || loop.isObject() ? RunText.loops(view) : "");
-      line("time left", RunText.timeLeft(view));
+      line("time left", RunText.timeLeft(view, now));
       if (loop.isObject()) {
         line(
             "last loop", String.format(

@@ -5,12 +5,21 @@ import java.util.Optional;
 
 /** Estimates the time that a phase still needs. It leaves out the first step, in which files are read and code is compiled. */
 final class TimeLeft {
+  /** Time for work between two steps, such as a checkpoint. */
+  private static final Duration ALLOWED_PAUSE = Duration.ofSeconds(10);
+
   private long firstDone;
   private long firstNs;
   private long done;
   private long lastNs;
+  private long longestStepNs;
 
-  /** Takes note of the number of steps that are complete, at a time of {@link System#nanoTime}. */
+  /** Whether the next step is so late that an estimate from earlier ones would mislead. {@code step}: how long those took. */
+  static boolean isStalled(Duration sinceProgress, Duration step) {
+    return sinceProgress.compareTo(step.multipliedBy(2).plus(ALLOWED_PAUSE)) > 0;
+  }
+
+  /** Takes note of the number of steps that are complete, at a time of a monotonic clock. */
   synchronized void advanced(long finished, long nowNs) {
     if (finished <= done) {
       return;
@@ -18,14 +27,16 @@ final class TimeLeft {
     if (done == 0) {
       firstDone = finished;
       firstNs = nowNs;
+    } else {
+      longestStepNs = Math.max(longestStepNs, nowNs - lastNs);
     }
     done = finished;
     lastNs = nowNs;
   }
 
-  /** Empty until a further step is complete, and after the last one. */
-  synchronized Optional<Duration> until(long total) {
-    return done == firstDone || done >= total
+  /** Empty until a further step is complete, while nothing progresses, and after the last step. */
+  synchronized Optional<Duration> until(long total, long nowNs) {
+    return done == firstDone || done >= total || isStalled(Duration.ofNanos(nowNs - lastNs), Duration.ofNanos(longestStepNs))
         ? Optional.empty()
         : Optional.of(Duration.ofNanos(lastNs - firstNs).multipliedBy(total - done).dividedBy(done - firstDone));
   }

@@ -95,6 +95,7 @@ class ClusterPageIT {
       page.awaitText("running");
       page.await("/(seconds?|minutes|hours) left/.test(document.body.innerText)");
       page.awaitText("last progress ");
+      page.await("(Date.now = () => new Date().getTime() + 3600000) && !/(seconds?|minutes|hours) left/.test(document.body.innerText)");
       assertThat(page.problems()).isEmpty();
     }
   }

@@ -30,4 +30,13 @@ class ProgressLinesTest {
     left.advanced(20, Duration.ofSeconds(50).toNanos());
     assertThat(ProgressLines.text("trials", 20, 20, Duration.ofSeconds(50), left)).isEqualTo("trials: 20 of 20, for 50s");
   }
+
+  @Test
+  void shouldShowNoTimeLeftWhileNothingProgresses() {
+    TimeLeft left = new TimeLeft();
+    left.advanced(1, Duration.ofSeconds(10).toNanos());
+    left.advanced(5, Duration.ofSeconds(30).toNanos());
+    assertThat(ProgressLines.text("trials", 5, 9, Duration.ofSeconds(80), left)).isEqualTo("trials: 5 of 9, 20s left");
+    assertThat(ProgressLines.text("trials", 5, 9, Duration.ofSeconds(81), left)).isEqualTo("trials: 5 of 9, for 1m21s");
+  }
 }

@@ -2,14 +2,18 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.metrics.CountCorrelations;
 import io.entrain.training.LoopSummary;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunTextTest {
   @Test
@@ -30,6 +34,15 @@ class RunTextTest {
     ObjectMapper json = new ObjectMapper();
     assertThat(RunText.correlations(json.readTree("{\"task_correlations\": [0.5, null]}"))).isEqualTo(text);
     assertThat(RunText.correlations(json.readTree("{\"task_correlations\": [0.5]}"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 11, 15s", "0.5, 12, ''", "600, 900, 5h00m", "600, 1211, ''"})
+  void shouldShowTheTimeLeftOnlyWhileARunProgresses(double loopSeconds, int secondsSinceProgress, String left) throws IOException {
+    JsonNode run = new ObjectMapper().readTree("""
+        {"state": "running", "completed_loop": 10, "last_loop": 40, "last_progress": "2026-11-25T13:00:00Z",
+         "last_loop_result": {"elapsed_seconds": %s}}""".formatted(loopSeconds));
+    assertThat(RunText.timeLeft(run, Instant.parse("2026-11-25T13:00:00Z").plusSeconds(secondsSinceProgress))).isEqualTo(left);
   }
 
   @Test
