@@ -26,9 +26,11 @@ const request = async (path, options = {}, headers = {}) => {
   }
   return answer;
 };
-const ask = async (path, method = "GET") => (await request(path, { method })).json();
-const reason = error => error instanceof Error && !(error instanceof TypeError) && error.name !== "AbortError" ? error.message
-  : "Entrain does not answer. This page shows what it knew last.";
+/** A firewall may have forgotten the connection to a node. The browser would then wait for many minutes. */
+const ask = async (path, method = "GET") =>
+  (await request(path, { method, signal: data.cluster ? AbortSignal.timeout(SILENCE_MS) : null })).json();
+const reason = error => error instanceof Error && !(error instanceof TypeError) && !["AbortError", "TimeoutError"].includes(error.name)
+  ? error.message : "Entrain does not answer. This page shows what it knew last.";
 
 /** Waits until the tab is shown. */
 const shown = () => new Promise(resolve => {

@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
@@ -25,6 +26,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -60,6 +66,7 @@ public final class ControlClient {
   private final @Nullable ClientTrust trust;
   private boolean answered;
   private LongConsumer pause = LockSupport::parkNanos;
+  private int transferMillis = TRANSFER_READ_MILLIS;
 
   private ControlClient(List<URI> addresses, AccessToken token, @Nullable ClientTrust trust) {
     this.addresses = new ArrayList<>(addresses);
@@ -71,6 +78,11 @@ public final class ControlClient {
   private record Request(String path, Map<String, String> headers, byte @Nullable [] body, int readMillis) {
     Request(String path, Map<String, String> headers, byte @Nullable [] body) {
       this(path, headers, body, READ_MILLIS);
+    }
+
+    /** Whether the body may exceed the send buffer of a socket. */
+    boolean isLarge() {
+      return body != null && body.length > 8 << 10;
     }
   }
 
@@ -138,7 +150,7 @@ public final class ControlClient {
 
   /** Sends a part of a file. */
   JsonNode postPart(String path, byte[] part) {
-    return retrying(() -> send(new Request(path, Map.of("Content-Type", "application/octet-stream"), part, TRANSFER_READ_MILLIS)));
+    return retrying(() -> send(new Request(path, Map.of("Content-Type", "application/octet-stream"), part, transferMillis)));
   }
 
   /**
@@ -161,6 +173,11 @@ public final class ControlClient {
   /** Replaces the pauses between such attempts. {@code other}: waits for this number of nanoseconds. */
   void pauseWith(LongConsumer other) {
     pause = other;
+  }
+
+  /** Replaces the timeout for sending a part of a file. */
+  void limitTransfersTo(Duration timeout) {
+    transferMillis = Math.toIntExact(timeout.toMillis());
   }
 
   /**
@@ -204,7 +221,7 @@ public final class ControlClient {
         throw new ControlException(Kind.INTERRUPTED, "interrupted");
       }
       try {
-        Answer answer = exchange(address, request);
+        Answer answer = request.isLarge() ? exchangeInTime(address, request) : exchange(address, request);
         if (answer.status < SERVER_ERROR) {
           answered = true;
           prefer(address);
@@ -217,6 +234,30 @@ public final class ControlClient {
       }
     }
     throw new ControlException(Kind.UNREACHABLE, "no node answers: " + String.join("; ", problems));
+  }
+
+  /**
+   * Sockets have no timeout for writing, so a large body would wait for many minutes on a dead connection. The interruption of a virtual
+   * thread closes its socket.
+   */
+  private Answer exchangeInTime(URI address, Request request) throws IOException {
+    FutureTask<Answer> task = new FutureTask<>(() -> exchange(address, request));
+    Thread.startVirtualThread(task);
+    try {
+      return task.get(request.readMillis, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException _) {
+      throw new SocketTimeoutException("no answer within " + request.readMillis / 1000 + " s");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new ControlException(Kind.INTERRUPTED, "interrupted");
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw new CompletionException(e.getCause());
+    } finally {
+      task.cancel(true);
+    }
   }
 
   /** Sends a request to one node. The JDK's newer client takes several times as long for its first request. */

@@ -2,6 +2,7 @@ package io.entrain.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -19,13 +20,17 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +105,19 @@ class ControlClientTest {
     assertThatThrownBy(() -> client.get("/x"))
         .hasMessage("no node answers: %s: connection refused; %s: no node leads yet", gone, failing.address())
         .isInstanceOfSatisfying(ControlException.class, e -> assertThat(e.kind()).isEqualTo(Kind.UNREACHABLE));
+  }
+
+  /** The port accepts connections, but nobody reads them. The part is larger than the buffers of both sockets. */
+  @Test
+  void shouldGiveUpAConnectionThatTakesNoBytes() throws IOException {
+    try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String address = "http://127.0.0.1:" + deaf.getLocalPort();
+      ControlClient client = client(address);
+      client.limitTransfersTo(Duration.ofSeconds(1));
+      assertThat(CompletableFuture.supplyAsync(() -> catchThrowable(() -> client.postPart("/x", new byte[32 << 20]))))
+          .succeedsWithin(Duration.ofMinutes(1), InstanceOfAssertFactories.THROWABLE)
+          .hasMessage("no node answers: %s: no answer within 1 s", address);
+    }
   }
 
   @Test
