@@ -19,6 +19,9 @@ class ClusterConnection {
   private static final String TOKEN_VARIABLE = "ENTRAIN_TOKEN";
   private static final String AUTHORITY_VARIABLE = "ENTRAIN_CA";
   private static final String DEFAULT_ADDRESS = "http://127.0.0.1:25580";
+  private static final String HOW_TO_START =
+      "\nto start a cluster on this machine, run 'entrain node --root FOLDER' in another terminal; to use an existing one, give its"
+          + " --address and --token";
 
   @Option(
       names = "--address",
@@ -39,7 +42,8 @@ class ClusterConnection {
 
   /** Creates the client that the options describe. */
   final ControlClient connect(CommandSpec spec) {
-    return ControlClient.of(addresses(spec), token(spec, token), given(spec, authority, AUTHORITY_VARIABLE).orElse(null));
+    String advice = addresses == null && value(spec, ADDRESS_VARIABLE).isBlank() ? HOW_TO_START : "";
+    return ControlClient.of(addresses(spec), token(spec, token), given(spec, authority, AUTHORITY_VARIABLE).orElse(null), advice);
   }
 
   /** File with the token of the cluster. {@code option}: the file that the user has named. */

@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,14 +65,16 @@ public final class ControlClient {
   private final List<URI> addresses;
   private final AccessToken token;
   private final @Nullable ClientTrust trust;
+  private final String advice;
   private boolean answered;
   private LongConsumer pause = LockSupport::parkNanos;
   private int transferMillis = TRANSFER_READ_MILLIS;
 
-  private ControlClient(List<URI> addresses, AccessToken token, @Nullable ClientTrust trust) {
+  private ControlClient(List<URI> addresses, AccessToken token, @Nullable ClientTrust trust, String advice) {
     this.addresses = new ArrayList<>(addresses);
     this.token = token;
     this.trust = trust;
+    this.advice = advice;
   }
 
   /** A request to any node. {@code body}: null for GET. */
@@ -102,14 +105,19 @@ public final class ControlClient {
    * @param authority file with the certificate of the cluster's authority; null for addresses without TLS
    */
   public static ControlClient of(List<URI> addresses, Path token, @Nullable Path authority) {
-    return new ControlClient(addresses, read(token), authority == null ? null : ClientTrust.load(authority));
+    return of(addresses, token, authority, "");
   }
 
-  private static AccessToken read(Path file) {
+  /** The same. {@code advice}: is appended to the message if there is no token, or if no node listens at any address. */
+  public static ControlClient of(List<URI> addresses, Path token, @Nullable Path authority, String advice) {
+    return new ControlClient(addresses, read(token, advice), authority == null ? null : ClientTrust.load(authority), advice);
+  }
+
+  private static AccessToken read(Path file, String advice) {
     try {
       return AccessToken.read(file);
     } catch (ConfigException e) {
-      throw new ControlException(Kind.NOT_AUTHORISED, e.getMessage());
+      throw new ControlException(Kind.NOT_AUTHORISED, e.getMessage() + (Files.notExists(file) ? advice : ""));
     }
   }
 
@@ -216,6 +224,7 @@ public final class ControlClient {
 
   private <T> T send(Request request, Reading<T> reading) {
     List<String> problems = new ArrayList<>();
+    int refusals = 0;
     for (URI address : List.copyOf(addresses)) {
       if (Thread.currentThread().isInterrupted()) {
         throw new ControlException(Kind.INTERRUPTED, "interrupted");
@@ -231,9 +240,11 @@ public final class ControlClient {
         problems.add(address + ": " + detail(answer));
       } catch (IOException e) {
         problems.add(address + ": " + reason(address, e));
+        refusals += e instanceof ConnectException ? 1 : 0;
       }
     }
-    throw new ControlException(Kind.UNREACHABLE, "no node answers: " + String.join("; ", problems));
+    boolean noCluster = !answered && refusals == addresses.size();
+    throw new ControlException(Kind.UNREACHABLE, "no node answers: " + String.join("; ", problems) + (noCluster ? advice : ""));
   }
 
   /**

@@ -121,6 +121,16 @@ class ControlClientTest {
   }
 
   @Test
+  void shouldGiveItsAdviceOnlyIfNoNodeListens() throws IOException {
+    URI gone = URI.create(nobody());
+    URI failing = URI.create(answering(503, "{\"detail\": \"no node leads yet\"}").address());
+    assertThatThrownBy(() -> ControlClient.of(List.of(gone), token, null, "; start one").get("/x"))
+        .hasMessageEndingWith("connection refused; start one");
+    assertThatThrownBy(() -> ControlClient.of(List.of(gone, failing), token, null, "; start one").get("/x"))
+        .hasMessageEndingWith("no node leads yet");
+  }
+
+  @Test
   void shouldSuggestTlsIfANodeClosesTheConnection() throws IOException {
     HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", HttpExchange::close);

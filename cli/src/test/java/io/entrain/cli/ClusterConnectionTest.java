@@ -1,0 +1,34 @@
+package io.entrain.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClusterConnectionTest {
+  @TempDir
+  Path folder;
+
+  private CommandRun withoutToken(Object... words) {
+    return CommandRun.in(Map.of("ENTRAIN_TOKEN", folder.resolve("token").toString()), words);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"list", "submit data", "nodes"})
+  void shouldSayHowToStartAClusterIfThereIsNone(String command) {
+    CommandRun run = withoutToken((Object[]) command.split(" "));
+    assertThat(run.code()).isEqualTo(ExitCode.NOT_AUTHORISED);
+    assertThat(run.err().lines()).satisfiesExactly(
+        reason -> assertThat(reason).contains("token: cannot be read"),
+        advice -> assertThat(advice).startsWith("entrain: to start a cluster on this machine, run 'entrain node --root FOLDER'"));
+  }
+
+  @Test
+  void shouldNotSuggestANewClusterToSomebodyWhoNamesOne() {
+    assertThat(withoutToken("list", "--address", "http://127.0.0.1:1").err().lines()).hasSize(1);
+  }
+}
