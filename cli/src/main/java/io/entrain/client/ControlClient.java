@@ -22,10 +22,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -40,8 +44,8 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP client for a cluster. Tries its nodes one after the other until one answers. Requests that change something carry a key, so that
- * they take effect only once even if they are sent several times.
+ * HTTP client for a cluster. Tries its nodes one after the other until one answers, and a silent one twice. Requests that change
+ * something carry a key, so that they take effect only once even if they are sent several times.
  */
 public final class ControlClient {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -225,7 +229,10 @@ public final class ControlClient {
   private <T> T send(Request request, Reading<T> reading) {
     List<String> problems = new ArrayList<>();
     int refusals = 0;
-    for (URI address : List.copyOf(addresses)) {
+    Deque<URI> untried = new ArrayDeque<>(addresses);
+    Set<URI> repeated = new HashSet<>();
+    while (!untried.isEmpty()) {
+      URI address = untried.remove();
       if (Thread.currentThread().isInterrupted()) {
         throw new ControlException(Kind.INTERRUPTED, "interrupted");
       }
@@ -239,12 +246,21 @@ public final class ControlClient {
         }
         problems.add(address + ": " + detail(answer));
       } catch (IOException e) {
-        problems.add(address + ": " + reason(address, e));
-        refusals += e instanceof ConnectException ? 1 : 0;
+        if (isSilence(e) && repeated.add(address)) {
+          untried.add(address);
+        } else {
+          problems.add(address + ": " + reason(address, e));
+          refusals += e instanceof ConnectException ? 1 : 0;
+        }
       }
     }
     boolean noCluster = !answered && refusals == addresses.size();
     throw new ControlException(Kind.UNREACHABLE, "no node answers: " + String.join("; ", problems) + (noCluster ? advice : ""));
+  }
+
+  /** Whether an open connection has timed out. A firewall may have forgotten it, so a new one may work. */
+  private static boolean isSilence(IOException e) {
+    return e instanceof SocketTimeoutException && !"Connect timed out".equalsIgnoreCase(e.getMessage());
   }
 
   /**

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
@@ -107,10 +108,29 @@ class ControlClientTest {
         .isInstanceOfSatisfying(ControlException.class, e -> assertThat(e.kind()).isEqualTo(Kind.UNREACHABLE));
   }
 
+  @Test
+  void shouldRepeatItsFirstRequestOnANewConnectionIfTheAnswerIsLost() throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    AtomicBoolean first = new AtomicBoolean(true);
+    server.createContext("/", exchange -> {
+      if (!first.getAndSet(false)) {
+        exchange.sendResponseHeaders(200, 0);
+        try (OutputStream out = exchange.getResponseBody()) {
+          out.write("{\"a\": 1}".getBytes(StandardCharsets.UTF_8));
+        }
+      }
+    });
+    server.start();
+    servers.add(server);
+    ControlClient client = client("http://127.0.0.1:" + server.getAddress().getPort());
+    client.limitTransfersTo(Duration.ofSeconds(3));
+    assertThat(client.postPart("/x", new byte[1]).path("a").asInt()).isEqualTo(1);
+  }
+
   /** The port accepts connections, but nobody reads them. The part is larger than the buffers of both sockets. */
   @Test
   void shouldGiveUpAConnectionThatTakesNoBytes() throws IOException {
-    try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket deaf = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
       String address = "http://127.0.0.1:" + deaf.getLocalPort();
       ControlClient client = client(address);
       client.limitTransfersTo(Duration.ofSeconds(1));
