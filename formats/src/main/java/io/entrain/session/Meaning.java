@@ -36,7 +36,7 @@ public enum Meaning {
   COUNTS,
   /** A column with deconvolved traces. */
   DECONVOLVED,
-  /** A column with binned activity of an unknown kind. */
+  /** Another name of a column with binned activity. */
   ACTIVITY,
   /** A word in the name of a column that measures single spikes. */
   SPIKE_FEATURE,

@@ -20,13 +20,17 @@ final class AxisEvidence {
   private static final int UNITS_PER_BIN = 10;
   /** Units differ in their rates, and successive trials or bins much less. */
   private static final double MIN_CONTRAST = 10;
+  private static final double MIN_RELATIVE_CONTRAST = 2;
   private static final int MIN_UNITS = 5;
   /** Neighbours whose roughness is below this differ only by Poisson noise. */
   private static final double MAX_NOISE = 3;
+  /** Units that differ even less were scaled to the same mean. */
+  private static final double MAX_NORMALISED = 0.01;
   /** Along an axis of time, neighbours are usually correlated more than the first value. Those of units or trials may be so, too. */
   private static final double MIN_SMOOTH = 0.5;
   private static final double MAX_UNRELATED = 0.15;
   private static final int MIN_SMOOTH_LENGTH = 10;
+  private static final double MIN_SORTED = 0.9;
   private static final List<List<String>> ORDERS =
       Stream.of("unit,trial,time", "unit,time,trial", "trial,unit,time", "time,trial,unit", "time,unit,trial", "trial,time,unit")
           .map(order -> List.of(order.split(","))).toList();
@@ -85,15 +89,19 @@ final class AxisEvidence {
         .filter(_ -> !padded.isEmpty());
   }
 
-  /** A few units may be alike by chance, and a smooth axis may be a steep time course. Then there is only a doubt. */
+  /** A few units may be alike by chance, sorted ones are, and a smooth axis may be a steep time course. Then there is only a doubt. */
   private Optional<Doubt> units() {
     int last = shape.length - 1;
     double[][] sums = IntStream.range(0, shape.length).mapToObj(this::sums).toArray(double[][]::new);
+    if (shape[last] >= MIN_UNITS && roughness(sums[last]) < MAX_NORMALISED) {
+      return Optional.empty();
+    }
     double least = MIN_CONTRAST * Math.max(1, roughness(sums[last]));
     boolean lastIsSmooth = isSmooth(sums[last]) && shape[last] >= MIN_SMOOTH_LENGTH;
     IntPredicate differs = axis -> roughness(sums[axis]) > (lastIsSmooth && !isSmooth(sums[axis]) ? least / MAX_NOISE : least);
-    boolean contradicted = shape[last] >= MIN_UNITS && possible.stream().map(order -> order.indexOf("unit"))
-        .anyMatch(axis -> axis != last && roughness(sums[axis]) > least && !isSmooth(sums[axis]));
+    double leastChange = MIN_RELATIVE_CONTRAST * relativeChange(sums[last]);
+    boolean contradicted = shape[last] >= MIN_UNITS && !isSorted(sums[last]) && possible.stream().map(order -> sums[order.indexOf("unit")])
+        .anyMatch(own -> roughness(own) > least && relativeChange(own) > leastChange && !isSmooth(own));
     return doubt(
         "which differ like those of units along another axis than the last",
         order -> order.indexOf("unit") != last && differs.test(order.indexOf("unit")), contradicted);
@@ -102,7 +110,7 @@ final class AxisEvidence {
   /** Mean responses of many units can have few bins, but these units differ. */
   private Optional<Doubt> shortTime() {
     return shape.length == 2 && shape[1] > UNITS_PER_BIN * shape[0] && shape[0] > 1
-        ? doubt("which would be far more units than bins", _ -> true, roughness(sums(1)) < MAX_NOISE)
+        ? doubt("which would be far more units than bins", _ -> true, roughness(sums(1)) < MAX_NOISE && !isSorted(sums(1)))
         : Optional.empty();
   }
 
@@ -164,6 +172,20 @@ final class AxisEvidence {
       squares[i] = difference * difference / (sums[i + 1] + sums[i]);
     }
     return sums.length < MIN_UNITS ? 0 : Quantiles.of(squares).median();
+  }
+
+  /** The median difference between neighbours, relative to their sum. */
+  private static double relativeChange(double[] sums) {
+    return Quantiles
+        .of(IntStream.range(1, sums.length).mapToDouble(i -> Math.abs(sums[i] - sums[i - 1]) / (sums[i] + sums[i - 1])).toArray())
+        .median();
+  }
+
+  /** Whether the values rise or fall from one end to the other, apart from noise. */
+  private static boolean isSorted(double[] sums) {
+    int lag = Math.max(1, sums.length / MIN_SMOOTH_LENGTH);
+    return Math.abs(IntStream.range(lag, sums.length).mapToDouble(i -> Math.signum(sums[i] - sums[i - lag])).average().orElse(0))
+        > MIN_SORTED;
   }
 
   private static boolean isSmooth(double[] sums) {

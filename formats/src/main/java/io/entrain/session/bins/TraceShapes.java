@@ -8,6 +8,7 @@ import io.entrain.session.reading.ReadingLog;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +32,7 @@ record TraceShapes(float[] traces, int frames, int cells, double frameS) {
   private static final double MIN_STANDARD_ERRORS = 5;
   /** Denoised fluorescence decreases in more than this share of its frames, and deconvolved traces in half of them. */
   private static final double MIN_DECREASES = 0.7;
+  private static final double MAX_SMOOTHNESS = 0.4;
   private static final double MAX_BASELINE_HZ = 100;
 
   /**
@@ -39,8 +41,9 @@ record TraceShapes(float[] traces, int frames, int cells, double frameS) {
    * @param skewness that of its changes
    * @param correlation that of the values before and after a change, without the noise of single frames
    * @param decreases their share of the changes from one frame to the next
+   * @param smoothness the correlation of successive changes, which is near 1 for smoothed rates and negative for noise
    */
-  private record Shape(DoubleSummaryStatistics values, double skewness, double correlation, double decreases) {
+  private record Shape(DoubleSummaryStatistics values, double skewness, double correlation, double decreases, double smoothness) {
     boolean hasBaseline() {
       return values.getCount() >= MIN_FRAMES && values.getMin() > MAX_BASELINE * values.getAverage();
     }
@@ -58,20 +61,24 @@ record TraceShapes(float[] traces, int frames, int cells, double frameS) {
     double[] skewness = shapes.stream().mapToDouble(Shape::skewness).filter(Double::isFinite).toArray();
     double standardError = Math.sqrt(6.0 * lag() / longest / skewness.length);
     boolean asymmetric = longest * frameS >= MIN_DURATION_S && Vectors.mean(skewness) > MIN_STANDARD_ERRORS * standardError;
-    boolean decays = asymmetric && Vectors.mean(skewness) > MIN_SKEWNESS
-        && Quantiles.of(shapes.stream().mapToDouble(Shape::correlation).toArray()).median() > MIN_CORRELATION;
-    boolean denoised = decays && Quantiles.of(shapes.stream().mapToDouble(Shape::decreases).toArray()).median() > MIN_DECREASES;
+    boolean decays = asymmetric && Vectors.mean(skewness) > MIN_SKEWNESS && median(shapes, Shape::correlation) > MIN_CORRELATION;
+    boolean denoised = decays && median(shapes, Shape::decreases) > MIN_DECREASES;
+    boolean abrupt = denoised || median(shapes, Shape::smoothness) < MAX_SMOOTHNESS;
     double meanHz = shapes.stream().mapToDouble(shape -> shape.values.getAverage()).average().orElse(0) / frameS;
     String raised = name + " stays far above 0, like raw fluorescence; " + ImagingTraces.DECONVOLVE;
     String slow = name + " rises quickly and decays slowly, like the fluorescence of calcium imaging; " + ImagingTraces.DECONVOLVE;
     String ifRates = ". If it has firing rates, say so with --values rates";
-    if (baseline && (deconvolved || asymmetric || meanHz > MAX_BASELINE_HZ)) {
+    if (baseline && (deconvolved || asymmetric && abrupt || meanHz > MAX_BASELINE_HZ)) {
       throw new ConfigException(raised + ifRates);
-    } else if (decays && !deconvolved) {
+    } else if (decays && abrupt && !deconvolved) {
       throw new ConfigException(slow + ifRates + ", and if it is deconvolved already, with --values deconvolved");
-    } else if (denoised || baseline) {
-      log.note(Note.doubt(denoised ? slow : raised + ifRates));
+    } else if (deconvolved ? denoised : decays || baseline) {
+      log.note(Note.doubt((decays ? slow : raised) + ifRates));
     }
+  }
+
+  private static double median(List<Shape> shapes, ToDoubleFunction<Shape> measure) {
+    return Quantiles.of(shapes.stream().mapToDouble(measure).toArray()).median();
   }
 
   private int lag() {
@@ -91,12 +98,17 @@ record TraceShapes(float[] traces, int frames, int cells, double frameS) {
     double afterLag = 0;
     double decreases = 0;
     double increases = 0;
+    double stepSquares = 0;
+    double stepProducts = 0;
     for (int frame = 0; frame + lag + 1 < trace.length; frame++) {
       double change = trace[frame + lag] - trace[frame];
-      if (frame % frames + lag + 1 < frames && Double.isFinite(change + trace[frame + 1] + trace[frame + lag + 1])) {
+      if (frame % frames + lag + 1 < frames && Double.isFinite(change + trace[frame + 1] + trace[frame + 2] + trace[frame + lag + 1])) {
         changes++;
-        decreases += trace[frame + 1] < trace[frame] ? 1 : 0;
-        increases += trace[frame + 1] > trace[frame] ? 1 : 0;
+        double step = trace[frame + 1] - trace[frame];
+        decreases += step < 0 ? 1 : 0;
+        increases += step > 0 ? 1 : 0;
+        stepSquares += step * step;
+        stepProducts += step * (trace[frame + 2] - trace[frame + 1]);
         squares += change * change;
         cubes += change * change * change;
         nextFrame += (trace[frame] - mean) * (trace[frame + 1] - mean);
@@ -104,6 +116,8 @@ record TraceShapes(float[] traces, int frames, int cells, double frameS) {
       }
     }
     double variance = squares / changes;
-    return new Shape(values, cubes / changes / (variance * Math.sqrt(variance)), afterLag / nextFrame, decreases / (decreases + increases));
+    return new Shape(
+        values, cubes / changes / (variance * Math.sqrt(variance)), afterLag / nextFrame, decreases / (decreases + increases),
+        stepProducts / stepSquares);
   }
 }

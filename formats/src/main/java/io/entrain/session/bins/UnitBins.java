@@ -82,7 +82,9 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
       throw ImagingTraces.refusal(name);
     }
     boolean deconvolved = Meaning.DECONVOLVED.fits(name) && Arrays.stream(activity).anyMatch(value -> value % 1 > 0);
-    return deconvolved ? options.withValues(Values.DECONVOLVED) : BinnedTable.withNamedValues(name, Meaning.RATES.fits(name), options, log);
+    return deconvolved
+        ? options.withValues(Values.DECONVOLVED)
+        : BinnedTable.withNamedValues(name, Meaning.RATES.occursIn(name), options, log);
   }
 
   /** Assigns each further column that the rows need to the units, to the trials, or to both. */

@@ -27,6 +27,8 @@ final class UnitColumns {
   /** A column that keeps a value other than 0 for so many rows, on average, describes trials. */
   private static final int MIN_RUN = 5;
   private static final double MIN_NEGATIVE = 0.05;
+  /** Fewer columns do not show what is usual. */
+  private static final int MIN_REFERENCE = 3;
   private static final int MAX_LISTED = 5;
 
   private final List<String> header;
@@ -111,7 +113,7 @@ final class UnitColumns {
         .filter(trait -> 2 * reference.stream().filter(column -> has(column, trait)).count() >= reference.size())
         .collect(Collectors.toSet());
     // Among a few rates with free names, a step or a ramp may be a target like any other.
-    boolean mayBeTargets = numbered.isEmpty() && usual.contains(Trait.FRACTIONS) && !hasTrials;
+    boolean mayBeTargets = numbered.isEmpty() && !hasTrials && (usual.contains(Trait.FRACTIONS) || reference.size() < MIN_REFERENCE);
     Map<Integer, String> others = new LinkedHashMap<>();
     List<String> doubtful = new ArrayList<>();
     Set<Integer> certain = Set.copyOf(numbered);

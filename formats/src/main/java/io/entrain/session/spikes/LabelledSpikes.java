@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -54,7 +53,7 @@ public record LabelledSpikes(
 
   /** Some of the spikes. */
   LabelledSpikes select(int[] chosen) {
-    Map<SpikeLabels, SpikeLabels> selected = new IdentityHashMap<>();
+    IdentityHashMap<SpikeLabels, SpikeLabels> selected = new IdentityHashMap<>();
     UnaryOperator<SpikeLabels> select = column -> selected.computeIfAbsent(column, _ -> column.select(chosen));
     return new LabelledSpikes(
         Vectors.select(timesS, chosen), columns.stream().map(select).toList(), select.apply(unit), trial.map(select), group, areArrays);

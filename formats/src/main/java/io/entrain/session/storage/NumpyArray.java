@@ -235,7 +235,7 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       }
     }
 
-    public Optional<String[]> texts() {
+    Optional<String[]> texts() {
       return texts.length == 0 ? Optional.empty() : Optional.of(texts);
     }
   }
