@@ -4,7 +4,7 @@ import csv
 import os
 import re
 from pathlib import Path
-from typing import Any, Iterable, Mapping, Optional, Sequence, Union
+from typing import Any, Iterable, Mapping, Optional, Sequence, Union, cast
 
 import h5py
 import numpy as np
@@ -32,6 +32,9 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
     """
     file = folder / "session.h5"
     keys = None  # lists and arrays do not name their units
+    if _is_grouped_series(session):
+        series = cast(Any, session)
+        session = series.to_frame(series.name or "value")
     if isinstance(session, (str, os.PathLike)):
         file = Path(session)
     elif hasattr(session, "session_start_time"):
@@ -59,6 +62,11 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
     given = {} if units is None else dict(units.items()) if keys is None else joined(units, keys)
     _describe_units({**_metadata(session), **given}, file)
     return file
+
+
+def _is_grouped_series(session: Any) -> bool:
+    """Whether it is a Series of numbers with several levels in its index, as ``groupby`` returns it."""
+    return hasattr(session, "to_frame") and getattr(getattr(session, "index", None), "nlevels", 1) > 1 and session.dtype != object
 
 
 def _unit_column(table: Any) -> Optional[str]:

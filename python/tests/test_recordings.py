@@ -10,6 +10,7 @@ from typing import Any
 from unittest import mock
 
 import numpy as np
+import pandas as pd
 
 import entrain_client as entrain
 from entrain_client.experiment import read_table
@@ -51,7 +52,8 @@ class RecordingsTest(unittest.TestCase):
         counts = np.random.default_rng(1).poisson([0.2, 0.6, 0.3, 0.8], (TRIALS, 25, 4))
         trial, step, unit = np.indices(counts.shape).reshape(3, -1)
         columns = {"trial": trial, "unit": unit, "bin": step, "count": counts.ravel()}
-        for table in columns, {name: values[counts.ravel() > 0] for name, values in columns.items()}:
+        without_zeros = pd.DataFrame(columns).query("count > 0")
+        for table in columns, without_zeros, without_zeros.groupby(["trial", "unit", "bin"])["count"].sum():
             np.testing.assert_allclose(self.convert(table, source_bin=0.02).rates_hz[0], counts.mean(axis=0) / 0.02, rtol=1e-5)
         trials = [own[: 25 - 5 * (index % 2)] for index, own in enumerate(counts)]
         for matrices in trials, [own.T for own in trials]:
