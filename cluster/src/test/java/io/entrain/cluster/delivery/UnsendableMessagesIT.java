@@ -125,10 +125,11 @@ class UnsendableMessagesIT {
     assertThat(reasonOfFailure(TestCluster.submit(leader, kind.getSimpleName(), 6))).isEqualTo(reason(kind));
   }
 
+  /** The process of the last case outlives its run, and its end would take the fault of a later case. */
   @ParameterizedTest
   @ValueSource(
-      classes = {ShardProtocol.StartJob.class, JobProtocol.Started.class, JobProtocol.Ready.class, JobProtocol.RunTask.class,
-        JobProtocol.Ended.class})
+      classes = {ShardProtocol.StartJob.class, JobProtocol.Started.class, JobProtocol.Ready.class, JobProtocol.Ended.class,
+        JobProtocol.RunTask.class})
   void shouldFailAJobWithTheReason(Class<?> kind) throws Exception {
     SmallNetwork.init(root.resolve(kind.getSimpleName()));
     UNWRITABLE.set(kind);
