@@ -4,6 +4,7 @@ import hashlib
 import http.client
 import json
 import os
+import socket
 import ssl
 import time
 import urllib.error
@@ -280,7 +281,8 @@ class Cluster:
     ) -> _T:
         headers = {"Authorization": f"Bearer {self._token}", **headers}
         problems = []
-        for address in list(self._addresses):
+        attempts = list(self._addresses)
+        for address in attempts:
             request = urllib.request.Request(f"{address}/api/v1/{path}", data=data, headers=headers, method=method)
             try:
                 with urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context) as response:
@@ -290,7 +292,10 @@ class Cluster:
                     raise (transfer.RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
                 problems.append(f"{address}: {_detail(e)}")
             except (OSError, ValueError, http.client.HTTPException) as e:
-                problems.append(f"{address}: {getattr(e, 'reason', None) or e}")
+                if isinstance(e, socket.timeout) and attempts.count(address) == 1:
+                    attempts.append(address)  # a firewall may have forgotten the connection, so a new one may work
+                else:
+                    problems.append(f"{address}: {getattr(e, 'reason', None) or e}")
             else:
                 self._addresses.remove(address)
                 self._addresses.insert(0, address)
