@@ -210,6 +210,9 @@ class LostMessagesIT {
         ConvertOptions.defaults().trials(Files.writeString(folder.resolve("trials.csv"), trials)).window(0, 0.16).folds(2)).file();
     FitSpec spec = new FitSpec(1, Inputs.NONE, List.of(), List.of(), null, true, 200, 1L, List.of("dt = 1 ms", "penlambda = 1000"));
     FitJob.run(new FitJob.Request(folder.resolve("fit"), recording, spec), ALONE);
+    // The fit must get node a, so that its reports cross the network. The run before it frees its nodes only after its end.
+    Awaitility.await().atMost(TIMEOUT).until(
+        () -> ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new).nodes().stream().allMatch(each -> each.run().isEmpty()));
     awaitEnd(submit("fit", RunOptions.of(new Job.Fit("step.h5", spec, null)), 1), RunState.COMPLETED);
     assertSameFiles(folder.resolve("root/fit"), folder.resolve("fit"), "test\\.h5", 1);
   }
