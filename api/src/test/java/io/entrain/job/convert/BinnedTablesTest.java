@@ -85,6 +85,15 @@ class BinnedTablesTest {
   }
 
   @Test
+  void shouldKeepSpikesWhoseTimesAreNumbersOfFrames() {
+    Path file = spikes(
+        "trial,side,neuron,frame,amplitude", bin -> bin.trial() + "," + KnownBins.side(bin.trial()) + "," + bin.unit() + "," + bin.bin());
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("frame only numbers its time");
+    options.samplingRate(1 / KnownBins.BIN_S);
+    TRUTH.assertRates(convert(file), "frames");
+  }
+
+  @Test
   void shouldNotIgnoreAnOptionOfBinnedActivity() {
     Path file = spikes("trial,side,neuron,time,amplitude", BinnedTablesTest::key);
     options.values("counts");

@@ -74,7 +74,7 @@ public record LongTable(
     LabelledSpikes scaled = RowTimes.inSeconds(rows, options);
     int sample = Math.min(scaled.timesS().length, Occupancy.SAMPLE);
     OptionalDouble stepS = new ClockTimes(scaled.timesS(), sample, rows.combine(rows.trial().stream().toList())).stepS();
-    boolean expected = !chosen.isEmpty() || Meaning.BIN.fits(time);
+    boolean expected = !chosen.isEmpty() || Meaning.BIN.fits(time) && !candidates.stream().allMatch(Meaning.SPIKE_FEATURE::occursIn);
     if (stepS.isEmpty()) {
       return asSpikes(candidates, expected, "the times are no multiples of a bin width", options, log);
     }

@@ -7,10 +7,12 @@ import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
+import io.entrain.session.Meaning;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AreaColumn;
+import io.entrain.session.reading.MissingOption;
 import io.entrain.session.reading.Numbering;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
@@ -125,6 +127,9 @@ public final class SpikeRows {
   }
 
   private Recording spikes(LabelledSpikes rows, ReadingLog log) {
+    if (Meaning.BIN.fits(header.get(time)) && options.samplingHz().isEmpty() && Arrays.stream(times).allMatch(each -> each % 1 == 0)) {
+      throw MissingOption.refusal("--sampling-rate", "30", "each row is a spike, and " + header.get(time) + " only numbers its time");
+    }
     options.toSeconds(times, log);
     Trials separate = options.trials().separate().orElseGet(Trials::none);
     Optional<BetweenTrials> between = BetweenTrials.of(rows);
