@@ -71,7 +71,7 @@ public record JobContext(
 
   /** A data directory whose trials run on this hardware, or on shards. */
   LocalExperiment experiment(ExperimentDirectory directory, Backend hardware) {
-    return new LocalExperiment(directory, hardware, otherNodes.shardsFor(directory.path()));
+    return new LocalExperiment(directory, hardware, otherNodes.shardsFor(directory.path()), null);
   }
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */

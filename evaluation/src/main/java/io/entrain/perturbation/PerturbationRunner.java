@@ -3,7 +3,6 @@ package io.entrain.perturbation;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentFiles;
@@ -11,6 +10,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.files.Directories;
+import io.entrain.metrics.CurrentMeter;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
@@ -234,17 +234,17 @@ public final class PerturbationRunner {
         .toList();
     // The standard errors of effects need independent trials.
     TrialBatch batch = new TrialBatch(TestRunner.STREAM, false, trials, change.neurons(), change.feedForwardRates());
-    List<TrialResponse> responses = network.run(batch, (index, inputs, simulation) -> {
+    CurrentMeter meter = network.meter(ResponseRecorder.currents(config.time(), bins));
+    List<TrialResponse> responses = network.run(batch, meter, (index, inputs, simulation) -> {
       int task = index % tasks;
-      ResponseRecorder recorder =
-          new ResponseRecorder(RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), inputs.targets(), bins);
+      ResponseRecorder recorder = new ResponseRecorder(config.time(), neurons, bins);
       TrialObserver observer = spikes == null
           ? _ -> recorder
           : range -> recorder.and(spikes.log().observer(task * options.trials() + index / tasks).observe(range))
               .and(spikes.totals().get(task).trial(inputs).observe(range));
-      int[] _ = simulation.apply(observer);
+      TestedNetwork.Outcome outcome = simulation.apply(observer);
       progress.advanced("trials", done.incrementAndGet(), total);
-      return recorder.response();
+      return recorder.response(outcome.currents());
     }, _ -> {});
     return IntStream.range(0, tasks)
         .mapToObj(task -> IntStream.range(0, options.trials()).mapToObj(trial -> responses.get(trial * tasks + task)).toList()).toList();

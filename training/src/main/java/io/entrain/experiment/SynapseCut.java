@@ -1,11 +1,15 @@
 package io.entrain.experiment;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.NetworkModel;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /** Synapses of a network that have no effect: their weights are 0. A model may be that of a whole network, or of a range of its neurons. */
@@ -30,6 +34,15 @@ public final class SynapseCut {
     this.tonicWeights = tonicWeights;
     tonicInput = neurons.feedForward() - 1;
     condition = neurons.synapses("--cut", text);
+  }
+
+  /** The cut with this {@link #text} and these {@link #tonicWeights} in the network of a data directory; empty if the text is. */
+  public static Optional<SynapseCut> read(String text, double[] tonicWeights, Path directory, ExperimentConfig config) {
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    AttributeTable neurons = NeuronAttributes.read(directory, config.population().neurons());
+    return Optional.of(new SynapseCut(text, new ChoosableNeurons(neurons, config.population()), tonicWeights));
   }
 
   /** The condition as the user wrote it. */

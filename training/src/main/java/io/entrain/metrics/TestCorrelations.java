@@ -50,6 +50,9 @@ public record TestCorrelations(
     }
   }
 
+  /** The content of {@link Sums}, which one process passes to another. */
+  public record Totals(long[][] currents, long[] correlations, int[] trials, long[] squares, int[] added) {}
+
   /**
    * Sums over the trials of one task. They are in fixed point, so that they do not depend on the order in which the trials end.
    * Thread-safe.
@@ -116,6 +119,26 @@ public record TestCorrelations(
         }
         for (int row = 0; row < currents.length; row++) {
           addCurrents(row, averages[row], range);
+        }
+      }
+    }
+
+    /** The arrays are not copied, so no trial must be added afterwards. */
+    synchronized Totals totals() {
+      return new Totals(currents, correlations, trials, squares, added);
+    }
+
+    /** Adds the sums over other trials with the same targets. */
+    synchronized void add(Totals other) {
+      for (int neuron = 0; neuron < correlations.length; neuron++) {
+        correlations[neuron] += other.correlations[neuron];
+        trials[neuron] += other.trials[neuron];
+        squares[neuron] += other.squares[neuron];
+        added[neuron] += other.added[neuron];
+      }
+      for (int row = 0; row < currents.length; row++) {
+        for (int neuron = 0; neuron < correlations.length; neuron++) {
+          currents[row][neuron] += other.currents[row][neuron];
         }
       }
     }

@@ -23,11 +23,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Initialises, trains and tests the experiment in a data directory, in this process and without actors. All methods block until they are
  * finished. While one of them writes to the directory, no other program can.
+ *
+ * @param shards simulate the trials without learning of a network that does not fit into this process; null: it fits
+ * @param division simulates some of these trials if it fits; null: there are no other processes
  */
-public record LocalExperiment(ExperimentDirectory directory, Backend backend, @Nullable RemoteTrials shards) {
-  /** An experiment whose trials this process simulates, too. Otherwise, {@code shards} simulate those without learning. */
+public record LocalExperiment(
+    ExperimentDirectory directory, Backend backend, @Nullable RemoteTrials shards, @Nullable TrialDivision division) {
+  /** An experiment whose trials this process simulates alone. */
   public LocalExperiment(ExperimentDirectory directory, Backend backend) {
-    this(directory, backend, null);
+    this(directory, backend, null, null);
   }
 
   /**

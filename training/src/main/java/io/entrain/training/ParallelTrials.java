@@ -2,13 +2,11 @@ package io.entrain.training;
 
 import io.entrain.parallel.Parallel;
 import io.entrain.simulation.LocalNetworkPart;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /** Runs trials without learning side by side, each on its own copy of the network. */
 public final class ParallelTrials {
@@ -42,24 +40,20 @@ public final class ParallelTrials {
    * @param completed receives the results in order, as soon as they are known; on any of the threads, but one at a time
    */
   public <T> List<T> run(int count, Trial<T> trial, Consumer<T> completed) {
-    Map<Integer, T> early = new HashMap<>();
-    List<T> results = new ArrayList<>();
-    return Parallel.withThreads(parallel, () -> {
-      Parallel.forEach(count, number -> {
-        T result = onIdleNetwork(trial, number);
-        synchronized (early) {
-          early.put(number, result);
-          while (early.containsKey(results.size())) {
-            results.add(early.remove(results.size()));
-            completed.accept(results.getLast());
-          }
-        }
-      });
-      return results;
+    OrderedResults<T> results = new OrderedResults<>(completed);
+    forEach(count, (network, number) -> results.add(number, trial.run(network, number)));
+    return results.all();
+  }
+
+  /** Runs {@code count} trials. Each gets a network, and its number from 0. */
+  void forEach(int count, ObjIntConsumer<LocalNetworkPart> trial) {
+    Parallel.withThreads(parallel, () -> {
+      Parallel.forEach(count, number -> onIdleNetwork(trial, number));
+      return count;
     });
   }
 
-  private <T> T onIdleNetwork(Trial<T> trial, int number) {
+  private void onIdleNetwork(ObjIntConsumer<LocalNetworkPart> trial, int number) {
     LocalNetworkPart network;
     try {
       network = idle.take();
@@ -68,7 +62,7 @@ public final class ParallelTrials {
       throw new IllegalStateException("interrupted while testing", e);
     }
     try {
-      return trial.run(network, number);
+      trial.accept(network, number);
     } finally {
       idle.add(network);
     }

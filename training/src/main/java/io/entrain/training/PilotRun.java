@@ -2,6 +2,7 @@ package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ProgressListener;
+import io.entrain.metrics.CurrentMeter;
 import io.entrain.simulation.RangeView;
 import io.entrain.simulation.SpikeObserver;
 import java.util.Arrays;
@@ -31,17 +32,21 @@ public final class PilotRun {
    * @param threads does not change the result
    */
   public static List<Spikes> simulate(LocalExperiment experiment, String stream, int trials, int threads, ProgressListener progress) {
-    TestedNetwork network = TestedNetwork.open(experiment, null, threads, _ -> {});
+    return simulate(TestedNetwork.open(experiment, null, threads, _ -> {}), stream, trials, progress);
+  }
+
+  /** The same with any network. */
+  public static List<Spikes> simulate(TestedNetwork network, String stream, int trials, ProgressListener progress) {
     return simulate(network, TrialBatch.of(stream, true, trials, network.experiment().tasks().size()), "trials of the pilot run", progress);
   }
 
   /** Simulates any trials. {@code phase}: their name for the listener. */
   public static List<Spikes> simulate(TestedNetwork network, TrialBatch batch, String phase, ProgressListener progress) {
     AtomicInteger done = new AtomicInteger();
-    return network.run(batch, (trial, _, simulation) -> {
+    return network.run(batch, network.meter(CurrentMeter.Request.NONE), (trial, _, simulation) -> {
       int task = batch.trials().get(trial).task();
       Recorder recorder = new Recorder(network.experiment().config());
-      int[] _ = simulation.apply(_ -> recorder);
+      TestedNetwork.Outcome _ = simulation.apply(_ -> recorder);
       progress.advanced(phase, done.incrementAndGet(), batch.trials().size());
       return recorder.spikes(task);
     }, _ -> {});

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
-/** A trial that shards have simulated. Its observers see the same as if this process had simulated the whole network on one thread. */
+/** A trial that other processes have simulated. Its observers see the same as if this one had simulated it on one thread. */
 final class RecordedTrial implements RecordedView {
   private final NeuronRange range;
   private final int steps;
@@ -34,10 +34,19 @@ final class RecordedTrial implements RecordedView {
 
   /** {@code parts}: those of all partitions, in any order. */
   RecordedTrial(ExperimentConfig config, List<Part> parts) {
+    this(config, parts, parts.stream().flatMapToLong(part -> Arrays.stream(part.spikes)).sorted().toArray());
+  }
+
+  /** A trial for observers that need nothing but its spikes. */
+  RecordedTrial(ExperimentConfig config, TrialSpikes spikes) {
+    this(config, List.of(), spikes.withSteps());
+  }
+
+  private RecordedTrial(ExperimentConfig config, List<Part> parts, long[] spikes) {
     range = new NeuronRange(0, config.population().neurons());
     steps = config.time().steps();
     this.parts = parts;
-    spikes = parts.stream().flatMapToLong(part -> Arrays.stream(part.spikes)).sorted().toArray();
+    this.spikes = spikes;
   }
 
   /** Passes the trial to an observer, and returns the number of spikes of each neuron. */

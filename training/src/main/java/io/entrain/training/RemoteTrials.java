@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Shards in other processes that simulate trials for this one. Orders and results pass through a {@link TrialFolder}. */
 @FunctionalInterface
 public interface RemoteTrials {
+  /** In a data directory, the folder through which other processes get a batch of trials, and return their results. */
+  String FOLDER = ".trials";
+
   /**
    * What the shards are asked for.
    *

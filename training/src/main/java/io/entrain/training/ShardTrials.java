@@ -3,10 +3,8 @@ package io.entrain.training;
 import io.entrain.checkpoint.CheckpointContent;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.NetworkCut;
-import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.metrics.PartSummary;
 import io.entrain.network.NeuronRange;
@@ -47,11 +45,7 @@ public final class ShardTrials {
     folder = new TrialFolder(directory, request.folder());
     TrialFolder.Order order = folder.readOrder(config);
     batch = order.batch();
-    SynapseCut cut = order.cut().isEmpty()
-        ? null
-        : new SynapseCut(
-            order.cut(), new ChoosableNeurons(NeuronAttributes.read(directory, config.population().neurons()), config.population()),
-            order.tonicWeights());
+    SynapseCut cut = SynapseCut.read(order.cut(), order.tonicWeights(), directory, config).orElse(null);
     NetworkModel model = cut == null ? experiment.model() : cut.applyTo(experiment.model());
     network = LocalNetworkPart.withoutLearning(backend, model, shards.partitions(), remote);
     if (request.checkpoint() != null) {

@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.NeuronAttributes;
@@ -15,15 +14,16 @@ import io.entrain.input.TrialCurrents;
 import io.entrain.learning.InputLists;
 import io.entrain.learning.Sharing;
 import io.entrain.metrics.CountCorrelations;
+import io.entrain.metrics.CurrentMeter;
 import io.entrain.metrics.FiringRate;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SourceCurrents;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.metrics.SpikeLog;
+import io.entrain.metrics.SpikeStepRecorder;
 import io.entrain.metrics.SpikeTotals;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
-import io.entrain.metrics.TrialRecorder;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.simulation.TrialObserver;
@@ -52,7 +52,6 @@ public final class TestRunner {
   private final ExperimentConfig config;
   private final RecordedUnits units;
   private int[] chosen;
-  private final List<TestCorrelations.Sums> correlations;
   private final List<SpikeTotals> spikeTotals;
   private final OverviewRecorder overview;
   private final TestOptions options;
@@ -72,7 +71,6 @@ public final class TestRunner {
     this.progress = progress;
     units = RecordedUnits.of(config);
     chosen = chosen();
-    correlations = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
     spikeTotals = experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList();
     overview = new OverviewRecorder(network);
   }
@@ -134,7 +132,8 @@ public final class TestRunner {
     int[] shown = options.neurons() == null ? shown(attributes) : new int[0];
     chosen = IntStream.concat(Arrays.stream(chosen), Arrays.stream(shown)).distinct().toArray();
     sources = sources(attributes);
-    List<TimedTrial> trials = runAll(listener);
+    CurrentMeter meter = network.meter(CurrentMeter.Request.ofTest(chosen));
+    List<TimedTrial> trials = runAll(meter, listener);
     TargetRates targetRates = network.targetRates(chosen);
     SynapseTable plastic = experiment.model().plasticSynapses();
     InputLists inputs = new InputLists(plastic, plastic.rows(), Sharing.OF_INPUTS);
@@ -147,8 +146,8 @@ public final class TestRunner {
       List<TimedTrial> ofTask = IntStream.range(0, options.trials()).mapToObj(trial -> trials.get(trial * tasks + first)).toList();
       Map<String, float[][]> means = sources.isEmpty() ? Map.of() : sources.get(task).means();
       results.add(new TestResults.Task(targets(task), targetRates.hz()[task], ofTask.stream().map(TimedTrial::trial).toList(), means));
-      TestCorrelations trained = correlations.get(task).correlations(followers(task), countCorrelations(ofTask, inputs));
-      ofNetwork.add(heldOut.length == 0 ? trained : trained.with(correlations.get(task).heldOut(heldOut, heldOutRates.hz()[task])));
+      TestCorrelations trained = meter.sums(task).correlations(followers(task), countCorrelations(ofTask, inputs));
+      ofNetwork.add(heldOut.length == 0 ? trained : trained.with(meter.sums(task).heldOut(heldOut, heldOutRates.hz()[task])));
     }
     TimeConfig time = config.time();
     return new TestResults(
@@ -173,15 +172,15 @@ public final class TestRunner {
     if (options.trials() < CHOICE_TRIALS) {
       return new int[0];
     }
-    List<TestCorrelations.Sums> sums = experiment.tasks().stream().map(task -> new TestCorrelations.Sums(task.targets())).toList();
+    CurrentMeter meter = network.meter(CurrentMeter.Request.ofTest(new int[0]));
     AtomicInteger finished = new AtomicInteger();
-    network.run(TrialBatch.of(stream(), isAntithetic(), CHOICE_TRIALS, tasks), (trial, _, simulation) -> {
-      int[] _ = simulation.apply(recorder(new int[0], sums.get(trial % tasks)));
+    network.run(TrialBatch.of(stream(), isAntithetic(), CHOICE_TRIALS, tasks), meter, (trial, _, simulation) -> {
+      TestedNetwork.Outcome _ = simulation.apply(TrialObserver.NONE);
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
     }, _ -> {});
     List<double[]> fits = IntStream.range(0, tasks)
-        .mapToObj(task -> sums.get(task).correlations(followers(task), Optional.empty()).meanOfTrials()).toList();
+        .mapToObj(task -> meter.sums(task).correlations(followers(task), Optional.empty()).meanOfTrials()).toList();
     double[] mean = IntStream.range(0, units.allNeurons())
         .mapToDouble(
             neuron -> fits.stream().allMatch(task -> Double.isNaN(task[neuron]))
@@ -194,10 +193,6 @@ public final class TestRunner {
   /** The neurons whose currents follow their targets all the time. Hidden neurons are not scored. */
   private IntPredicate followers(int task) {
     return neuron -> !units.isHidden(neuron) && experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
-  }
-
-  private TrialRecorder recorder(int[] neurons, TestCorrelations.Sums sums) {
-    return new TrialRecorder(RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), neurons, sums);
   }
 
   private List<SourceCurrents> sources(AttributeTable attributes) {
@@ -241,11 +236,11 @@ public final class TestRunner {
   }
 
   /** Runs all trials of all tasks. Returns them in order of trial, then task. */
-  private List<TimedTrial> runAll(TrainingListener listener) {
+  private List<TimedTrial> runAll(CurrentMeter meter, TrainingListener listener) {
     int tasks = experiment.tasks().size();
     TrialBatch batch = TrialBatch.of(stream(), isAntithetic(), options.trials(), tasks);
     AtomicInteger next = new AtomicInteger();
-    return network.run(batch, (trial, inputs, simulation) -> {
+    return network.run(batch, meter, (trial, inputs, simulation) -> {
       TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);
       progress.advanced("trials", done.incrementAndGet(), batch.trials().size());
       return result;
@@ -255,11 +250,11 @@ public final class TestRunner {
     });
   }
 
-  private TimedTrial runOne(int trial, int task, RandomTrialInputs inputs, Function<TrialObserver, int[]> simulation) {
+  private TimedTrial runOne(int trial, int task, RandomTrialInputs inputs, Function<TrialObserver, TestedNetwork.Outcome> simulation) {
     long start = System.nanoTime();
 
-    TrialRecorder recorder = recorder(chosen, correlations.get(task));
-    List<TrialObserver> observers = new ArrayList<>(List.of(recorder, spikeTotals.get(task).trial(inputs), overview.trial(task)));
+    SpikeStepRecorder recorder = new SpikeStepRecorder(units.allNeurons(), chosen);
+    List<TrialObserver> observers = new ArrayList<>(List.of(_ -> recorder, spikeTotals.get(task).trial(inputs), overview.trial(task)));
     SpikeLog log = spikes;
     if (log != null) {
       observers.add(log.observer(task * options.trials() + trial / experiment.tasks().size()));
@@ -268,13 +263,14 @@ public final class TestRunner {
     if (currents != null) {
       observers.add(currents);
     }
-    int[] counts = simulation.apply(together(observers));
+    TestedNetwork.Outcome outcome = simulation.apply(together(observers));
+    int[] counts = outcome.counts();
     if (currents != null) {
       currents.complete(inputs);
     }
     double rate = FiringRate.hz(counts, 0, units.count(), config.time().dtMs(), config.time().steps());
     return new TimedTrial(
-        new TestResults.Trial(recorder.currents(), recorder.spikeSteps(), rate), counts, (System.nanoTime() - start) * 1e-9);
+        new TestResults.Trial(outcome.currents().currents(), recorder.spikeSteps(), rate), counts, (System.nanoTime() - start) * 1e-9);
   }
 
   private static TrialObserver together(List<TrialObserver> observers) {

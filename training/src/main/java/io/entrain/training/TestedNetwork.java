@@ -8,13 +8,17 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.Experiment;
+import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.experiment.TargetRates;
+import io.entrain.experiment.TaskTables;
 import io.entrain.learning.LearnedRows;
+import io.entrain.metrics.CurrentMeter;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.SpikeTotals;
 import io.entrain.network.NeuronRange;
+import io.entrain.parallel.Parallel;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
@@ -26,12 +30,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network with the weights of a checkpoint, for trials without learning. This process simulates them side by side, or else shards
- * simulate them one after the other; observers see the same. With shards, this process holds only the plastic synapses and the targets.
+ * A network with the weights of a checkpoint, for trials without learning. This process simulates them side by side, and may leave some to
+ * other nodes. If the network does not fit into it, shards simulate them one after the other, and it holds only the plastic synapses and
+ * the targets. Observers see the same in all cases.
  */
 public final class TestedNetwork {
   /** With shards, the static synapses and the stimulus are read for about this number of neurons at a time. */
@@ -63,10 +69,13 @@ public final class TestedNetwork {
     /**
      * Evaluates the trial with this index in its batch.
      *
-     * @param simulation simulates the trial for an observer, and returns the number of spikes of each neuron; to be called once
+     * @param simulation simulates the trial for an observer, which must need nothing but spikes; to be called once
      */
-    T run(int index, RandomTrialInputs inputs, Function<TrialObserver, int[]> simulation);
+    T run(int index, RandomTrialInputs inputs, Function<TrialObserver, Outcome> simulation);
   }
+
+  /** The number of spikes of each neuron in a trial, and what was measured of its currents. */
+  public record Outcome(int[] counts, CurrentMeter.OfTrial currents) {}
 
   /**
    * Reads the network of a data directory.
@@ -83,6 +92,12 @@ public final class TestedNetwork {
         () -> slices(source, experiment).map(Experiment::digest).reduce(ExperimentDigest.NONE, ExperimentDigest::plus);
     WeightsId weightsId = load(source.directory().path(), experiment.config(), digest, wanted, network, warnings);
     return new TestedNetwork(source, experiment, network, weightsId, threads, null);
+  }
+
+  /** A network that is only in memory, with its initial weights. {@code source}: the experiment of which it is a part. */
+  public static TestedNetwork ofPart(LocalExperiment source, Experiment part, int threads) {
+    LocalExperiment alone = new LocalExperiment(source.directory(), source.backend());
+    return new TestedNetwork(alone, part, create(source.backend(), part.model()), WeightsId.UNTRAINED, threads, null);
   }
 
   private static Backend hardware(LocalExperiment source) {
@@ -169,42 +184,96 @@ public final class TestedNetwork {
     return balances;
   }
 
+  /** A new meter for the currents in one batch of trials. */
+  public CurrentMeter meter(CurrentMeter.Request request) {
+    return new CurrentMeter(request, experiment.config(), experiment.tasks().stream().map(TaskTables::targets).toList());
+  }
+
   /**
    * Runs trials, and returns their results in order.
    *
+   * @param meter measures their currents
    * @param completed receives the results in order, as soon as they are known; on any thread, but one at a time
    */
-  public <T> List<T> run(TrialBatch batch, Trial<T> trial, Consumer<T> completed) {
+  public <T> List<T> run(TrialBatch batch, CurrentMeter meter, Trial<T> trial, Consumer<T> completed) {
     RemoteTrials shards = source.shards();
     if (shards != null) {
-      return runOn(shards, batch, trial, completed);
+      return runOn(shards, batch, meter, trial, completed);
     }
     if (batch.trials().stream().anyMatch(each -> experiment.tasks().get(each.task()).stimulation().isPresent())) {
       experiment.requireSimulated(source.backend());
     }
-    int parallel = Math.clamp(source.backend().partitions(threads), 1, batch.trials().size());
+    OrderedResults<T> results = new OrderedResults<>(completed);
+    TrialDivision division = source.division();
+    double seconds = DividedBatch.seconds(batch, experiment.config());
+    if (division == null || batch.trials().size() < 2 || !division.isWorthwhile(seconds)) {
+      runHere(batch, IntStream.range(0, batch.trials().size()).toArray(), meter, trial, results);
+      return results.all();
+    }
+    Path directory = source.directory().path().toAbsolutePath();
+    List<int[]> parts = DividedBatch.parts(batch, seconds, source.backend().partitions(threads));
+    DividedBatch.Network stored = new DividedBatch.Network(directory, ExperimentIdentity.readOrCreate(directory).toString(), weightsId);
+    division.run(
+        new DividedBatch(stored, cutText(), tonicWeights(), batch, meter.request(), parts, seconds),
+        part -> runHere(batch, parts.get(part), meter, trial, results),
+        (simulated, part) -> {
+          meter.add(simulated.totals());
+          replay(batch, parts.get(part), simulated, trial, results);
+        });
+    return results.all();
+  }
+
+  /** {@code indices}: those of the trials in the batch. */
+  private <T> void runHere(TrialBatch batch, int[] indices, CurrentMeter meter, Trial<T> trial, OrderedResults<T> results) {
+    int parallel = Math.clamp(source.backend().partitions(threads), 1, indices.length);
     if (copies == null || copies.size() < parallel) {
       copies = new ParallelTrials(network, parallel);
     }
-    return copies.run(batch.trials().size(), (copy, index) -> {
-      RandomTrialInputs inputs = batch.inputs(experiment, index);
-      return trial.run(index, inputs, observer -> copy.run(TrialKind.TEST, inputs, observer));
-    }, completed);
+    copies.forEach(indices.length, (copy, i) -> {
+      RandomTrialInputs inputs = batch.inputs(experiment, indices[i]);
+      Function<TrialObserver, int[]> simulation = observer -> copy.run(TrialKind.TEST, inputs, observer);
+      results.add(indices[i], trial.run(indices[i], inputs, measured(meter, batch.trials().get(indices[i]), simulation)));
+    });
   }
 
-  private <T> List<T> runOn(RemoteTrials shards, TrialBatch batch, Trial<T> trial, Consumer<T> completed) {
+  private <T> void replay(TrialBatch batch, int[] indices, DividedBatch.Result simulated, Trial<T> trial, OrderedResults<T> results) {
+    Parallel.forEach(indices.length, i -> {
+      RecordedTrial recorded = new RecordedTrial(experiment.config(), simulated.spikes().get(i));
+      Function<TrialObserver, Outcome> simulation = observer -> new Outcome(recorded.replay(observer), simulated.currents().get(i));
+      results.add(indices[i], trial.run(indices[i], batch.inputs(experiment, indices[i]), simulation));
+    });
+  }
+
+  /** {@code simulation}: returns the number of spikes of each neuron. */
+  private static Function<TrialObserver, Outcome> measured(
+      CurrentMeter meter, TrialBatch.Trial trial, Function<TrialObserver, int[]> simulation) {
+    return observer -> {
+      CurrentMeter.Trial currents = meter.trial(trial.task());
+      return new Outcome(simulation.apply(currents.and(observer)), currents.result());
+    };
+  }
+
+  private String cutText() {
+    return cut == null ? "" : cut.text();
+  }
+
+  private double[] tonicWeights() {
+    return cut == null ? new double[0] : cut.tonicWeights();
+  }
+
+  private <T> List<T> runOn(RemoteTrials shards, TrialBatch batch, CurrentMeter meter, Trial<T> trial, Consumer<T> completed) {
     Path directory = source.directory().path().toAbsolutePath();
     CheckpointId checkpoint = weightsId.loop() == 0
         ? null
         : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId.loop()), _ -> {})
             .getFirst();
-    TrialFolder folder = TrialFolder
-        .create(directory, new TrialFolder.Order(batch, cut == null ? "" : cut.text(), cut == null ? new double[0] : cut.tonicWeights()));
+    TrialFolder folder = TrialFolder.create(directory, new TrialFolder.Order(batch, cutText(), tonicWeights()));
     List<T> results = new ArrayList<>();
     shards.simulate(new RemoteTrials.Request(directory.toString(), folder.name(), checkpoint, batch.trials().size()), recorded -> {
       int index = results.size();
       List<RecordedTrial.Part> parts = recorded.stream().flatMap(shard -> folder.takeParts(index, shard).stream()).toList();
-      results.add(trial.run(index, batch.inputs(experiment, index), new RecordedTrial(experiment.config(), parts)::replay));
+      RecordedTrial replayed = new RecordedTrial(experiment.config(), parts);
+      results.add(trial.run(index, batch.inputs(experiment, index), measured(meter, batch.trials().get(index), replayed::replay)));
       completed.accept(results.getLast());
     });
     folder.remove();

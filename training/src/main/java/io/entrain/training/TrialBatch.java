@@ -5,6 +5,7 @@ import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
 import io.entrain.network.NeuronTable;
 import io.entrain.simulation.NeuronPerturbation;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,11 @@ public record TrialBatch(
   public static RandomTrialInputs testInputs(Experiment experiment, int task, int trial) {
     Trial one = new Trial(Math.addExact(Math.multiplyExact(trial, experiment.tasks().size()), task), task);
     return new TrialBatch(TestRunner.STREAM, experiment.hasAntitheticTests(), List.of(one), null, List.of()).inputs(experiment, 0);
+  }
+
+  /** The trials with these indices. */
+  TrialBatch select(int[] indices) {
+    return new TrialBatch(stream, antithetic, Arrays.stream(indices).mapToObj(trials::get).toList(), perturbation, feedForwardRates);
   }
 
   /** The inputs of the trial with this index in the batch. */

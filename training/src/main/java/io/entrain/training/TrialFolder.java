@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
  * temporary, and are read only by the release that wrote them.
  */
 final class TrialFolder {
-  private static final String PARENT = ".trials";
   private static final String ORDER = "order";
 
   private final Path folder;
@@ -48,14 +47,14 @@ final class TrialFolder {
   }
 
   TrialFolder(Path directory, String name) {
-    folder = directory.resolve(PARENT).resolve(name);
+    folder = directory.resolve(RemoteTrials.FOLDER).resolve(name);
   }
 
   /** Creates a folder with an order. Its name is new, so that no shard of an interrupted batch writes into it. */
   static TrialFolder create(Path directory, Order order) {
-    Directories.remove(directory.resolve(PARENT));
+    Directories.remove(directory.resolve(RemoteTrials.FOLDER));
     TrialFolder created = new TrialFolder(directory, UUID.randomUUID().toString());
-    Directories.create(directory.resolve(PARENT));
+    Directories.create(directory.resolve(RemoteTrials.FOLDER));
     Directories.create(created.folder);
     created.write(ORDER, out -> writeOrder(order, out));
     return created;
