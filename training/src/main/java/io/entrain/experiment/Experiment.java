@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * the directory, these are not in files and are generated again.
    */
   public static Experiment read(ExperimentDirectory directory, NeuronRange range) {
-    return read(directory, range, true);
+    return read(directory, range, true, ExperimentFiles::readChangePenalty);
   }
 
   /**
@@ -61,16 +62,19 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * simulate them. The digest of the result is another one.
    */
   public static Experiment readForEvaluation(ExperimentDirectory directory) {
-    return read(directory, new NeuronRange(0, directory.loaded().experiment().population().neurons()), false);
+    NeuronRange all = new NeuronRange(0, directory.loaded().experiment().population().neurons());
+    return read(directory, all, false, ExperimentFiles::readChangePenalty);
   }
 
-  private static Experiment read(ExperimentDirectory directory, NeuronRange range, boolean simulated) {
+  /** {@code penalty}: reads the penalty on changes of the weights, which is that of all neurons. */
+  static Experiment read(
+      ExperimentDirectory directory, NeuronRange range, boolean simulated, Function<ExperimentFiles, @Nullable ChangePenalty> penalty) {
     requireInitialised(directory);
     ExperimentFiles files = directory.files();
     ExperimentConfig config = files.withPopulations();
     int drawnTasks = files.drawnTasks();
     if (drawnTasks == 0) {
-      return stored(config, files, directory.plugins(), range, simulated);
+      return stored(config, files, directory.plugins(), range, simulated, penalty.apply(files));
     }
     ExperimentGenerator generator = new ExperimentGenerator(config, range, directory.plugins(), ProgressListener.NONE);
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
@@ -79,7 +83,8 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
   }
 
   private static Experiment stored(
-      ExperimentConfig config, ExperimentFiles files, PluginLoader plugins, NeuronRange range, boolean simulated) {
+      ExperimentConfig config, ExperimentFiles files, PluginLoader plugins, NeuronRange range, boolean simulated,
+      @Nullable ChangePenalty penalty) {
     @Nullable SynapseTable staticSynapses = !simulated || config.dynamics().synapses().k() == 0 ? null : files.readStatic(range);
     SynapseTable plasticSynapses = files.readPlastic(range);
 
@@ -94,7 +99,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
       requireSameTasks(files, ExperimentFiles.FEED_FORWARD_RATES, rates, targets);
     }
     Experiment experiment = of(
-        config, ConstantsFactory.of(config, plugins), staticSynapses, plasticSynapses, files.readChangePenalty(),
+        config, ConstantsFactory.of(config, plugins), staticSynapses, plasticSynapses, penalty,
         taskTables(stimulus, targets, rates, files.readStimulations(targets.size())));
     return TrialCurrentsFile.read(files).map(currents -> experiment.withTasks(task -> task.with(currents))).orElse(experiment);
   }
