@@ -9,8 +9,10 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentCopy;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TargetPlan;
+import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.calibration.Calibration;
@@ -18,15 +20,18 @@ import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
+import io.entrain.fit.calibration.SessionGroup;
 import io.entrain.fit.calibration.SharedSteps;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.job.task.CalibrationTasks;
 import io.entrain.parallel.Lazy;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -49,13 +54,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run has
- * an ordinary data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of
- * one run at most. That folder also has the draft, from which these directories and the result are copied. The caller must hold the
- * lock of the data directory. An object reads the parameters once, so other parameters need a new one.
+ * an ordinary data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of one run at
+ * most. That folder also has the draft, from which these directories and the result are copied. A pooled fit has a
+ * {@link SessionCalibration} instead, if it can. The caller must hold the lock of the data directory. An object reads the parameters once,
+ * so other parameters need a new one.
  */
 public final class CalibrationStage {
   public static final String FOLDER = ".calibration";
   private static final String ERRORS = "pilot-errors.h5";
+  /** Marks a draft that may be calibrated session by session. Those of releases before 0.8.0 are calibrated as a whole, as they began. */
+  private static final String BY_SESSION = "by-session";
   private static final String HEADER = "# The parameters of a pilot run.\n";
 
   private final Path directory;
@@ -63,6 +71,7 @@ public final class CalibrationStage {
   private final DesignOverrides overrides;
   private final Reporter reporter;
   private final Lazy<ExperimentDirectory> target = new Lazy<>(this::openTarget);
+  private final Lazy<List<SessionPart>> sessions = new Lazy<>(this::readSessions);
   private final StoredNetwork storedDraft;
 
   /** {@code settings}: parameters besides those in {@code entrain.conf}. */
@@ -85,6 +94,11 @@ public final class CalibrationStage {
 
   private ExperimentDirectory openTarget() {
     return ExperimentDirectory.openForInitialisation(directory, settings);
+  }
+
+  /** The sessions of the rates that a fit has estimated; empty if there are no such rates. */
+  private List<SessionPart> readSessions() {
+    return ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(SessionPart::of).orElse(List.of());
   }
 
   /** The parameters of the network. */
@@ -125,6 +139,8 @@ public final class CalibrationStage {
     method.requireSupported(config());
     SourceResolver.requireSupported(Objects.requireNonNull(provenance.sources()), method);
     discard();
+    Directories.create(directory.resolve(FOLDER));
+    AtomicFile.writeText(directory.resolve(FOLDER).resolve(BY_SESSION), "");
     try {
       return InitJob.initialise(draft(), options.with(copyParameters(draft())), provenance, reporter);
     } catch (ConfigException e) {
@@ -155,7 +171,16 @@ public final class CalibrationStage {
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
-    if (design.allowsCalibration()) {
+    List<SessionGroup> groups = Files.exists(directory.resolve(FOLDER).resolve(BY_SESSION))
+        ? SessionCalibration.groups(draft, sessions.get(), design, overrides)
+        : List.of();
+    if (!groups.isEmpty()) {
+      CalibrationTasks tasks = new CalibrationTasks(
+          draft().toAbsolutePath(), ExperimentIdentity.readOrCreate(draft()).toString(), planned.afterMs(), design, overrides,
+          fallback != null, variability, groups);
+      CouplingOutcome.Listener outcomes = fallback == null ? CouplingOutcome.Listener.NONE : fallback.outcomes();
+      result = SessionCalibration.run(draft, tasks, outcomes, decisions, reporter.context());
+    } else if (design.allowsCalibration()) {
       Calibration calibration = calibration(draft, design, variability);
       result = calibration.run(round -> {
         PilotErrors errors = errors(round, calibration, draft.config());
@@ -217,9 +242,7 @@ public final class CalibrationStage {
     if (calibration.lastLoop() > 0) {
       train(opened, calibration.lastLoop(), quiet);
     }
-    int sessions = ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(all -> SessionPart.of(all).size())
-        .orElse(1);
-    int trials = calibration.trials(round, sessions);
+    int trials = calibration.trials(round, Math.max(1, sessions.get().size()));
     return calibration.errors(
         HardwareChoice.run(
             HardwareChoice.backend(quiet, opened, trials),

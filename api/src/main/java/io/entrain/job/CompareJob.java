@@ -11,16 +11,16 @@ import io.entrain.comparison.ComparedSessions;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.LearnedRates;
-import io.entrain.comparison.MeanOfOtherTrials;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.Runaways;
+import io.entrain.comparison.SessionComparison;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
-import io.entrain.config.ExperimentConfig;
+import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
@@ -34,6 +34,7 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.job.task.ComparisonTasks;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
@@ -161,7 +162,7 @@ public final class CompareJob {
       Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
     return context.run(reporter -> {
       CompareJob job = new CompareJob(request, network, recording, reporter);
-      reporter.advanced("comparing with the recording", 0, 1);
+      reporter.advanced(ComparedSessions.PHASE, 0, 1);
       return request.perturbation() == null ? job.compareTest(estimates) : job.comparePerturbation(request.perturbation());
     });
   }
@@ -192,25 +193,21 @@ public final class CompareJob {
         .map(_ -> estimates.get().rates().resolved());
     Optional<String> denoising = denoised.flatMap(rates -> rates.denoise(reporter));
     ComparedSessions compared = new ComparedSessions(allModel, sessions, reporter);
-    List<ComparedResponses> responses = compared.map((part, simulated, trials) -> {
-      SpikeTrains model = simulated.select(trial -> trial.task() < controlTasks);
-      SpikeTrains recorded = trials.select(trial -> trial.task() < controlTasks);
-      Baselines baselines = new Baselines(
-          MeanOfOtherTrials.of(model, recorded, binMs, fold).orElse(null),
-          denoised.flatMap(rates -> rates.baseline(part, model, recorded, binMs)).orElse(null));
-      return ComparedResponses.of(model, recorded, binMs, fold, baselines);
-    });
-    ComparisonResults results = results(
-        spikes, compared, responses, unverified ? "PSTH of the other folds" : "PSTH of the training trials",
-        compared.effects(fold, renumbered ? List.of() : stimulations),
-        share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     ResultInputs inputs = inputs(spikes, fold);
+    List<SessionComparison> parts = compareSessions(
+        compared, sessions, spikes, inputs, denoised,
+        new SessionComparison.Request(binMs, fold, heldOutFold, controlTasks, renumbered ? List.of() : stimulations, binsOfFigures()));
+    ComparisonResults results = results(
+        spikes, compared, parts.stream().map(SessionComparison::responses).toList(),
+        parts.stream().map(SessionComparison::runaways).toList(), unverified ? "PSTH of the other folds" : "PSTH of the training trials",
+        compared.effects(parts),
+        share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     Path folder = folder(provenance, inputs);
     Optional<SingleTrialScore> singleTrials = renumbered || !folder.equals(directory)
         ? Optional.empty()
-        : new SingleTrialCheck(network, estimates, sessions, heldOutFold, inputs, results.isPoorFit()).run(reporter);
+        : new SingleTrialCheck(network, estimates, recording, sessions, heldOutFold, inputs, results.isPoorFit()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
-    files.addAll(writeRates(compared, heldOutFold, folder, inputs.weights()));
+    files.addAll(writeRates(compared, parts, folder, inputs.weights()));
     files.add(inputs.writeForComparison(folder, binMs));
     markAsLatest(folder);
     return new Result(
@@ -218,20 +215,39 @@ public final class CompareJob {
         files, reporter.warnings());
   }
 
-  /** Writes the PSTHs that figures and the report show. */
-  private List<Path> writeRates(ComparedSessions compared, int heldOutFold, Path folder, WeightsId weights) {
-    Optional<RecordedTrials> trials = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    if (trials.isEmpty() || renumbered) {
+  private List<SessionComparison> compareSessions(
+      ComparedSessions compared, List<SessionTrials> sessions, Path spikes, ResultInputs inputs, Optional<EstimatedRates> denoised,
+      SessionComparison.Request wanted) {
+    List<ComparisonTasks.Session> each = sessions.stream().map(SessionTrials::part)
+        .map(part -> new ComparisonTasks.Session(part.name(), part.neurons().length, denoised.flatMap(rates -> rates.baseline(part))))
+        .toList();
+    ComparisonTasks tasks =
+        new ComparisonTasks(directory.toAbsolutePath(), spikes.toAbsolutePath(), recording.path().toAbsolutePath(), inputs, wanted, each);
+    return DividedWork.ofEvaluation(directory, tasks, task -> tasks.compare(task, compared), ComparedSessions.PHASE, reporter.context());
+  }
+
+  /** The bins of the PSTHs that figures and the report show; empty if there are none. */
+  private Optional<ComparedRates.Bins> binsOfFigures() {
+    return RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).filter(_ -> !renumbered).map(trials -> {
+      TimeConfig time = network.config().time();
+      return new ComparedRates.Bins(time.targetRows(), time.learnEveryMs(), trials.smoothing());
+    });
+  }
+
+  /** Writes these PSTHs. */
+  private List<Path> writeRates(ComparedSessions compared, List<SessionComparison> parts, Path folder, WeightsId weights) {
+    Optional<ComparedRates> rates = compared.rates(parts);
+    if (rates.isEmpty()) {
       return List.of();
     }
-    ExperimentConfig config = network.config();
-    ComparedRates.Bins bins = new ComparedRates.Bins(config.time().targetRows(), config.time().learnEveryMs(), trials.get().smoothing());
-    Path smoothed = compared.rates(heldOutFold, bins).write(folder, config.digest(), weights);
-    if (heldOutFold == 0) {
+    String digest = network.config().digest();
+    Path smoothed = rates.get().write(folder, digest, weights);
+    Optional<SplitPsths> psths = compared.psths(parts);
+    if (psths.isEmpty()) {
       Directories.remove(folder.resolve(SplitPsths.FILE));
       return List.of(smoothed);
     }
-    return List.of(smoothed, compared.psths(heldOutFold, bins).write(folder, config.digest(), weights));
+    return List.of(smoothed, psths.get().write(folder, digest, weights));
   }
 
   /** Where the tables belong. Those in the directory of a fit are its score, which other trials must not replace. */
@@ -320,7 +336,7 @@ public final class CompareJob {
       return ComparedResponses.of(model, recorded, binMs, 0, Baselines.of(baseline));
     });
     ComparisonResults results = results(
-        spikes, compared, responses,
+        spikes, compared, responses, compared.map((part, model, recorded) -> Runaways.of(part.neurons(), model, recorded)),
         choice.change() instanceof InputChange ? "learned responses, changed alike" : "learned responses",
         List.of(), UnaryOperator.identity());
     String start = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES))
@@ -356,6 +372,7 @@ public final class CompareJob {
       Path spikes,
       ComparedSessions compared,
       List<ComparedResponses> ofSessions,
+      List<Runaways> runaways,
       String baselineName,
       List<StimulationEffect> stimulations,
       UnaryOperator<VarianceShare> naming) {
@@ -364,8 +381,7 @@ public final class CompareJob {
     AttributeTable neurons = NeuronAttributes.ofRecorded(directory, compared.networkNeurons());
     CalciumImaging.describe(neurons).ifPresent(clause -> reporter.warn(Warning.Kind.RECORDING, clause));
     wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation() == null).ifPresent(reporter::warn);
-    Runaways.warning(compared.map((part, model, recorded) -> Runaways.of(part.neurons(), model, recorded)), new UnitNames(neurons)::neuron)
-        .ifPresent(message -> reporter.warn(Warning.Kind.WRONG_RATES, message));
+    Runaways.warning(runaways, new UnitNames(neurons)::neuron).ifPresent(message -> reporter.warn(Warning.Kind.WRONG_RATES, message));
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
     List<VarianceShare> areaShares = areas.stream().distinct().count() < 2 ? List.of() : responses.scoredShares(areas);
     List<VarianceShare> shares = responses.shares(NeuronAttributes.roles(neurons)).stream().map(naming).toList();

@@ -69,9 +69,13 @@ public record JobContext(
     return new JobContext(threads, gpus, trainer, listener, jobs * number, devices, otherNodes);
   }
 
-  /** A data directory whose trials run on this hardware, or on shards. */
+  /** A data directory whose trials run on this hardware, and on other nodes if there are any. */
   LocalExperiment experiment(ExperimentDirectory directory, Backend hardware) {
-    return new LocalExperiment(directory, hardware, otherNodes.shardsFor(directory.path()), null);
+    if (!otherNodes.isCluster()) {
+      return new LocalExperiment(directory, hardware);
+    }
+    boolean fitsDevice = !insistsOnGpus() || hardware.unsupported(Workload.of(directory, 1, this).network(), 1).isEmpty();
+    return new LocalExperiment(directory, hardware, otherNodes.shardsFor(directory.path(), fitsDevice), DividedWork.ofTrials(otherNodes));
   }
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */

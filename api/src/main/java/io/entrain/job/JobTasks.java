@@ -1,19 +1,30 @@
 package io.entrain.job;
 
+import io.entrain.job.task.TaskKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 
 /**
- * The independent networks of a cross-validation or a sweep, which a cluster hands out to its nodes one at a time. They are numbered from
- * 0, in the same way in all processes of the job. Methods are called by several threads at the same time.
+ * Independent pieces of work of a job, which a cluster hands out to its nodes one at a time. They are numbered from 0, in the same way in
+ * all processes of the job. Methods are called by several threads at the same time.
  */
 public interface JobTasks {
-  /** The folder with the data directories of the tasks. */
+  default TaskKind kind() {
+    return TaskKind.NETWORKS;
+  }
+
+  /** The folder with the data directories of networks, or with the description of other tasks. */
   Path folder();
 
-  /** The name of each task, which is that of its data directory. */
+  /** The name of each task. That of a network is the name of its data directory. */
   List<String> names();
+
+  /** All tasks, in the order in which they should begin. */
+  default List<Integer> order() {
+    return IntStream.range(0, names().size()).boxed().toList();
+  }
 
   /** The number of consecutive tasks that share work if one process runs them, as the seeds of a fold do. */
   default int groupSize() {

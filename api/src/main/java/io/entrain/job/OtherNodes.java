@@ -19,9 +19,18 @@ public interface OtherNodes {
     return true;
   }
 
-  /** The shards that simulate the trials of the network in a data directory; null if this process does. */
-  default @Nullable RemoteTrials shardsFor(Path directory) {
+  /**
+   * The shards that simulate the trials of the network in a data directory; null if it fits into this process.
+   *
+   * @param fitsDevice whether it fits into one of the GPUs that are to simulate it, if there are any
+   */
+  default @Nullable RemoteTrials shardsFor(Path directory, boolean fitsDevice) {
     return null;
+  }
+
+  /** Whether to {@link #distribute} the next step of the job, which one thread would do in about this time. */
+  default boolean isWorthDividing(double seconds) {
+    return false;
   }
 
   /** Whether a process on another node has begun the job, so that this one starts with its tasks. */
@@ -31,7 +40,7 @@ public interface OtherNodes {
 
   /**
    * Runs tasks together with the other nodes. This returns in one process only, which must run the tasks that are still not complete and
-   * collect the results. Without other nodes, it returns at once.
+   * collect the results. For a step of a job, that is the calling one. Without other nodes, it returns at once.
    *
    * @throws java.util.concurrent.CancellationException if the job was stopped, or goes on without this process
    */

@@ -4,25 +4,26 @@ import io.entrain.analysis.LearnedReader;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
-import io.entrain.coupling.HeldOutTrials;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.coupling.SynapticWeights;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.DataFileException;
-import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.Estimates;
+import io.entrain.fit.network.SessionCouplingEstimator;
 import io.entrain.job.Identifiability.CheckpointScore;
+import io.entrain.job.task.ConnectivityTasks;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.Parallel;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.SessionPart;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,10 +38,12 @@ import java.util.stream.Stream;
  * @param poorFit as in {@link CheckpointScore}, with which it is kept
  */
 record SingleTrialCheck(
-    StoredNetwork stored, Supplier<Estimates> estimates, List<SessionTrials> sessions, int heldOutFold, ResultInputs inputs,
-    boolean poorFit) {
+    StoredNetwork stored, Supplier<Estimates> estimates, RecordingFile recording, List<SessionTrials> sessions, int heldOutFold,
+    ResultInputs inputs, boolean poorFit) {
   /** Of a larger study, so many sessions at equal distances are checked. */
   private static final int MAX_SESSIONS = 20;
+
+  private static final String PHASE = "estimating couplings from single trials";
 
   /**
    * Scores the tested checkpoint, keeps the score in the data directory beside those of other checkpoints, and warns if it is too low.
@@ -54,13 +57,13 @@ record SingleTrialCheck(
     if (loop == 0 || scoredBefore || !Identifiability.learnedRecording(stored.path())) {
       return Optional.empty();
     }
-    Identifiability after = reporter.during("estimating couplings from single trials", () -> addScore(before));
+    Identifiability after = reporter.during(PHASE, () -> addScore(before, reporter));
     after.write(stored.path());
     Identifiability.warning(stored, loop).ifPresent(reporter::warn);
     return after.scoreOf(loop);
   }
 
-  private Identifiability addScore(Identifiability known) {
+  private Identifiability addScore(Identifiability known, Reporter reporter) {
     if (FitMethod.of(stored.config()).whyNoCouplings().isPresent()) {
       return known;
     }
@@ -71,39 +74,45 @@ record SingleTrialCheck(
               ? "it has a single trial; to hold out a part, list segments of equal length as `trials`, and convert with `folds`"
               : "no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
-    List<TrainingTrials> training = estimates.get().training().sessions();
     int count = Math.min(sessions.size(), MAX_SESSIONS);
     List<Integer> sample = IntStream.range(0, count).mapToObj(i -> i * sessions.size() / count).toList();
-    List<String> reasons = SessionPart.map(sample, session -> couplings(training.get(session))).stream()
-        .flatMap(estimate -> estimate instanceof NotDetermined(String reason) ? Stream.of(reason) : Stream.empty()).toList();
+    List<CouplingEstimate> couplings = estimates.get()
+        .couplings(sample.stream().map(session -> SessionCouplingEstimator.ofControls(sessions.get(session).part())).toList(), reporter);
+    List<String> reasons =
+        couplings.stream().flatMap(estimate -> estimate instanceof NotDetermined(String reason) ? Stream.of(reason) : Stream.empty())
+            .toList();
     return 2 * reasons.size() > count
         ? known.withReason((count == 1 ? "" : "in " + reasons.size() + " of " + count + " checked sessions, ") + reasons.getFirst())
-        : addScore(known, sample, training);
+        : addScore(known, sample, couplings, reporter);
   }
 
-  private CouplingEstimate couplings(TrainingTrials session) {
-    return estimates.get().couplings(session, new int[session.part().neurons().length], List.of(), OptionalDouble.empty());
-  }
-
-  private Identifiability addScore(Identifiability known, List<Integer> sample, List<TrainingTrials> training) {
-    int controls = estimates.get().training().description().undisturbedTasks();
+  /** {@code couplings}: those of each session of the sample. */
+  private Identifiability addScore(Identifiability known, List<Integer> sample, List<CouplingEstimate> couplings, Reporter reporter) {
+    ConnectivityTasks tasks;
     try {
-      ExperimentDirectory opened = stored.directory();
-      Experiment experiment = Experiment.read(opened);
-      LearnedReader.Restored network =
-          new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop()));
-      SynapseTable plastic = network.synapses(experiment);
-      List<SingleTrialScore> scores = SessionPart.map(sample, index -> {
-        SessionTrials session = sessions.get(index);
-        HeldOutTrials heldOut = new HeldOutTrials(session.read().select(trial -> trial.task() < controls), heldOutFold);
-        return couplings(training.get(index)).ifDetermined().filter(_ -> heldOut.exist())
-            .map(found -> heldOut.score(found, SynapticWeights.of(experiment.model(), plastic, session.part().neurons())));
-      }).stream().flatMap(Optional::stream).toList();
-      return scores.isEmpty()
-          ? known.withReason("no task has both trials that were learned and trials that were held out")
-          : known.with(new CheckpointScore(inputs, SingleTrialScore.mean(scores), poorFit));
+      tasks = tasks(sample, couplings);
     } catch (ConfigException | DataFileException e) {
       return known.withReason("its weights cannot be read, because " + e.getMessage());
     }
+    List<ConnectivityTasks.Result> results =
+        DividedWork.ofEvaluation(stored.path(), tasks, task -> tasks.score(task, recording), PHASE, reporter.context());
+    List<SingleTrialScore> scores = results.stream().flatMap(result -> result.score().stream()).toList();
+    return scores.isEmpty()
+        ? known.withReason("no task has both trials that were learned and trials that were held out")
+        : known.with(new CheckpointScore(inputs, SingleTrialScore.mean(scores), poorFit));
+  }
+
+  private ConnectivityTasks tasks(List<Integer> sample, List<CouplingEstimate> couplings) {
+    ExperimentDirectory opened = stored.directory();
+    Experiment experiment = Experiment.read(opened);
+    SynapseTable plastic =
+        new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop())).synapses(experiment);
+    List<Optional<ConnectivityTasks.Session>> checked = Parallel.map(sample.size(), i -> couplings.get(i).ifDetermined().map(found -> {
+      SessionPart part = sessions.get(sample.get(i)).part();
+      List<SynapticWeights> weights = SynapticWeights.of(experiment.model(), plastic, part.neurons());
+      return new ConnectivityTasks.Session(sample.get(i), part.name(), found.tauMs(), found.incoming(), weights);
+    }));
+    return new ConnectivityTasks(
+        recording.path().toAbsolutePath(), recording.sha256(), heldOutFold, checked.stream().flatMap(Optional::stream).toList());
   }
 }

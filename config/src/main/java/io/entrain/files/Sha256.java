@@ -42,6 +42,13 @@ public final class Sha256 {
     return fingerprint(of(text));
   }
 
+  /** The first 64 bits of the digest of a text in UTF-8 and some bytes after it, as 16 hexadecimal digits. */
+  public static String fingerprint(String text, byte[] bytes) {
+    MessageDigest digest = sha256();
+    digest.update(text.getBytes(StandardCharsets.UTF_8));
+    return fingerprint(digest.digest(bytes));
+  }
+
   /** The first 64 bits of the digest of a file, as 16 hexadecimal digits. */
   public static String fingerprint(Path file) throws IOException {
     return fingerprint(file, Instant.now());

@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import io.entrain.config.ConfigException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -9,27 +10,16 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
-/** The responses of a network compared with recorded ones: of one session, or of several that were compared one by one. */
-public final class ComparedResponses {
+/**
+ * The responses of a network compared with recorded ones: of one session, or of several that were compared one by one.
+ *
+ * @param groups the variances in the groups of trials, by their names; the scored group is the last one
+ * @param folds the variances in each fold that the network has learned
+ */
+public record ComparedResponses(
+    Comparison comparison, MeanRates rates, Optional<Variability> variability, SequencedMap<String, ResponseVariances> groups,
+    Map<Integer, ResponseVariances> folds) {
   private static final int MIN_FOLDS = 3;
-
-  private final Comparison comparison;
-  private final MeanRates rates;
-  private final Optional<Variability> variability;
-  /** The variances in the groups of trials, by their names; the scored group is the last one. */
-  private final SequencedMap<String, ResponseVariances> groups;
-  /** The variances in each fold that the network has learned. */
-  private final Map<Integer, ResponseVariances> folds;
-
-  private ComparedResponses(
-      Comparison comparison, MeanRates rates, Optional<Variability> variability,
-      SequencedMap<String, ResponseVariances> groups, Map<Integer, ResponseVariances> folds) {
-    this.comparison = comparison;
-    this.rates = rates;
-    this.variability = variability;
-    this.groups = groups;
-    this.folds = folds;
-  }
 
   /**
    * Compares a session.
@@ -86,18 +76,6 @@ public final class ComparedResponses {
     double mean = Arrays.stream(shares).average().orElse(Double.NaN);
     double squares = Arrays.stream(shares).map(share -> (share - mean) * (share - mean)).sum();
     return shares.length < MIN_FOLDS ? Double.NaN : Math.sqrt(squares / (shares.length - 1));
-  }
-
-  public Comparison comparison() {
-    return comparison;
-  }
-
-  public Optional<Variability> variability() {
-    return variability;
-  }
-
-  public MeanRates rates() {
-    return rates;
   }
 
   /** The shares of each group of trials and of neurons. {@code names}: the group of each neuron, such as its role; empty: one group. */

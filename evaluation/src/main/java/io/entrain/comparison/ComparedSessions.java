@@ -1,14 +1,18 @@
 package io.entrain.comparison;
 
 import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.Lazy;
 import io.entrain.recording.SessionPart;
-import io.entrain.recording.Stimulation;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Pairs each session of a recording with the simulated trials of its neurons, so that a neuron is visited only in its own trials. */
 public final class ComparedSessions {
+  /** The name of this work for a listener. */
+  public static final String PHASE = "comparing with the recording";
+
   /** Compares the simulated and the recorded trials of the neurons of a session. */
   @FunctionalInterface
   public interface Step<T> {
@@ -17,7 +21,7 @@ public final class ComparedSessions {
 
   private final List<SessionTrials> sessions;
   private final NeuronSets neurons;
-  private final List<SpikeTrains> models;
+  private final Lazy<List<SpikeTrains>> models;
   private final int networkNeurons;
   private final ProgressListener progress;
 
@@ -25,7 +29,7 @@ public final class ComparedSessions {
     this.sessions = sessions;
     this.progress = progress;
     neurons = new NeuronSets(sessions.stream().map(session -> session.part().neurons()).toList());
-    models = sessions.size() == 1 ? List.of(model) : model.split(neurons.sets());
+    models = new Lazy<>(() -> sessions.size() == 1 ? List.of(model) : model.split(neurons.sets()));
     networkNeurons = model.neurons();
   }
 
@@ -37,9 +41,13 @@ public final class ComparedSessions {
   /** Returns the result for each session. */
   public <T> List<T> map(Step<T> step) {
     return SessionPart.map(
-        IntStream.range(0, sessions.size()).boxed().toList(),
-        index -> step.compare(sessions.get(index).part(), models.get(index), sessions.get(index).read()),
-        done -> progress.advanced("comparing with the recording", done, sessions.size()));
+        IntStream.range(0, sessions.size()).boxed().toList(), index -> compare(index, step),
+        done -> progress.advanced(PHASE, done, sessions.size()));
+  }
+
+  /** Returns the result for the session with this index. */
+  public <T> T compare(int index, Step<T> step) {
+    return step.compare(sessions.get(index).part(), models.get().get(index), sessions.get(index).read());
   }
 
   /** Joins the comparisons of all sessions. */
@@ -55,25 +63,22 @@ public final class ComparedSessions {
     }).toList();
   }
 
-  /** As {@link StimulationEffect#of}, for all sessions. */
-  public List<StimulationEffect> effects(int heldOutFold, List<Stimulation> stimulations) {
-    return stimulations.isEmpty()
-        ? List.of()
-        : StimulationEffect.join(
-            neurons, map((part, model, recorded) -> StimulationEffect.of(model, recorded, heldOutFold, part.stimulations(stimulations))));
+  /** The effects of the stimulations in all sessions. */
+  public List<StimulationEffect> effects(List<SessionComparison> parts) {
+    return StimulationEffect.join(neurons, parts.stream().map(SessionComparison::effects).toList());
   }
 
-  /** As {@link ComparedRates#of}, for all sessions. */
-  public ComparedRates rates(int heldOutFold, ComparedRates.Bins bins) {
-    return ComparedRates.join(
-        sessions.stream().map(SessionTrials::part).toList(),
-        map((_, model, recorded) -> ComparedRates.of(model, recorded, heldOutFold, bins)));
+  /** The smoothed PSTHs of all sessions, if they were computed. */
+  public Optional<ComparedRates> rates(List<SessionComparison> parts) {
+    return parts.getFirst().rates().map(_ -> ComparedRates.join(parts(), parts.stream().flatMap(part -> part.rates().stream()).toList()));
   }
 
-  /** The unsmoothed PSTHs of all sessions. {@code heldOutFold}: from 1. */
-  public SplitPsths psths(int heldOutFold, ComparedRates.Bins bins) {
-    return SplitPsths.join(
-        sessions.stream().map(SessionTrials::part).toList(),
-        map((_, model, recorded) -> SplitPsths.of(model, recorded, heldOutFold, bins)));
+  /** The unsmoothed PSTHs of all sessions, if they were computed. */
+  public Optional<SplitPsths> psths(List<SessionComparison> parts) {
+    return parts.getFirst().psths().map(_ -> SplitPsths.join(parts(), parts.stream().flatMap(part -> part.psths().stream()).toList()));
+  }
+
+  private List<SessionPart> parts() {
+    return sessions.stream().map(SessionTrials::part).toList();
   }
 }

@@ -142,15 +142,8 @@ public final class CouplingEstimator {
     return new Couplings(
         choice.tauMs, incoming, signs, choice.oneSign, population.ratesHz(), undisturbed.errors().coincidence().select(incoming.columns()),
         Arrays.stream(all).mapToDouble(target -> deviationHz(incoming, target, ofTraces)).toArray(),
-        usesShortlists(all.length) ? computedOnDemand(trials, choice.tauMs) : _ -> ofTraces, choice.explained().value(),
+        usesShortlists(all.length) ? Optional.empty() : Optional.of(ofTraces), choice.explained().value(),
         choice.explained().error());
-  }
-
-  private static TraceCovariance computedOnDemand(BinnedTrials trials, double tauMs) {
-    return sets -> {
-      int[][] pairs = NeuronPairs.within(sets, trials.neurons());
-      return trials.observation().whileObserved(FluctuationCovariance.ofAll(trials).ofTraces(tauMs, pairs).atAnyTime());
-    };
   }
 
   private boolean isStimulated(int neuron) {

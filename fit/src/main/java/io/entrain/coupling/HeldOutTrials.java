@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import io.entrain.random.DrawSequence;
@@ -47,13 +48,14 @@ public final class HeldOutTrials {
   /**
    * Judges a network.
    *
-   * @param couplings estimated from the other trials
+   * @param tauMs the time constant of the couplings
+   * @param couplings those that were estimated from the other trials, as {@link Couplings#incoming}
    * @param network weights between the recorded neurons
    */
-  public SingleTrialScore score(Couplings couplings, List<SynapticWeights> network) {
+  public SingleTrialScore score(double tauMs, SparseMatrix couplings, List<SynapticWeights> network) {
     List<List<SynapticWeights>> alternatives = new ArrayList<>();
     alternatives.add(network);
-    alternatives.add(List.of(SynapticWeights.of(couplings.tauMs(), couplings.incoming(), targets)));
+    alternatives.add(List.of(SynapticWeights.of(tauMs, couplings, targets)));
     IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
         .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
     FactorControl.of(expected, targets).forEach(weights -> alternatives.add(List.of(weights)));

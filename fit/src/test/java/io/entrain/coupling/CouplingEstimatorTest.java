@@ -7,7 +7,6 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
-import io.entrain.linalg.SparseMatrix;
 import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -249,8 +248,7 @@ final class CouplingEstimatorTest {
     Couplings with = determined(CouplingEstimator.estimate(trials, signs, ofNeuron0(), tauMs));
     assertThat(with.incoming().row(0)).isEqualTo(without.incoming().row(0));
     assertThat(with.incoming().row(1)).isNotEqualTo(without.incoming().row(1));
-    int[][] all = SparseMatrix.densePattern(NEURONS);
-    assertThat(with.traceCovariance().within(all).values()).isDeepEqualTo(without.traceCovariance().within(all).values());
+    assertThat(with.traceCovariance().orElseThrow().values()).isDeepEqualTo(without.traceCovariance().orElseThrow().values());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.SparseMatrix;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Two neurons, whose traces have a standard deviation of 10 Hz. */
@@ -21,7 +22,7 @@ final class CouplingWeightsTest {
     SparseMatrix incoming = new SparseMatrix(new int[][] {{1}, {0}}, new double[][] {{backward}, {forward}});
     Couplings couplings = new Couplings(
         40, incoming, new int[2], false, new double[] {10, secondHz}, incoming.map((_, _, _) -> coincidence),
-        new double[] {1000 * TRACE_DEVIATION * backward, 1000 * TRACE_DEVIATION * forward}, _ -> incoming, 0.01, 0.001);
+        new double[] {1000 * TRACE_DEVIATION * backward, 1000 * TRACE_DEVIATION * forward}, Optional.of(incoming), 0.01, 0.001);
     return CouplingWeights.of(couplings, new RicciardiTransfer[] {cell, cell}, new CouplingWeights.MaxLoopGain(0.6, 1), warnings::add)
         .toDense();
   }

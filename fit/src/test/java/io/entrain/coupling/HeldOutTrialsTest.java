@@ -28,7 +28,7 @@ final class HeldOutTrialsTest {
   }
 
   private static SingleTrialScore score(double[][] weights) {
-    return heldOut.score(estimated, List.of(new SynapticWeights(PoissonNetwork.TAU_MS, weights)));
+    return heldOut.score(estimated.tauMs(), estimated.incoming(), List.of(new SynapticWeights(PoissonNetwork.TAU_MS, weights)));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
 import io.entrain.job.CalibrationStage;
+import io.entrain.job.DividedWork;
 import io.entrain.job.NewParameterFile;
 import io.entrain.job.Reporter;
 import io.entrain.provenance.ProvenanceFile;
@@ -83,6 +84,7 @@ public final class FitDirectory {
       return estimation.get();
     } catch (ConfigException e) {
       Directories.remove(directory.resolve(CalibrationStage.FOLDER));
+      Directories.remove(directory.resolve(DividedWork.FOLDER));
       Stream.concat(OF_ESTIMATION.stream(), Stream.of(CalibrationStage.FOLDER))
           .forEach(name -> replace(backup.resolve(name), directory.resolve(name)));
       throw e;

@@ -4,12 +4,14 @@ import io.entrain.comparison.Ablation;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CompareJob;
+import io.entrain.job.DividedWork;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -104,7 +106,9 @@ public final class FitJob {
 
   public static Result run(Request request, JobContext context) {
     RecordingFile recording = new RecordingFile(request.recording());
-    return run(request, recording, new EstimatesCache(recording), context);
+    requireOrder(request.directory(), request.recording());
+    return context.run(
+        reporter -> new FitJob(request, recording, reporter).run(new EstimatesCache(recording, request.directory(), reporter.context())));
   }
 
   /** Other fits may share the recording and the estimates. */
@@ -144,6 +148,9 @@ public final class FitJob {
       Optional<Evaluation> evaluation = training.complete()
           ? Optional.of(new FitEvaluation(directory, design, recording.reopenIfModified(), estimates, trials, reporter).run(prepared))
           : Optional.empty();
+      if (evaluation.isPresent()) {
+        Directories.remove(directory.path().resolve(DividedWork.FOLDER));
+      }
       return new Result(evaluation, reporter.warnings());
     }
   }

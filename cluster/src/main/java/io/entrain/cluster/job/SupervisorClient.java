@@ -116,7 +116,7 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   }
 
   @Override
-  public @Nullable RemoteTrials shardsFor(Path directory) {
+  public @Nullable RemoteTrials shardsFor(Path directory, boolean fitsDevice) {
     Footprint network = Footprint.of(ConfigLoader.loadOrDrawSeed(directory), directory, false);
     boolean wanted = !order.job().hasTasks() && (order.nodes() > 1 || order.nodes() == 0 && network.neurons() >= MIN_NEURONS_FOR_SHARDS);
     return !wanted && fits(network)

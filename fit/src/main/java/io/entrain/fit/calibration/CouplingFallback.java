@@ -15,8 +15,9 @@ import java.util.Locale;
  * a network without them is hardly better.
  *
  * @param outcomes is told if couplings are given up
+ * @param firstNeuron the number that the first neuron has in messages, from 0. It is above 0 in a part of a larger network
  */
-public record CouplingFallback(CouplingOutcome.Listener outcomes) {
+public record CouplingFallback(CouplingOutcome.Listener outcomes, int firstNeuron) {
   /** A network that misses at most this fraction of the variance of the responses keeps its couplings. */
   private static final double MAX_UNEXPLAINED = 0.08;
 
@@ -27,6 +28,11 @@ public record CouplingFallback(CouplingOutcome.Listener outcomes) {
   private static final double ERROR_FRACTION = 2 / 3.0;
 
   private static final int MAX_NAMES = 10;
+
+  /** The fallback for a whole network. */
+  public CouplingFallback(CouplingOutcome.Listener outcomes) {
+    this(outcomes, 0);
+  }
 
   /** Which couplings are removed. */
   public enum Extent {
@@ -111,14 +117,14 @@ public record CouplingFallback(CouplingOutcome.Listener outcomes) {
     return chosen;
   }
 
-  private static String message(Choice chosen, double unexplainedWithAll) {
+  private String message(Choice chosen, double unexplainedWithAll) {
     List<Integer> neurons = chosen.removal.neurons.stream().boxed().toList();
     boolean all = chosen.removal.extent == Extent.ALL;
     String which = all
         ? "all couplings"
         : "the couplings %s %d of the %d neurons (%s)".formatted(
             chosen.removal.extent == Extent.AMONG ? "among" : "onto", neurons.size(), chosen.corrections.getFirst().missed().length,
-            SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
+            SafeText.list(neurons, MAX_NAMES, neuron -> String.valueOf(firstNeuron + neuron + 1)));
     return String.format(
         Locale.ROOT,
         "%s are given up, because a pilot run missed %.0f %% of the variance of the training responses with them, and %.0f %% without; %s",

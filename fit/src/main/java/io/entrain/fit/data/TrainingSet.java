@@ -3,6 +3,7 @@ package io.entrain.fit.data;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
@@ -19,11 +20,13 @@ public final class TrainingSet {
   private final RecordingFile recording;
   private final int heldOutFold;
   private final Session description;
+  private final SessionEstimator.Runner runner;
 
-  private TrainingSet(RecordingFile recording, int heldOutFold, Session description) {
+  private TrainingSet(RecordingFile recording, int heldOutFold, Session description, SessionEstimator.Runner runner) {
     this.recording = recording;
     this.heldOutFold = heldOutFold;
     this.description = description;
+    this.runner = runner;
   }
 
   /**
@@ -47,7 +50,17 @@ public final class TrainingSet {
         all.stimulations().stream().map(stimulation -> predicted.contains(stimulation.name()) ? stimulation.with(false) : stimulation)
             .toList();
     Session description = new Session(all.neurons(), all.trials(), all.tasks(), all.timing(), stimulations, all.provenance());
-    return new TrainingSet(recording, heldOutFold, description);
+    return new TrainingSet(recording, heldOutFold, description, SessionEstimator.Runner.LOCAL);
+  }
+
+  /** The same trials, whose estimates another runner computes. */
+  public TrainingSet with(SessionEstimator.Runner other) {
+    return new TrainingSet(recording, heldOutFold, description, other);
+  }
+
+  /** Computes estimates from these trials, and returns them in order. {@code phase}: the name of the work for the listener. */
+  public <R> List<R> estimate(List<SessionEstimator<R>> estimators, String phase, ProgressListener progress) {
+    return runner.run(this, estimators, phase, progress);
   }
 
   /** The path of the recording, for messages. */
@@ -69,6 +82,11 @@ public final class TrainingSet {
     return recording.hasTrials()
         ? recording.trials().stream().map(session -> new TrainingTrials(session, heldOutFold, description.stimulations())).toList()
         : List.of();
+  }
+
+  /** The training trials of the session with this name. */
+  public TrainingTrials session(String name) {
+    return sessions().stream().filter(session -> session.part().name().equals(name)).findFirst().orElseThrow();
   }
 
   /** The number of trials of a task that a session has outside of the held-out fold. */

@@ -32,6 +32,10 @@ public final class CommonSettings {
   public static final DesignSetting MAX_PILOT_TRIALS = DesignSetting.count("max_pilot_trials", 1200);
   /** The budget for the trials after a pilot run; see {@link TrialBudget}. */
   public static final DesignSetting PILOT_NEURON_SECONDS = DesignSetting.number("pilot_neuron_seconds", 1e6);
+  /** Consecutive sessions are calibrated together until they have this number of neurons. With fewer, trials are mostly overhead. */
+  public static final DesignSetting MIN_SUBNETWORK_NEURONS = DesignSetting.count("min_subnetwork_neurons", 300);
+  /** From this number of recorded neurons on, a cluster trains a network on several nodes, so it gets a longer synaptic delay. */
+  public static final DesignSetting LONG_DELAY_NEURONS = DesignSetting.count("long_delay_neurons", 4000);
   /** Weak responses are scored with this many times as many trials, and this many times the limits on them. */
   public static final DesignSetting WEAK_RESPONSE_FACTOR = DesignSetting.count("weak_response_factor", 3);
   /** The least number of trials of each condition that are simulated for the score. */
@@ -44,7 +48,8 @@ public final class CommonSettings {
   public static final List<DesignSetting> ALL = List.of(
       CALIBRATION, FROZEN_PILOTS, STIMULATION_WEIGHTS, LOOPS, PILOT_LOOPS, PILOT_LOOPS_AFTER_REGRESSION, BALANCED_PILOT_LOOPS,
       RECURRENT_PENALTY, FLUCTUATION_PENALTY, MAX_LOOP_GAIN, MAX_LOOP_GAIN_AT_HIGH_RATES, MIN_PILOT_TRIALS, MAX_PILOT_TRIALS,
-      PILOT_NEURON_SECONDS, WEAK_RESPONSE_FACTOR, MIN_TEST_TRIALS, MAX_TEST_TRIALS, TEST_NEURON_SECONDS);
+      PILOT_NEURON_SECONDS, WEAK_RESPONSE_FACTOR, MIN_TEST_TRIALS, MAX_TEST_TRIALS, TEST_NEURON_SECONDS, MIN_SUBNETWORK_NEURONS,
+      LONG_DELAY_NEURONS);
 
   private CommonSettings() {}
 }

@@ -95,8 +95,9 @@ public final class CouplingStart {
       List<BitSet> held = groups.stream().map(inSession).filter(group -> !group.isEmpty()).toList();
       BitSet sources = inSession.apply(stimulated);
       RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
-      return part.couplings().map(found -> block(found, own, config, design, tasks, held, sources))
-          .orElseGet(() -> uncoupled(neurons.length, design, sources));
+      return part.couplings().isPresent()
+          ? block(part, own, config, design, tasks, held, sources)
+          : uncoupled(neurons.length, design, sources);
     });
     SparseMatrix weights = SparseMatrix.zeros(new int[transfers.length][0]);
     SparseMatrix penalty = SparseMatrix.zeros(new int[transfers.length][0]);
@@ -140,8 +141,9 @@ public final class CouplingStart {
   }
 
   private static Block block(
-      Couplings couplings, RicciardiTransfer[] transfers, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups,
-      BitSet stimulated) {
+      SessionCouplings.Part session, RicciardiTransfer[] transfers, ExperimentConfig config, FitDesign design, int tasks,
+      List<BitSet> groups, BitSet stimulated) {
+    Couplings couplings = session.couplings().orElseThrow();
     List<String> warnings = new ArrayList<>();
     SparseMatrix weights = CouplingWeights.of(couplings, transfers, design.start().maxLoopGain(), warnings::add);
     List<BitSet> inputs =
@@ -153,7 +155,7 @@ public final class CouplingStart {
     SparseMatrix initial =
         weights.select(inputs.stream().map(set -> shared.computeIfAbsent(set, _ -> set.stream().toArray())).toArray(int[][]::new))
             .map((_, _, weight) -> weight / design.retainedFraction());
-    SparseMatrix covariance = couplings.traceCovariance().within(shared.values().toArray(int[][]::new));
+    SparseMatrix covariance = couplings.traceCovarianceWithin(shared.values().toArray(int[][]::new), session.controls());
     return new Block(initial, penalty(covariance, held, penaltyFactor(config, design, tasks)), warnings);
   }
 

@@ -1,19 +1,17 @@
 package io.entrain.fit.network;
 
 import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.CouplingEstimator;
+import io.entrain.experiment.ProgressListener;
+import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
-import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.parallel.Lazy;
-import io.entrain.recording.Stimulation;
-import java.nio.IntBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * The estimates from a training set. They do not depend on the seed, so each is computed once for all networks and stages that ask for it.
@@ -23,12 +21,12 @@ public final class Estimates {
   private final TrainingSet training;
   private final Lazy<EstimatedRates> rates;
   private final Lazy<Optional<RecordedVariability>> variability;
-  private final Map<List<Object>, Lazy<CouplingEstimate>> couplings = new ConcurrentHashMap<>();
+  private final Map<SessionEstimator<CouplingEstimate>, CouplingEstimate> couplings = new HashMap<>();
 
   public Estimates(TrainingSet training) {
     this.training = training;
     rates = new Lazy<>(() -> EstimatedRates.of(training));
-    variability = new Lazy<>(() -> RecordedVariability.of(training.sessions()));
+    variability = new Lazy<>(() -> RecordedVariability.of(training));
   }
 
   public TrainingSet training() {
@@ -45,16 +43,12 @@ public final class Estimates {
     return rates.get();
   }
 
-  /**
-   * The couplings between the neurons of a session.
-   *
-   * @param signs the known sign of each of its neurons; 0: none
-   * @param stimulations the learned ones whose trials are used, besides the control trials
-   * @param tauMs the time constant; empty: the best one
-   */
-  public CouplingEstimate couplings(TrainingTrials session, int[] signs, List<Stimulation> stimulations, OptionalDouble tauMs) {
-    return couplings.computeIfAbsent(
-        List.of(session.part().name(), IntBuffer.wrap(signs), stimulations, tauMs),
-        _ -> new Lazy<>(() -> CouplingEstimator.estimate(session.readControlsAnd(stimulations), signs, stimulations, tauMs))).get();
+  /** The couplings that these estimators give, in order. */
+  public synchronized List<CouplingEstimate> couplings(List<SessionCouplingEstimator> estimators, ProgressListener progress) {
+    List<SessionEstimator<CouplingEstimate>> missing =
+        List.copyOf(estimators.stream().filter(each -> !couplings.containsKey(each)).toList());
+    List<CouplingEstimate> results = training.estimate(missing, "estimating couplings between neurons", progress);
+    IntStream.range(0, missing.size()).forEach(i -> couplings.put(missing.get(i), results.get(i)));
+    return estimators.stream().map(couplings::get).toList();
   }
 }

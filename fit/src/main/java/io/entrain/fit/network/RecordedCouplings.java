@@ -30,7 +30,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -162,7 +161,8 @@ public final class RecordedCouplings {
   /** What the limit on the loop gain does in a network of a single session; empty if the recording determines no couplings. */
   public Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config, FitDesign design) {
     TrainingTrials session = estimates.training().sessions().getFirst();
-    return estimate(session, CouplingStart.tauMs(config, simultaneous)).ifDetermined()
+    return estimates.couplings(List.of(estimator(session, CouplingStart.tauMs(config, simultaneous))), ProgressListener.NONE).getFirst()
+        .ifDetermined()
         .map(
             found -> CouplingWeights
                 .weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), design.start().maxLoopGain()));
@@ -178,19 +178,18 @@ public final class RecordedCouplings {
     if (!estimated || sessions.isEmpty()) {
       return;
     }
-    IntConsumer progress = done -> listener.advanced("estimating couplings between neurons", done, sessions.size());
-    double[] tausMs = SessionPart.map(sessions, session -> estimate(session, tauMs), progress).stream()
-        .flatMap(result -> result.ifDetermined().stream()).mapToDouble(Couplings::tauMs).sorted().toArray();
-    List<CouplingEstimate> results = SessionPart.map(sessions, session -> {
-      CouplingEstimate own = estimate(session, tauMs);
-      boolean differs = own.ifDetermined().filter(found -> found.tauMs() != tausMs[tausMs.length / 2]).isPresent();
-      return differs ? estimate(session, OptionalDouble.of(tausMs[tausMs.length / 2])) : own;
-    }, progress);
+    List<CouplingEstimate> own = estimates.couplings(sessions.stream().map(session -> estimator(session, tauMs)).toList(), listener);
+    double[] tausMs = own.stream().flatMap(result -> result.ifDetermined().stream()).mapToDouble(Couplings::tauMs).sorted().toArray();
+    List<CouplingEstimate> results = estimates.couplings(IntStream.range(0, sessions.size()).mapToObj(i -> {
+      boolean differs = own.get(i).ifDetermined().filter(found -> found.tauMs() != tausMs[tausMs.length / 2]).isPresent();
+      return estimator(sessions.get(i), differs ? OptionalDouble.of(tausMs[tausMs.length / 2]) : tauMs);
+    }).toList(), listener);
     List<SessionCouplings.Part> parts = new ArrayList<>();
     SessionNotes notes = new SessionNotes();
     for (int i = 0; i < results.size(); i++) {
-      SessionPart part = sessions.get(i).part();
-      parts.add(new SessionCouplings.Part(part, results.get(i).ifDetermined()));
+      TrainingTrials session = sessions.get(i);
+      SessionPart part = session.part();
+      parts.add(new SessionCouplings.Part(part, results.get(i).ifDetermined(), () -> session.readControlsAnd(List.of())));
       if (results.get(i) instanceof CouplingEstimate.NotDetermined(String why)) {
         notes.add(part.name(), "the recording does not determine couplings between neurons: " + why + "; only mean responses are learned");
       }
@@ -201,10 +200,11 @@ public final class RecordedCouplings {
   }
 
   /** A stimulation of all neurons of a session, or of none, says nothing about its couplings. */
-  private CouplingEstimate estimate(TrainingTrials session, OptionalDouble tauMs) {
+  private SessionCouplingEstimator estimator(TrainingTrials session, OptionalDouble tauMs) {
     int[] own = session.part().neurons();
     List<Stimulation> informative = session.part().stimulations(stimulations).stream()
         .filter(stimulation -> !stimulation.neurons().isEmpty() && stimulation.neurons().cardinality() < own.length).toList();
-    return estimates.couplings(session, Arrays.stream(own).map(neuron -> signs[neuron]).toArray(), informative, tauMs);
+    return new SessionCouplingEstimator(
+        session.part().name(), Arrays.stream(own).mapToObj(neuron -> signs[neuron]).toList(), informative, tauMs);
   }
 }

@@ -1,9 +1,11 @@
 package io.entrain.fit.network;
 
+import io.entrain.comparison.SpikeTrains;
 import io.entrain.coupling.Couplings;
 import io.entrain.recording.SessionPart;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -13,8 +15,13 @@ import java.util.stream.IntStream;
  * @param signs of each neuron: 1 excites, -1 inhibits, 0 not known
  */
 public record SessionCouplings(List<Part> parts, int[] signs) {
-  /** A session and its couplings; empty if it does not determine them. */
-  public record Part(SessionPart session, Optional<Couplings> couplings) {}
+  /**
+   * A session.
+   *
+   * @param couplings empty if it does not determine them
+   * @param controls reads its training trials without a stimulation
+   */
+  public record Part(SessionPart session, Optional<Couplings> couplings, Supplier<SpikeTrains> controls) {}
 
   /** {@code knownSigns}: those that the user has given. Empty if no session has couplings. */
   public static Optional<SessionCouplings> of(List<Part> parts, int[] knownSigns) {

@@ -1,9 +1,9 @@
 package io.entrain.fit.rates;
 
-import io.entrain.comparison.LearnedRates;
+import io.entrain.comparison.SessionBaseline;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.Arrays;
@@ -44,7 +44,16 @@ final class DenoisedRates {
     return filtered;
   }
 
-  private synchronized Denoiser.Result denoised() {
+  synchronized boolean isComputed() {
+    return denoised != null;
+  }
+
+  /** Takes the result that a {@link SessionDenoiser} has computed. */
+  synchronized void set(Denoiser.Result result) {
+    denoised = result;
+  }
+
+  synchronized Denoiser.Result denoised() {
     if (denoised == null) {
       RareConditions rare = new RareConditions(reader.get(), conditions, rows, rowMs);
       denoised = rare.estimate(others -> Denoiser.denoise(others, rows, rowMs, this::wienerHz));
@@ -65,13 +74,13 @@ final class DenoisedRates {
     return denoised().method();
   }
 
-  /** The rates as a prediction for other trials, in the bins in which a network is compared with a recording. */
-  LearnedRates baseline(SpikeTrains model, SpikeTrains recorded, double binMs) {
-    RealArray[] all =
-        Arrays.stream(denoised().ratesHz()).map(row -> RealArray.copyOf(Precision.FLOAT64, row, row.length)).toArray(RealArray[]::new);
+  /** The rates of some of its neurons. */
+  SessionBaseline baseline(int[] columns) {
+    RealArray[] all = Arrays.stream(denoised().ratesHz()).map(row -> new RealArray.Float64(Vectors.select(row, columns)))
+        .toArray(RealArray[]::new);
     List<NeuronTable> tables = IntStream.range(0, all.length / rows)
-        .mapToObj(task -> new NeuronTable(new NeuronRange(0, all[0].length()), Arrays.copyOfRange(all, task * rows, (task + 1) * rows)))
+        .mapToObj(task -> new NeuronTable(new NeuronRange(0, columns.length), Arrays.copyOfRange(all, task * rows, (task + 1) * rows)))
         .toList();
-    return LearnedRates.of(tables, rowMs, 0, model, recorded, binMs);
+    return new SessionBaseline(tables, rowMs);
   }
 }

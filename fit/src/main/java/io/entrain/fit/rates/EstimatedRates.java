@@ -3,12 +3,12 @@ package io.entrain.fit.rates;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.entrain.comparison.Baseline;
-import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SessionBaseline;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.fit.data.RateTable;
+import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.events.EarlyDifference;
 import io.entrain.fit.events.SessionEvents;
@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +74,14 @@ public final class EstimatedRates implements RatesToLearn {
 
   /** Computes the estimate now, and returns which methods cross-validation has chosen; empty if the rates are those of the file. */
   public Optional<String> denoise(ProgressListener progress) {
-    List<String> methods = SessionPart.map(
-        populations, each -> each.denoised(session).method(),
-        done -> progress.advanced("estimating the recorded rates", done, populations.size()));
+    synchronized (populations) { // fits with other seeds wait for the result
+      List<PseudoPopulation> missing = populations.stream().filter(each -> !each.denoised(session).isComputed()).toList();
+      List<Denoiser.Result> results = training.estimate(
+          missing.stream().<SessionEstimator<Denoiser.Result>>map(each -> new SessionDenoiser(each.sessions(), rows(), rowMs())).toList(),
+          "estimating the recorded rates", progress);
+      IntStream.range(0, missing.size()).forEach(i -> missing.get(i).denoised(session).set(results.get(i)));
+    }
+    List<String> methods = populations.stream().map(each -> each.denoised(session).method()).toList();
     return methods.stream().findFirst().map(first -> methods.size() == 1 ? first : "an estimate for each session, such as " + first);
   }
 
@@ -105,12 +111,9 @@ public final class EstimatedRates implements RatesToLearn {
             + ". The other conditions are estimated as usual. To leave rare ones out, convert with `keep_trials`");
   }
 
-  /** The denoised baseline of a session, in the bins in which it is compared with a network; empty if the rates are those of the file. */
-  public Optional<Baseline> baseline(SessionPart part, SpikeTrains model, SpikeTrains recorded, double binMs) {
-    return populations.stream().flatMap(
-        each -> each.columnsOf(part).stream()
-            .map(columns -> each.denoised(session).baseline(model, recorded, binMs).select(columns, part::ownTask)))
-        .findFirst();
+  /** The denoised baseline of a session; empty if the rates are those of the file. */
+  public Optional<SessionBaseline> baseline(SessionPart part) {
+    return populations.stream().flatMap(each -> each.columnsOf(part).stream().map(each.denoised(session)::baseline)).findFirst();
   }
 
   private Optional<RateTable> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {

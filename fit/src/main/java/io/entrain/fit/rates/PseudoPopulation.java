@@ -54,15 +54,23 @@ final class PseudoPopulation {
   /** Divides all sessions of a recording. The result is empty if no control condition was repeated, because no noise is known then. */
   static List<PseudoPopulation> of(TrainingSet training) {
     int controls = training.description().undisturbedTasks();
-    List<Member> sessions = SessionPart.map(training.sessions(), session -> {
-      SpikeTrains trials = session.readWithPredicted();
-      List<Integer> rare = Arrays.stream(session.part().tasks()).filter(task -> task < controls)
-          .filter(task -> trials.select(trial -> trial.task() == task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
-      return new Member(session, trials.binMs(), rare);
-    });
+    List<Member> sessions = SessionPart.map(training.sessions(), session -> member(session, controls));
     boolean repeated = sessions.stream()
         .anyMatch(member -> Arrays.stream(member.trials.part().tasks()).anyMatch(task -> task < controls && !member.rare.contains(task)));
     return repeated ? group(sessions) : List.of();
+  }
+
+  /** The one whose members have these names. */
+  static PseudoPopulation of(TrainingSet training, List<String> sessions) {
+    int controls = training.description().undisturbedTasks();
+    return new PseudoPopulation(sessions.stream().map(name -> member(training.session(name), controls)).toList());
+  }
+
+  private static Member member(TrainingTrials session, int controls) {
+    SpikeTrains trials = session.readWithPredicted();
+    List<Integer> rare = Arrays.stream(session.part().tasks()).filter(task -> task < controls)
+        .filter(task -> trials.select(trial -> trial.task() == task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
+    return new Member(session, trials.binMs(), rare);
   }
 
   private static List<PseudoPopulation> group(List<Member> sessions) {
@@ -104,10 +112,18 @@ final class PseudoPopulation {
 
   /** The estimate for its tasks without a stimulation, in the rows of a recording. */
   DenoisedRates denoised(Session recording) {
-    int controls = (int) Arrays.stream(part.tasks()).filter(task -> task < recording.undisturbedTasks()).count();
-    return estimates.computeIfAbsent(
-        recording.timing().rows(),
-        rows -> new DenoisedRates(() -> trials(recording.undisturbedTasks()), controls, rows, 1000 * recording.timing().binWidthS()));
+    return denoised(recording.undisturbedTasks(), recording.timing().rows(), 1000 * recording.timing().binWidthS());
+  }
+
+  /** {@code undisturbedTasks}: their number in the recording. */
+  DenoisedRates denoised(int undisturbedTasks, int rows, double rowMs) {
+    int controls = (int) Arrays.stream(part.tasks()).filter(task -> task < undisturbedTasks).count();
+    return estimates.computeIfAbsent(rows, _ -> new DenoisedRates(() -> trials(undisturbedTasks), controls, rows, rowMs));
+  }
+
+  /** The names of its sessions. */
+  List<String> sessions() {
+    return members.stream().map(member -> member.trials.part().name()).toList();
   }
 
   /** Reads the training trials of the first {@code tasks} tasks of the recording. They get its own numbers of tasks. */

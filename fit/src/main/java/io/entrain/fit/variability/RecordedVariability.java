@@ -4,14 +4,18 @@ import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.FactorAnalysis;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TrialCurrentsFile;
+import io.entrain.fit.data.SessionEstimator;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.TimeCourse;
 import io.entrain.linalg.Vectors;
-import io.entrain.recording.SessionPart;
+import io.entrain.network.NeuronRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -34,11 +38,9 @@ public record RecordedVariability(
     double windowMs, int[] sessions, double[] means, double[] variances, double[][] loadings, TimeCourse timeCourse, MeanFanoFactors fano) {
   static final int FACTORS = FactorAnalysis.MAX_FACTORS;
 
-  private static final double MIN_RATE_HZ = 0.5;
-  private static final int MIN_DEGREES_OF_FREEDOM = 10;
-
   /** Measures the control trials of all sessions. Empty if none has enough of them. */
-  public static Optional<RecordedVariability> of(List<TrainingTrials> sessions) {
+  public static Optional<RecordedVariability> of(TrainingSet training) {
+    List<TrainingTrials> sessions = training.sessions();
     if (sessions.isEmpty()) {
       return Optional.empty();
     }
@@ -46,13 +48,18 @@ public record RecordedVariability(
     SpikeTrains first = sessions.getFirst().read();
     double[] windowsMs = FanoCurve.windowsMs(first);
     RecordedVariability all = new RecordedVariability(
-        CountResiduals.windowMs(first), new int[neurons], new double[neurons], new double[neurons], new double[neurons][FACTORS],
+        CountResiduals.windowMs(first), new int[neurons], new double[neurons], new double[neurons], new double[neurons][],
         TimeCourse.CONSTANT, MeanFanoFactors.unknown(first, neurons));
-    List<List<double[]>> fanoFactors = SessionPart.map(IntStream.range(0, sessions.size()).boxed().toList(), session -> {
-      SpikeTrains trials = sessions.get(session).readControlsAnd(List.of());
-      boolean measured = all.measure(session, sessions.get(session).part().neurons(), trials);
-      return measured ? FanoCurve.measure(trials, windowsMs) : List.<double[]>of();
-    }).stream().filter(own -> !own.isEmpty()).toList();
+    List<SessionEstimator<SessionVariabilityEstimator.Result>> estimators = new ArrayList<>();
+    for (TrainingTrials session : sessions) {
+      estimators.add(new SessionVariabilityEstimator(session.part().name(), all.windowMs, all.fano.windowsMs(), windowsMs));
+    }
+    List<SessionVariabilityEstimator.Result> results = training.estimate(estimators, "measuring the variability", ProgressListener.NONE);
+    for (int session = 0; session < results.size(); session++) {
+      all.fillIn(session, sessions.get(session).part().neurons(), results.get(session));
+    }
+    List<List<double[]>> fanoFactors =
+        results.stream().map(SessionVariabilityEstimator.Result::curve).filter(own -> !own.isEmpty()).toList();
     return fanoFactors.isEmpty() ? Optional.empty() : Optional.of(all.with(FanoCurve.of(windowsMs, fanoFactors).timeCourse()));
   }
 
@@ -60,27 +67,24 @@ public record RecordedVariability(
     return new RecordedVariability(windowMs, sessions, means, variances, loadings, course, fano);
   }
 
-  /** Fills in the neurons of a session, and returns whether any could be measured. */
-  private boolean measure(int session, int[] neurons, SpikeTrains trials) {
-    Arrays.stream(neurons).forEach(neuron -> sessions[neuron] = session);
-    CountResiduals counts = count(trials);
-    if (counts.degreesOfFreedom() < MIN_DEGREES_OF_FREEDOM) {
-      return false;
+  /** That of a range of neurons that consists of whole sessions. These and their neurons are numbered from 0. */
+  public RecordedVariability select(NeuronRange range) {
+    int from = range.from();
+    int to = range.to();
+    return new RecordedVariability(
+        windowMs, Arrays.stream(sessions, from, to).map(session -> session - sessions[from]).toArray(), Arrays.copyOfRange(means, from, to),
+        Arrays.copyOfRange(variances, from, to), Arrays.copyOfRange(loadings, from, to), timeCourse,
+        new MeanFanoFactors(fano.windowsMs(), Arrays.copyOfRange(fano.values(), from, to)));
+  }
+
+  private void fillIn(int session, int[] neurons, SessionVariabilityEstimator.Result measured) {
+    for (int i = 0; i < neurons.length; i++) {
+      sessions[neurons[i]] = session;
+      means[neurons[i]] = measured.means()[i];
+      variances[neurons[i]] = measured.variances()[i];
+      loadings[neurons[i]] = measured.loadings()[i];
+      fano.values()[neurons[i]] = measured.fano()[i];
     }
-    int[] active = IntStream.range(0, neurons.length).filter(i -> 1000 * counts.means()[i] > MIN_RATE_HZ * windowMs).toArray();
-    double[][] rows = Arrays.stream(active).mapToObj(i -> counts.residuals().standardised()[i]).toArray(double[][]::new);
-    double[][] factors = new FactorAnalysis(rows).loadings(counts.degreesOfFreedom());
-    double[] fanoFactors = fano.measure(trials);
-    for (int i = 0; i < active.length; i++) {
-      int neuron = neurons[active[i]];
-      fano.values()[neuron] = fanoFactors[active[i]];
-      means[neuron] = counts.means()[active[i]];
-      variances[neuron] = counts.variances()[active[i]];
-      for (int factor = 0; factor < factors.length; factor++) {
-        loadings[neuron][factor] = factors[factor][i] * Math.sqrt(variances[neuron]);
-      }
-    }
-    return active.length > 0;
   }
 
   CountResiduals count(SpikeTrains trials) {

@@ -3,6 +3,7 @@ package io.entrain.fit.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.coupling.CouplingWeights;
@@ -23,6 +24,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Four neurons: 1 and 3 excite, 2 inhibits, and the sign of 0 is not known. */
@@ -44,15 +46,17 @@ class CouplingStartTest {
   private static final FitDesign TILED =
       FitMethod.named("tiled").design(NetworkTraits.generated(true), OptionalInt.of(30), DesignOverrides.NONE);
 
+  private static final Supplier<SpikeTrains> NO_TRIALS = () -> new SpikeTrains(4, 1, List.of());
+
   private static Couplings couplings(SparseMatrix covariance) {
     return new Couplings(
         40, SparseMatrix.dense(INCOMING), new int[] {0, 1, -1, 1}, true, new double[] {10, 10, 10, 10}, SparseMatrix.dense(COINCIDENCE),
-        new double[] {1, 1, 1, 0}, _ -> covariance, 0.01, 0.001);
+        new double[] {1, 1, 1, 0}, Optional.of(covariance), 0.01, 0.001);
   }
 
   static SessionCouplings oneSession(Couplings couplings) {
     SessionPart whole = SessionPart.whole(couplings.signs().length, 1, 1);
-    return new SessionCouplings(List.of(new SessionCouplings.Part(whole, Optional.of(couplings))), couplings.signs());
+    return new SessionCouplings(List.of(new SessionCouplings.Part(whole, Optional.of(couplings), NO_TRIALS)), couplings.signs());
   }
 
   private static ExperimentConfig config(String parameters) {
@@ -139,8 +143,8 @@ class CouplingStartTest {
   void shouldGiveASessionTheSynapsesThatItHasAloneAndNoOthers() {
     int[] odd = {1, 3, 5, 7};
     List<SessionCouplings.Part> parts = List.of(
-        new SessionCouplings.Part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty()),
-        new SessionCouplings.Part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS)));
+        new SessionCouplings.Part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty(), NO_TRIALS),
+        new SessionCouplings.Part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS), NO_TRIALS));
     ExperimentConfig config = config(ALL_INPUTS.replace("Ncells = 4, Ne = 3", "Ncells = 8, Ne = 7").replace("Lexc = 3", "Lexc = 4"));
     InitialCouplings pooled =
         CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, DESIGN, 1, List.of(), new BitSet(), _ -> {});

@@ -258,6 +258,6 @@ class RecordedNetworkTest {
   private static SessionCouplings couplings(int... signs) {
     SparseMatrix none = SparseMatrix.zeros(new int[signs.length][0]);
     return CouplingStartTest.oneSession(
-        new Couplings(40, none, signs, true, new double[signs.length], none, new double[signs.length], _ -> none, 0.01, 0.001));
+        new Couplings(40, none, signs, true, new double[signs.length], none, new double[signs.length], Optional.of(none), 0.01, 0.001));
   }
 }
