@@ -19,6 +19,8 @@ public enum ConfigTemplate {
   EVENTS,
   /** Longer time steps, to be added to {@link #RECORDING}. */
   STEPS,
+  /** A longer synaptic delay, to be added to {@link #RECORDING}. */
+  DELAY,
   /** A shorter time before the targets, to be added to {@link #EVENTS}. */
   SETTLING,
   /** A network with hidden neurons that generates a recording after pulses, in place of {@link #RECORDING} and {@link #EVENTS}. */
