@@ -87,10 +87,9 @@ final class JobLauncher {
     if (cache.isFile() && cache.length() > 0) {
       command.addAll(List.of("-Xlog:aot*=off:stderr", "-XX:AOTCache=" + cache));
     }
-    String design = System.getProperty(DesignOverrides.PROPERTY); // a program that embeds the node may have set it after the start
-    if (design != null) {
-      command.add("-D" + DesignOverrides.PROPERTY + "=" + design);
-    }
+    // A program that embeds the node may have set these after its start.
+    Stream.of(DesignOverrides.PROPERTY, SupervisorClient.SHARDED_TRIALS).filter(name -> System.getProperty(name) != null)
+        .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
     command.add("-Xmx" + order.hardware().heaps().jobHeapBytes());
     String classes = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     command.addAll(List.of("-cp", classes, JobMain.class.getName()));

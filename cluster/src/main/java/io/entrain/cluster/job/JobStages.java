@@ -4,13 +4,16 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.NeuronList;
+import io.entrain.job.OtherNodes;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.SubtaskWorker;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationJob;
@@ -30,6 +33,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a submitted job in this process, and stores its {@link JobResult}. */
@@ -48,6 +52,11 @@ final class JobStages {
 
   /** Returns whether the job is complete. If it is stopped, it may also throw a {@link java.util.concurrent.CancellationException}. */
   static boolean run(JobOrder order, SupervisorClient supervisor) {
+    if (order.joining() && !order.job().hasTasks()) {
+      JobContext context = order.hardware().context(JobContext.Trainer.LOCAL, OtherNodes.NONE, JobListener.NONE);
+      supervisor.work(new SubtaskWorker(context, new SubtaskListener(supervisor)));
+      return false;
+    }
     try (JobOutput output = ServiceLoader.load(JobOutput.Provider.class).findFirst()
         .map(provider -> provider.open(order.job(), order.directory(), supervisor::print)).orElse(JobOutput.NONE)) {
       Optional<JobResult> result = new JobStages(order, supervisor, output).run();
@@ -117,6 +126,22 @@ final class JobStages {
         ? null
         : RestorePoint.parse(text)
             .orElseThrow(() -> new ConfigException("--restore: '" + text + "' must be the number of a loop, 'best' or 'latest'"));
+  }
+
+  /** Follows the subtasks of a process that works for the first one. */
+  private record SubtaskListener(SupervisorClient supervisor) implements ProgressListener {
+    @Override
+    public void advanced(String phase, long done, long total) {
+      if (supervisor.stopRequested()) {
+        throw new CancellationException("cancelled during this step: " + phase);
+      }
+      supervisor.reportStep();
+    }
+
+    @Override
+    public void warn(String message) {
+      supervisor.print(message);
+    }
   }
 
   /**

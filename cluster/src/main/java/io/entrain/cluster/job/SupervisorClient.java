@@ -7,6 +7,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobTasks;
 import io.entrain.job.OtherNodes;
+import io.entrain.job.SubtaskWorker;
 import io.entrain.job.TrainJob;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
@@ -15,6 +16,7 @@ import io.entrain.training.TrainingListener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,23 +24,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a job call its supervisor, and decides what the job leaves to other nodes. Training goes to the shards. But the networks of
- * tasks stay in this process if they fit, because several of them side by side are faster than one after the other on shards.
- * Thread-safe; calls are made one at a time.
+ * Lets a job call its supervisor, and decides what the job leaves to other nodes. Training goes to the shards. But the networks of a
+ * cross-validation or a sweep, and all trials without learning, stay in one process if they fit, because several of them side by side are
+ * faster than one after the other on shards. Thread-safe; calls are made one at a time.
  */
 final class SupervisorClient implements JobContext.Trainer, OtherNodes {
-  /** Trials of a network with this number of neurons keep the threads of several nodes busy. */
-  private static final int MIN_NEURONS_FOR_SHARDS = 20_000;
+  /** Tests set this property to true, so that shards simulate the trials of small networks, too. */
+  static final String SHARDED_TRIALS = "entrain.job.sharded-trials";
+
   /** Reading a network takes memory besides the network, and so do the other stages of a job. */
   private static final int MEMORY_FACTOR = 2;
 
   private final JobOrder order;
   private final Consumer<JobProtocol.Report> reports;
   private final BlockingQueue<JobProtocol.Command> answers = new LinkedBlockingQueue<>();
+  private final DivisionRule division;
   private volatile boolean stopRequested;
   /** Whether this process is to store how far the tasks are, although the job is stopped. */
   private volatile boolean summarising;
@@ -53,6 +58,8 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   SupervisorClient(JobOrder order, Consumer<JobProtocol.Report> reports) {
     this.order = order;
     this.reports = reports;
+    division = new DivisionRule(
+        order.nodes(), Objects.requireNonNullElse(order.hardware().threads(), Runtime.getRuntime().availableProcessors()));
   }
 
   void receive(JobProtocol.Command command) {
@@ -95,13 +102,15 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   @Override
   public List<LoopSummary> train(TrainJob.Request request, Backend backend, int threads, TrainingListener listener) {
     Path directory = request.directory();
-    if (order.job().hasTasks() && fits(Footprint.of(ConfigLoader.load(directory), directory))) {
+    Footprint network = Footprint.of(ConfigLoader.load(directory), directory);
+    if (order.job().hasTasks() && fits(network)) {
       IntConsumer saved = loop -> report(new JobProtocol.CheckpointSaved(order.attempt(), directory.toString(), loop));
       return LOCAL.train(request, backend, threads, new CheckpointListener(listener, saved));
     }
     List<LoopSummary> loops = new ArrayList<>();
     RunOptions options = new RunOptions(request.options(), 0, request.until());
-    callShards(new JobProtocol.Train(order.attempt(), directory.toString(), options, directory.equals(order.directory())), answer -> {
+    boolean shown = directory.equals(order.directory());
+    callShards(new JobProtocol.Train(order.attempt(), directory.toString(), options, shown, network.bytes()), answer -> {
       switch (answer) {
         case JobProtocol.LoopTrained(LoopSummary summary) -> {
           loops.add(summary);
@@ -118,11 +127,17 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   @Override
   public @Nullable RemoteTrials shardsFor(Path directory, boolean fitsDevice) {
     Footprint network = Footprint.of(ConfigLoader.loadOrDrawSeed(directory), directory, false);
-    boolean wanted = !order.job().hasTasks() && (order.nodes() > 1 || order.nodes() == 0 && network.neurons() >= MIN_NEURONS_FOR_SHARDS);
+    boolean wanted = !order.job().hasTasks() && order.nodes() != 1 && (!fitsDevice || Boolean.getBoolean(SHARDED_TRIALS));
     return !wanted && fits(network)
         ? null
         : (request, recorded) -> callShards(
             new JobProtocol.Simulate(order.attempt(), request), answer -> recorded.accept(((JobProtocol.TrialRecorded) answer).shards()));
+  }
+
+  /** The networks of a cross-validation or a sweep have the nodes already. */
+  @Override
+  public boolean isWorthDividing(double seconds) {
+    return !order.job().hasTasks() && division.divides(seconds);
   }
 
   private static boolean fits(Footprint network) {
@@ -142,14 +157,29 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
 
   @Override
   public void distribute(JobTasks tasks) {
-    TaskRunner runner = new TaskRunner(order, tasks, this);
-    runningTasks = true;
-    boolean done = call(runner.ready(), command -> runner.start((JobProtocol.RunTask) command));
-    runner.awaitEnd();
-    runningTasks = false;
-    if (!done && !summarising) {
+    JobProtocol.Ready ready = order.joining()
+        ? JobProtocol.Ready.joining(order.attempt(), tasks.slots())
+        : new JobProtocol.Ready(
+            order.attempt(), tasks.kind(), tasks.folder().toString(), tasks.names().size(),
+            tasks.order().stream().filter(task -> !tasks.isComplete(task)).toList(), tasks.groupSize(), tasks.slots());
+    if (!runTasks(ready, _ -> tasks) && (!summarising || tasks.kind().isStep())) {
       throw new CancellationException("the job was stopped, or goes on without this process");
     }
+  }
+
+  /** Runs subtasks for the first process of the job, until this one is stopped. */
+  void work(SubtaskWorker worker) {
+    runTasks(JobProtocol.Ready.joining(order.attempt(), worker.slots()), task -> worker.tasksIn(Path.of(task.folder())));
+  }
+
+  /** Returns false if the job was stopped before all tasks had ended. */
+  private boolean runTasks(JobProtocol.Ready ready, Function<JobProtocol.RunTask, JobTasks> tasksOf) {
+    TaskRunner runner = new TaskRunner(order, this);
+    runningTasks = true;
+    boolean done = call(ready, command -> runner.start(tasksOf.apply((JobProtocol.RunTask) command), (JobProtocol.RunTask) command));
+    runner.awaitEnd();
+    runningTasks = false;
+    return done;
   }
 
   private void callShards(JobProtocol.ShardCall call, Consumer<JobProtocol.Command> progress) {

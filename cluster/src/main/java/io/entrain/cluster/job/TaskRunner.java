@@ -8,6 +8,7 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
 import io.entrain.job.JobTasks;
+import io.entrain.job.task.TaskKind;
 import io.entrain.parallel.Parallel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,38 +16,27 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tasks that the supervisor gives to this process, each on a separate thread. */
 final class TaskRunner {
-  /** In the folder of the jobs of a data directory. It has a lock for each task, for which others wait if its process hangs. */
+  /** In the folder of the jobs of a data directory. It has a lock for each network, for which others wait if its process hangs. */
   private static final String LOCKS = "tasks";
 
   private final JobOrder order;
-  private final JobTasks tasks;
-  private final List<String> names;
   private final SupervisorClient supervisor;
   private final List<Thread> threads = new ArrayList<>();
   /** The first failure that another attempt would not mend. */
   private final AtomicReference<@Nullable RuntimeException> fatal = new AtomicReference<>();
 
-  TaskRunner(JobOrder order, JobTasks tasks, SupervisorClient supervisor) {
+  TaskRunner(JobOrder order, SupervisorClient supervisor) {
     this.order = order;
-    this.tasks = tasks;
     this.supervisor = supervisor;
-    names = tasks.names();
   }
 
-  /** The call that asks for tasks. */
-  JobProtocol.Ready ready() {
-    List<Integer> open = IntStream.range(0, order.joining() ? 0 : names.size()).filter(task -> !tasks.isComplete(task)).boxed().toList();
-    return new JobProtocol.Ready(order.attempt(), names.size(), open, tasks.groupSize(), tasks.slots());
-  }
-
-  void start(JobProtocol.RunTask task) {
+  void start(JobTasks tasks, JobProtocol.RunTask task) {
     threads.removeIf(thread -> !thread.isAlive());
-    threads.add(Thread.ofPlatform().daemon().name("entrain-task-" + task.task()).start(() -> run(task.task(), task.concurrency())));
+    threads.add(Thread.ofPlatform().daemon().name("entrain-task-" + task.task()).start(() -> run(tasks, task.task(), task.concurrency())));
   }
 
   /** Waits until all tasks have ended or saved their state, and throws the failure that has stopped them, if any. */
@@ -65,25 +55,26 @@ final class TaskRunner {
   }
 
   /** A task that was stopped is not reported, so the supervisor hands it out again when this process has ended. */
-  private void run(int task, int concurrency) {
+  private void run(JobTasks tasks, int task, int concurrency) {
+    String name = tasks.names().get(task);
     try {
       boolean stored = tasks.isComplete(task);
       if (!stored && tasks.estimatedBytes(task) > Runtime.getRuntime().maxMemory()) {
-        reportOutOfMemory(task);
+        reportOutOfMemory(tasks, task);
         return;
       }
-      boolean complete = stored || runLocked(task, concurrency);
+      boolean complete = stored || complete(tasks, task, concurrency);
       if (complete || !supervisor.stopRequested()) {
-        supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, names.get(task), complete, null));
+        supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, name, complete, null));
       }
     } catch (OutOfMemoryError _) {
-      reportOutOfMemory(task);
+      reportOutOfMemory(tasks, task);
     } catch (RuntimeException e) {
       Failure failure = Failure.of(e);
       if (failure.kind() == FailureKind.OUT_OF_MEMORY) {
-        reportOutOfMemory(task);
+        reportOutOfMemory(tasks, task);
       } else if (failure.kind().retried()) {
-        supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, names.get(task), false, failure));
+        supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, name, false, failure));
       } else {
         fatal.compareAndSet(null, e);
         supervisor.receive(new JobProtocol.Stop("a task has failed"));
@@ -92,18 +83,22 @@ final class TaskRunner {
   }
 
   /** The supervisor looks for a node with a larger heap, and this process goes on with its other tasks. */
-  private void reportOutOfMemory(int task) {
+  private void reportOutOfMemory(JobTasks tasks, int task) {
     Failure failure = new Failure(FailureKind.OUT_OF_MEMORY, supervisor.outOfMemory(tasks.estimatedBytes(task)), null);
-    supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, names.get(task), false, failure));
+    supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, tasks.names().get(task), false, failure));
   }
 
-  private boolean runLocked(int task, int concurrency) {
-    Path folder = order.directory().resolve(RunRequest.JOB_FOLDER).resolve(LOCKS).resolve(names.get(task));
-    Directories.create(folder);
+  /** Runs a task, and returns whether it is complete. */
+  private boolean complete(JobTasks tasks, int task, int concurrency) {
+    String name = tasks.names().get(task);
     int available = Objects.requireNonNullElse(order.hardware().threads(), Runtime.getRuntime().availableProcessors());
-    try (RunLock _ = RunLock.forCommand(folder, _ -> {})) { // the node has warned if there are no locks
-      requireUnlocked(tasks.folder().resolve(names.get(task)));
-      supervisor.report(new JobProtocol.TaskStarted(order.attempt(), task, names.get(task)));
+    try (RunLock _ = tasks.kind().isStep() ? null : lock(name)) {
+      if (!tasks.kind().isStep()) {
+        requireUnlocked(tasks.folder().resolve(name));
+      }
+      if (tasks.kind() != TaskKind.TRIALS) { // there would be hundreds of such lines in the log
+        supervisor.report(new JobProtocol.TaskStarted(order.attempt(), task, name));
+      }
       return Parallel.withThreads(Math.max(1, available / concurrency), () -> {
         tasks.run(task, concurrency);
         return tasks.isComplete(task);
@@ -111,6 +106,13 @@ final class TaskRunner {
     } catch (CancellationException _) {
       return false;
     }
+  }
+
+  /** Other tasks than networks need no lock, because each writes a single file at once. */
+  private RunLock lock(String network) {
+    Path folder = order.directory().resolve(RunRequest.JOB_FOLDER).resolve(LOCKS).resolve(network);
+    Directories.create(folder);
+    return RunLock.forCommand(folder, _ -> {}); // the node has warned if there are no locks
   }
 
   /** Without this check, a task that waits for the lock of its network would be reported as started at each attempt. */

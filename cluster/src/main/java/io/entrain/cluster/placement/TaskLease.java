@@ -40,7 +40,11 @@ final class TaskLease<M> {
 
   /** The job needs this number of nodes from now on, and gives some back. */
   void resize(int wanted, List<String> returned) {
-    lease.work = Demand.Work.ofTasks(wanted, "").needing(work().minJobHeapBytes());
+    if (wanted > work().usefulNodes()) {
+      reportedSize = -1; // the next step of a job waits for the size, even if it stays the same
+    }
+    lease.work = Demand.Work.ofTasks(wanted, returned.contains(work().preferred()) ? "" : work().preferred())
+        .needing(work().minJobHeapBytes());
     returned.forEach(lease.held::remove);
     returned.forEach(reclaimed::remove);
   }

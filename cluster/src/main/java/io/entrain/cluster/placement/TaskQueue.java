@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Decides which node runs which task of a job, and how many nodes the job needs. A worker is the process of the job on one node. The queue
@@ -21,6 +22,9 @@ import java.util.stream.Collectors;
  */
 public final class TaskQueue {
   private final int groupSize;
+  /** The node that must collect the results; empty: any. */
+  private final String collector;
+  /** In the order in which they should begin. */
   private final NavigableSet<Integer> waiting;
   /** The tasks that must not start before a time. */
   private final Map<Integer, Duration> postponed = new TreeMap<>();
@@ -49,16 +53,30 @@ public final class TaskQueue {
   /** Run a task. {@code concurrency}: the number of tasks among which the threads of the node are divided. */
   public record Run(String node, int task, int concurrency) implements Order {}
 
-  /** End, because no task is left for this node. */
+  /** Give up the node, because no task is left for it. If there is a collector, the queue has forgotten the worker already. */
   public record Dismiss(String node) implements Order {}
 
   /** Collect the results, because all tasks and all other workers have ended. */
   public record Collect(String node) implements Order {}
 
-  /** {@code groupSize}: the number of consecutive tasks that are faster if the same worker runs them. */
+  /** A queue whose tasks begin in ascending order, and whose results any worker can collect. */
   public TaskQueue(Collection<Integer> tasks, int groupSize) {
+    this(tasks.stream().sorted().toList(), groupSize, "");
+  }
+
+  /**
+   * Creates a queue without workers.
+   *
+   * @param tasks in the order in which they should begin
+   * @param groupSize the number of consecutive tasks that are faster if the same worker runs them
+   * @param collector the node of the worker that must collect the results, so that it is never dismissed; empty: none
+   */
+  public TaskQueue(List<Integer> tasks, int groupSize, String collector) {
     this.groupSize = groupSize;
-    waiting = new TreeSet<>(tasks);
+    this.collector = collector;
+    Map<Integer, Integer> ranks = IntStream.range(0, tasks.size()).boxed().collect(Collectors.toMap(tasks::get, rank -> rank));
+    waiting = new TreeSet<>(Comparator.comparing(ranks::get));
+    waiting.addAll(tasks);
     open = waiting.size();
   }
 
@@ -133,13 +151,23 @@ public final class TaskQueue {
         .sorted(Comparator.comparing(node -> worker(node).slots == 0)).toList();
     boolean anyBusy = workers.values().stream().anyMatch(worker -> !worker.stopping && !worker.isIdle());
     for (String node : idle.stream().skip(Math.max(waiting.size() + postponed.size(), anyBusy ? 0 : 1)).toList()) {
-      stop(node);
-      orders.add(new Dismiss(node));
+      if (!node.equals(collector)) {
+        dismiss(node, orders);
+      }
     }
     if (open == 0 && workers.size() == 1) {
-      idle.stream().filter(node -> worker(node).slots > 0).map(Collect::new).forEach(orders::add);
+      idle.stream().filter(node -> workers.containsKey(node) && worker(node).slots > 0).map(Collect::new).forEach(orders::add);
     }
     return orders;
+  }
+
+  private void dismiss(String node, List<Order> orders) {
+    orders.add(new Dismiss(node));
+    if (collector.isEmpty()) {
+      stop(node);
+    } else {
+      workers.remove(node);
+    }
   }
 
   private void assign(String node, Worker worker, List<Order> orders) {
@@ -158,9 +186,9 @@ public final class TaskQueue {
 
   /** A worker continues its group, or else begins one that no other has, if there is one. */
   private int choose(Worker worker) {
-    Integer next = waiting.ceiling(worker.lastGroup * groupSize);
-    if (next != null && next / groupSize == worker.lastGroup) {
-      return next;
+    Optional<Integer> next = waiting.stream().filter(task -> task / groupSize == worker.lastGroup).findFirst();
+    if (next.isPresent()) {
+      return next.get();
     }
     Set<Integer> taken = workers.values().stream().map(other -> other.lastGroup).collect(Collectors.toSet());
     return waiting.stream().filter(task -> !taken.contains(task / groupSize)).findFirst().orElse(waiting.first());

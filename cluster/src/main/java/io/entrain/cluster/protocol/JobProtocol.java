@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.entrain.cluster.run.RunOptions;
+import io.entrain.job.task.TaskKind;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.RemoteTrials;
 import java.util.List;
@@ -45,13 +46,18 @@ public final class JobProtocol {
   /** The next trial of {@link Simulate} is recorded. {@code shards}: the first neuron of each. */
   public record TrialRecorded(List<Integer> shards) implements Command {}
 
-  /** Runs a task after {@link Ready}. {@code concurrency}: the number of tasks among which the threads are divided. */
-  public record RunTask(int task, int concurrency) implements Command {}
+  /**
+   * Runs a task after {@link Ready}.
+   *
+   * @param concurrency the number of tasks among which the threads are divided
+   * @param folder that of the call
+   */
+  public record RunTask(int task, int concurrency, String folder) implements Command {}
 
   /** Stops the job after {@link Ready}, but lets this process store how far the tasks are. */
   public record StopTasks() implements Command {}
 
-  /** The call has ended, and no other process runs the job. */
+  /** The call has ended, and no other process works for the job. */
   public record Done() implements Command {}
 
   /** Messages from the process. {@code attempt} is that of the order. */
@@ -88,8 +94,13 @@ public final class JobProtocol {
     String directory();
   }
 
-  /** Trains a network. {@code shown}: whether its loops are those of the run, unlike those of a pilot run. */
-  public record Train(int attempt, String directory, RunOptions options, boolean shown) implements ShardCall {}
+  /**
+   * Trains a network.
+   *
+   * @param shown whether its loops are those of the run, unlike those of a pilot run
+   * @param bytes the heap that the whole network needs for this
+   */
+  public record Train(int attempt, String directory, RunOptions options, boolean shown, long bytes) implements ShardCall {}
 
   /** Simulates trials without learning. */
   public record Simulate(int attempt, RemoteTrials.Request trials) implements ShardCall {
@@ -100,14 +111,21 @@ public final class JobProtocol {
   }
 
   /**
-   * Asks for tasks. The first such call lets the supervisor start processes on further nodes.
+   * Asks for tasks. The call of the first process lets the supervisor start processes on further nodes. Of their calls, only the slots
+   * count.
    *
-   * @param total the number of tasks of the job
-   * @param open those that are not complete; only the first process lists them
+   * @param folder where the other processes find the tasks, if these are a step of the job; absolute
+   * @param total the number of tasks
+   * @param open those that are not complete, in the order in which they should begin
    * @param groupSize the number of consecutive tasks that share work
    * @param slots the number of tasks that the process can run at the same time
    */
-  public record Ready(int attempt, int total, List<Integer> open, int groupSize, int slots) implements Call {}
+  public record Ready(int attempt, TaskKind kind, String folder, int total, List<Integer> open, int groupSize, int slots) implements Call {
+    /** The call of a further process. */
+    public static Ready joining(int attempt, int slots) {
+      return new Ready(attempt, TaskKind.NETWORKS, "", 0, List.of(), 1, slots);
+    }
+  }
 
   /** The process works on a task, and no other one does. */
   public record TaskStarted(int attempt, int task, String name) implements Report {}

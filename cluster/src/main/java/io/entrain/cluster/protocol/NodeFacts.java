@@ -60,6 +60,11 @@ public record NodeFacts(String name, Capacity capacity, int shards, @Nullable Me
     return membership == null ? this : new NodeFacts(name, capacity, shards, membership.besideJob());
   }
 
+  /** The heap that it has for shards while it runs the process of a job; 0 for a node that trains alone. */
+  public long heapBesideJobBytes() {
+    return membership == null ? 0 : membership.besideJob().process.heapBytes();
+  }
+
   /** The heap of the process of a job; 0 for a node that trains alone. */
   public long jobHeapBytes() {
     return membership == null ? 0 : membership.memory.jobHeapBytes();

@@ -50,6 +50,8 @@ final class JobLeader {
   private final EarlyCheckpoint earlyCheckpoint = new EarlyCheckpoint();
   private JobPhase phase = NoProcess.WAITING;
   private boolean claimed;
+  /** Whether the nodes of the run are those of a lease for tasks. */
+  private boolean leasedForTasks;
   /** Numbers the calls that shards serve. */
   private int calls;
 
@@ -172,7 +174,7 @@ final class JobLeader {
         proceed();
       }
     } else if (phase instanceof InAttempt && !run.state().ended()) {
-      if (command == RunCommand.STOP && phase instanceof RunningTasks && !processes.isEmpty()) {
+      if (command == RunCommand.STOP && phase instanceof RunningTasks(TaskLeader tasks) && !tasks.isStep() && !processes.isEmpty()) {
         processes.tell(processes.firstNode(), new JobProtocol.StopTasks());
       }
       stop("the run is " + run.state());
@@ -186,11 +188,11 @@ final class JobLeader {
     boolean asked = phase == NoProcess.RESERVING || phase instanceof Returning || phase instanceof RunningTasks;
     switch (answer) {
       case NodeProtocol.Noticed(String message, Cause cause) -> report(new TrainingEvent.Warned(message, cause));
+      case NodeProtocol.Reclaimed(String node, String reason) when phase.needsFirstProcess() && node.equals(processes.firstNode()) ->
+          giveUp(reason, Cause.PREEMPTED);
       case NodeProtocol.TaskAnswer ofTasks when phase instanceof RunningTasks(TaskLeader tasks) -> tasks.onNodes(ofTasks);
       case NodeProtocol.Granted(Member late) when phase instanceof Computing ->
           effects.add(new Effect.Resize(1, List.of(late.facts().name())));
-      case NodeProtocol.Reclaimed(String node, String reason) when phase instanceof Computing && node.equals(processes.firstNode()) ->
-          giveUp(reason, Cause.PREEMPTED);
       case NodeProtocol.Reserved reserved -> onReserved(reserved);
       case NodeProtocol.Answer _ when phase.serving().isPresent() -> effects.add(new Effect.ToShards(answer));
       case NodeProtocol.Waiting(String reason) when asked -> report(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
@@ -211,7 +213,7 @@ final class JobLeader {
       effects.add(new Effect.ToShards(reserved));
     } else if (phase instanceof Returning) {
       phase = new Computing();
-      processes.tellAll(new JobProtocol.Done());
+      processes.answer(new JobProtocol.Done());
     }
   }
 
@@ -236,6 +238,11 @@ final class JobLeader {
       }
       return;
     }
+    if (processes.isIdle(report.attempt())) {
+      processes.onIdle(report);
+      proceedIfStopped();
+      return;
+    }
     if (report instanceof JobProtocol.Ended ended && processes.requireLargerNode(ended.attempt(), "the job", ended.failure())) {
       processes.remove(ended.attempt());
       stop("the job needs a larger node");
@@ -255,11 +262,17 @@ final class JobLeader {
           tasks.onProgress(process);
         }
       }
+      case JobProtocol.Ended ended when phase instanceof RunningTasks(TaskLeader tasks) && tasks.needs(ended.attempt()) ->
+          onEnded(ended, now);
       case JobProtocol.Report _ when phase instanceof RunningTasks(TaskLeader tasks) -> onWorker(tasks, report, now);
-      case JobProtocol.Ready ready when phase instanceof Computing ->
-          phase = new RunningTasks(new TaskLeader(ready, processes, retries.policy(), effects::add));
+      case JobProtocol.Ready ready when phase instanceof Computing -> {
+        phase = new RunningTasks(new TaskLeader(ready, leasedForTasks, processes, retries.policy(), effects::add));
+        leasedForTasks = true;
+      }
       case JobProtocol.ShardCall call when phase instanceof Computing -> {
         phase = new Serving(++calls, call, false);
+        leasedForTasks = false;
+        processes.makeRoomFor(call);
         effects.add(new Effect.Serve(calls, call, processes.firstNode()));
       }
       case JobProtocol.Ended ended -> onEnded(ended, now);
@@ -280,7 +293,7 @@ final class JobLeader {
       case JobProtocol.Ready ready -> tasks.onReady(ready);
       case JobProtocol.TaskStarted started -> tasks.onTaskStarted(started);
       case JobProtocol.TaskEnded ended -> {
-        if (ended.complete()) {
+        if (ended.complete() && tasks.keepsResults()) {
           retries.progressed();
         }
         tasks.onTaskEnded(ended, now).ifPresent(this::fail);
@@ -313,9 +326,12 @@ final class JobLeader {
   }
 
   private void onLost(int process, String how, Duration now) {
-    if (processes.contains(process)) {
+    if (processes.isIdle(process)) {
+      processes.remove(process);
+      proceedIfStopped();
+    } else if (processes.contains(process)) {
       Failure loss = Failure.loss("node " + processes.node(process) + " " + how);
-      if (phase instanceof RunningTasks(TaskLeader tasks)) {
+      if (phase instanceof RunningTasks(TaskLeader tasks) && !tasks.needs(process)) {
         onWorkerEnded(tasks, process, loss, now);
       } else {
         onFailure(loss, now);
@@ -327,7 +343,7 @@ final class JobLeader {
   private void onShards(Serving shards, TrainingEvent event, Duration now) {
     switch (event) {
       case TrainingEvent.LoopCompleted(LoopSummary summary) -> {
-        processes.tellAll(new JobProtocol.LoopTrained(summary));
+        processes.answer(new JobProtocol.LoopTrained(summary));
         earlyCheckpoint.loopCompleted();
         if (earlyCheckpoint.isDue()) {
           effects.add(Action.SAVE_SHARDS);
@@ -342,9 +358,9 @@ final class JobLeader {
         retries.saved(shards.call().directory(), loop);
       }
       case TrainingEvent.Warned(String message, Cause cause) when cause == Cause.INPUT || cause == Cause.USER ->
-          processes.tellAll(new JobProtocol.TrainingWarned(message));
-      case TrainingEvent.StoppedEarly(String why) -> processes.tellAll(new JobProtocol.StoppedEarly(why));
-      case TrainingEvent.TrialRecorded(List<Integer> parts) -> processes.tellAll(new JobProtocol.TrialRecorded(parts));
+          processes.answer(new JobProtocol.TrainingWarned(message));
+      case TrainingEvent.StoppedEarly(String why) -> processes.answer(new JobProtocol.StoppedEarly(why));
+      case TrainingEvent.TrialRecorded(List<Integer> parts) -> processes.answer(new JobProtocol.TrialRecorded(parts));
       case TrainingEvent.Warned _, TrainingEvent.EpochStarted _, TrainingEvent.Waiting _ -> report(event);
       case TrainingEvent.Recovering recovering -> onFailure(recovering.failure(), now);
       case TrainingEvent.Failed(Failure failure) -> onFailure(failure, now);
@@ -462,6 +478,7 @@ final class JobLeader {
     if (phase == NoProcess.RESERVING || phase instanceof InAttempt) {
       processes.tellAll(new JobProtocol.Stop("the node is released"));
       processes.clear();
+      leasedForTasks = false;
       phase = NoProcess.WAITING;
       effects.add(Action.RELEASE);
     }

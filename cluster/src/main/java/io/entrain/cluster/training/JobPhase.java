@@ -20,7 +20,7 @@ sealed interface JobPhase {
   /** An attempt has processes on nodes, or waits for their end. */
   sealed interface InAttempt extends JobPhase {}
 
-  /** The one process of the job computes. */
+  /** The first process of the job computes. Any others are idle. */
   record Computing() implements InAttempt {}
 
   /** Shards serve a call of the process. {@code number}: that of the call; {@code done}: whether they have done their work. */
@@ -37,6 +37,11 @@ sealed interface JobPhase {
 
   /** The supervisor stops as soon as the shards have saved what they have learned. */
   record HandingOver(Serving shards) implements InAttempt {}
+
+  /** Whether the job computes, and would have to begin another attempt without its first process. */
+  default boolean needsFirstProcess() {
+    return this instanceof Computing || (this instanceof RunningTasks(TaskLeader tasks) && tasks.isStep());
+  }
 
   /** The call whose shards are still running, if there is one. */
   default Optional<Serving> serving() {

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.training.JobSupervisor.Effect;
@@ -14,11 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of the current attempt of a job, at most one on each node. Each has a number. Not thread-safe. */
+/**
+ * The processes of the current attempt of a job, at most one on each node. Each has a number. Between the steps of a job that are divided,
+ * the further processes are idle. They then keep their compiled code but not their nodes, which end them for any other work. Not
+ * thread-safe.
+ */
 final class JobProcesses {
   /** Time limit for a node to end its earlier work and start a process. */
   static final Duration START_LIMIT = Duration.ofMinutes(10);
@@ -36,6 +42,9 @@ final class JobProcesses {
     final List<JobProtocol.Command> early = new ArrayList<>();
     @Nullable
     ActorRef<JobProtocol.Command> host;
+    /** The number of tasks that it can run at the same time; 0: it is still starting. */
+    int slots;
+    boolean idle;
 
     Child(Member member) {
       this.member = member;
@@ -60,6 +69,52 @@ final class JobProcesses {
     process.early.forEach(command -> tell(process, command));
   }
 
+  void ready(JobProtocol.Ready ready) {
+    Objects.requireNonNull(processes.get(ready.attempt())).slots = ready.slots();
+  }
+
+  /** Lets a node work for the job again, or starts a process on it. Returns the number of its slots; 0 if it is still starting. */
+  int employ(Member node) {
+    Optional<Child> idle = on(node.facts().name());
+    idle.ifPresentOrElse(process -> process.idle = false, () -> start(node, true));
+    return idle.map(process -> process.slots).orElse(0);
+  }
+
+  /** The process on a node has no task, and its node is given back. */
+  void setIdle(String node) {
+    on(node).ifPresent(process -> process.idle = true);
+  }
+
+  boolean isIdle(int process) {
+    return contains(process) && Objects.requireNonNull(processes.get(process)).idle;
+  }
+
+  /** An idle process has sent a report. If it has ended, the next step starts another one. */
+  void onIdle(JobProtocol.Report report) {
+    switch (report) {
+      case JobProtocol.Started started -> started(started);
+      case JobProtocol.Ready ready -> ready(ready);
+      case JobProtocol.Ended ended -> remove(ended.attempt());
+      default -> {}
+    }
+  }
+
+  /** Ends the idle processes that may hold memory which the shards of a call need, in the heap or on a GPU. */
+  void makeRoomFor(JobProtocol.ShardCall call) {
+    long bytes = call instanceof JobProtocol.Train train ? train.bytes() : Long.MAX_VALUE;
+    new TreeMap<>(processes).forEach((number, process) -> {
+      NodeFacts node = process.member.facts();
+      if (process.idle && (node.heapBesideJobBytes() < bytes || node.capacity().usedGpus() > 0)) {
+        tell(process, new JobProtocol.Stop("shards need the memory"));
+        remove(number);
+      }
+    });
+  }
+
+  private Optional<Child> on(String node) {
+    return processes.values().stream().filter(process -> process.node.equals(node)).findFirst();
+  }
+
   /** Forgets a process that has ended or is lost. */
   void remove(int process) {
     processes.remove(process);
@@ -75,7 +130,12 @@ final class JobProcesses {
   }
 
   void tell(String node, JobProtocol.Command command) {
-    processes.values().stream().filter(process -> process.node.equals(node)).forEach(process -> tell(process, command));
+    on(node).ifPresent(process -> tell(process, command));
+  }
+
+  /** Answers a call of the first process. */
+  void answer(JobProtocol.Command command) {
+    processes.values().stream().filter(process -> !process.idle).forEach(process -> tell(process, command));
   }
 
   private void tell(Child process, JobProtocol.Command command) {

@@ -13,6 +13,7 @@ import io.entrain.cluster.run.RetryBudget;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.training.JobSupervisor.Effect;
 import io.entrain.cluster.training.JobSupervisor.Timer;
+import io.entrain.job.task.TaskKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ final class TaskLeader {
   private final Consumer<Effect> effects;
   private final RetryPolicy retries;
   private final TaskQueue queue;
+  private final JobProtocol.Ready call;
   private final int total;
   private final Map<Integer, RetryBudget> budgets = new HashMap<>();
   private final Map<Integer, String> names = new HashMap<>();
@@ -45,19 +47,42 @@ final class TaskLeader {
   /** Whether a task has run out of memory, and waits for another attempt of the job on larger nodes. */
   private boolean largerNodeRequired;
 
-  /** Begins with the call of the only process of the job, and asks for further nodes. */
-  TaskLeader(JobProtocol.Ready first, JobProcesses processes, RetryPolicy retries, Consumer<Effect> effects) {
+  /**
+   * Begins with the call of the first process of the job, and asks for further nodes.
+   *
+   * @param leased whether the job still has the lease of earlier tasks. A new one could be mixed up with late answers to that
+   */
+  TaskLeader(JobProtocol.Ready first, boolean leased, JobProcesses processes, RetryPolicy retries, Consumer<Effect> effects) {
     this.processes = processes;
     this.retries = retries;
     this.effects = effects;
+    call = first;
     total = first.total();
     done = total - first.open().size();
-    queue = new TaskQueue(first.open(), first.groupSize());
+    queue = new TaskQueue(first.open(), first.groupSize(), isStep() ? processes.firstNode() : "");
     queue.offer(processes.firstNode());
     queue.ready(processes.firstNode(), first.slots());
     wantedNodes = queue.wantedNodes();
-    effects.accept(new Effect.Reserve(Demand.Work.ofTasks(wantedNodes, processes.firstNode()).needing(processes.minHeapBytes())));
+    effects.accept(
+        leased
+            ? new Effect.Resize(wantedNodes, List.of())
+            : new Effect.Reserve(Demand.Work.ofTasks(wantedNodes, processes.firstNode()).needing(processes.minHeapBytes())));
     reportProgress("running tasks");
+  }
+
+  /** Whether the tasks are only a step of the job, which cannot go on without its first process. */
+  boolean isStep() {
+    return call.kind().isStep();
+  }
+
+  /** Whether the end of a process ends the attempt. */
+  boolean needs(int process) {
+    return isStep() && processes.node(process).equals(processes.firstNode());
+  }
+
+  /** Whether a task that is complete stays so if the attempt fails. */
+  boolean keepsResults() {
+    return call.kind() != TaskKind.TRIALS;
   }
 
   void onNodes(NodeProtocol.TaskAnswer answer) {
@@ -65,7 +90,7 @@ final class TaskLeader {
       case NodeProtocol.Planned(int nodes) -> queue.plan(nodes);
       case NodeProtocol.Granted(Member member) -> {
         if (queue.offer(member.facts().name())) {
-          processes.start(member, true);
+          ready(member.facts().name(), processes.employ(member));
         } else {
           returned.add(member.facts().name());
         }
@@ -80,7 +105,13 @@ final class TaskLeader {
   }
 
   void onReady(JobProtocol.Ready ready) {
-    queue.ready(processes.node(ready.attempt()), ready.slots());
+    processes.ready(ready);
+    ready(processes.node(ready.attempt()), ready.slots());
+  }
+
+  /** A further process does not know the tasks of a step before it gets one, so the first process limits their number. */
+  private void ready(String node, int slots) {
+    queue.ready(node, isStep() ? Math.min(slots, call.slots()) : slots);
   }
 
   void onTaskStarted(JobProtocol.TaskStarted started) {
@@ -102,7 +133,9 @@ final class TaskLeader {
         occupied.clear(); // they are reported again, because now the whole job waits for them
       }
       String outcome = ended.complete() ? "is done" : "could not be completed on one node, and is tried again at the end";
-      report(new TrainingEvent.Printed("%s %s (%d of %d tasks done)".formatted(ended.name(), outcome, done, total)));
+      if (!isStep()) {
+        report(new TrainingEvent.Printed("%s %s (%d of %d tasks done)".formatted(ended.name(), outcome, done, total)));
+      }
       reportProgress("running tasks");
     } else if (failure.kind() == FailureKind.OCCUPIED) {
       queue.postpone(node, ended.task(), now.plus(JobLeader.OCCUPIED_WAIT));
@@ -160,12 +193,17 @@ final class TaskLeader {
     return Optional.of(failure.withMessage("%s has failed %d times: %s".formatted(name, retries.maxFailures() + 1, failure.message())));
   }
 
-  /** Hands out tasks, and asks for the nodes that they need. Returns whether all have ended, so that one process is left. */
+  /** Hands out tasks, and asks for the nodes that they need. Returns whether all have ended, so that one process works. */
   boolean dispatch(Duration now) {
     boolean collecting = false;
     for (TaskQueue.Order order : queue.dispatch(now)) {
       switch (order) {
-        case TaskQueue.Run(String node, int task, int concurrency) -> processes.tell(node, new JobProtocol.RunTask(task, concurrency));
+        case TaskQueue.Run(String node, int task, int concurrency) ->
+            processes.tell(node, new JobProtocol.RunTask(task, concurrency, call.folder()));
+        case TaskQueue.Dismiss(String node) when isStep() -> {
+          processes.setIdle(node);
+          returned.add(node);
+        }
         case TaskQueue.Dismiss(String node) -> processes.tell(node, new JobProtocol.Stop("no task is left for this node"));
         case TaskQueue.Collect(String node) -> {
           collecting = true;
@@ -185,8 +223,11 @@ final class TaskLeader {
     return collecting;
   }
 
+  /** The first process reports the progress of a step itself. */
   private void reportProgress(String stage) {
-    report(new TrainingEvent.JobAdvanced(new JobProgress(stage, done, total)));
+    if (!isStep()) {
+      report(new TrainingEvent.JobAdvanced(new JobProgress(stage, done, total)));
+    }
   }
 
   private void report(TrainingEvent event) {

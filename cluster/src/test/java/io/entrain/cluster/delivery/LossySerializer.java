@@ -39,6 +39,11 @@ public final class LossySerializer extends ReliableDeliverySerializer {
     return Set.copyOf(COUNTS.keySet());
   }
 
+  /** Loses the next message of each of these kinds, too. */
+  public static void loseAgain(Class<?>... kinds) {
+    Stream.of(kinds).map(Class::getName).forEach(COUNTS::remove);
+  }
+
   /** Runs {@code fault} just before a kind of message is sent for the n-th time. */
   public static void before(Class<? extends WireMessage> kind, int nth, Runnable fault) {
     FAULTS.put(Map.entry(kind.getName(), nth), fault);

@@ -84,6 +84,7 @@ class LostMessagesIT {
   @AfterEach
   void restoreFits() {
     System.clearProperty(DesignOverrides.PROPERTY);
+    System.clearProperty(SupervisorClient.SHARDED_TRIALS);
   }
 
   @Test
@@ -186,8 +187,14 @@ class LostMessagesIT {
         ALONE);
     SweepJob.run(new SweepJob.Request(local, List.of(SweptParameter.seeds(3)), 2, 2, null, false), ALONE);
 
-    assertThat(complete("net", new Job.Test(10, null, null, "all", null, true, null))).isEqualTo(JobResult.Tested.of(test));
+    Job.Test submitted = new Job.Test(10, null, null, "all", null, true, null);
+    assertThat(complete("net", submitted)).as("divided by trials").isEqualTo(JobResult.Tested.of(test));
+    assertSameFiles(remote, local, "(test|spikes)\\.h5", 2);
+    LossySerializer.loseAgain(JobProtocol.Ready.class, JobProtocol.RunTask.class, JobProtocol.TaskEnded.class, JobProtocol.Done.class);
+    System.setProperty(SupervisorClient.SHARDED_TRIALS, "true");
+    assertThat(complete("net", submitted)).as("divided by neurons").isEqualTo(JobResult.Tested.of(test));
     complete("net", new Job.Perturb(Map.of(), "net/changes.csv", null, null, 3, 0, null, null, true, null));
+    System.clearProperty(SupervisorClient.SHARDED_TRIALS);
     // A process of an earlier attempt that hangs would hold this lock.
     try (RunLock _ = RunLock.shared(Files.createDirectory(remote.resolve("sweep")), _ -> {})) {
       assertThat(complete("net", new Job.Sweep(List.of(), 3, 2, 2, null)))
@@ -226,7 +233,7 @@ class LostMessagesIT {
     awaitEnd(run, RunState.STOPPED);
     assertThat(folder.resolve("root/trained/sweep/sweep.csv")).content().contains("stopped");
     ask(ControlProtocol.OperationIs.class, to -> new ControlProtocol.GetOperation(stop, to));
-    assertThat(ask(ControlProtocol.Removed.class, to -> new ControlProtocol.RemoveDirectory("net", to)).runs()).isEqualTo(3);
+    assertThat(ask(ControlProtocol.Removed.class, to -> new ControlProtocol.RemoveDirectory("net", to)).runs()).isEqualTo(4);
     assertThat(ask(ControlProtocol.Runs.class, to -> new ControlProtocol.ListRuns(null, 10, to)).runs()).hasSize(3);
     assertThat(ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new).nodes()).hasSize(2);
     Awaitility.await().atMost(TIMEOUT).until(() -> LossySerializer.dropped().contains(ShardProtocol.WritingTested.class.getName()));

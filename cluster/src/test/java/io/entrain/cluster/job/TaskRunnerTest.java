@@ -47,8 +47,8 @@ class TaskRunnerTest {
     JobOrder order =
         new JobOrder(1, "run", directory, job, 0, true, "a", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
     SupervisorClient supervisor = new SupervisorClient(order, reports::add);
-    TaskRunner runner = new TaskRunner(order, new OneTask(directory, List.of("net"), 1, estimatedBytes, work), supervisor);
-    runner.start(new JobProtocol.RunTask(0, 1));
+    TaskRunner runner = new TaskRunner(order, supervisor);
+    runner.start(new OneTask(directory, List.of("net"), 1, estimatedBytes, work), new JobProtocol.RunTask(0, 1, ""));
     runner.awaitEnd();
     assertThat(supervisor.stopRequested()).isFalse();
     JobProtocol.TaskEnded ended = (JobProtocol.TaskEnded) reports.getLast();

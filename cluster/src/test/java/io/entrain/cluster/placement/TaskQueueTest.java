@@ -31,4 +31,18 @@ class TaskQueueTest {
     queue.finish("n2", 2);
     assertThat(queue.dispatch(Duration.ZERO)).containsExactly(new Run("n2", 3, 1));
   }
+
+  @Test
+  void shouldKeepTheCollectorAndNotWaitForANodeThatIsStillStarting() {
+    TaskQueue queue = new TaskQueue(List.of(1, 0), 1, "n1");
+    queue.plan(2);
+    queue.offer("n1");
+    queue.offer("n2");
+    queue.ready("n1", 1);
+    assertThat(queue.dispatch(Duration.ZERO)).containsExactly(new Run("n1", 1, 1));
+    queue.finish("n1", 1);
+    assertThat(queue.dispatch(Duration.ZERO)).containsExactly(new Run("n1", 0, 1), new TaskQueue.Dismiss("n2"));
+    queue.finish("n1", 0);
+    assertThat(queue.dispatch(Duration.ZERO)).containsExactly(new TaskQueue.Collect("n1"));
+  }
 }

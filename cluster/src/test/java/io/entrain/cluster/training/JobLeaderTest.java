@@ -25,6 +25,7 @@ import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.JobSupervisor.Action;
 import io.entrain.cluster.training.JobSupervisor.Effect;
 import io.entrain.cluster.training.JobSupervisor.Timer;
+import io.entrain.job.task.TaskKind;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -224,7 +225,7 @@ class JobLeaderTest {
 
   private void train() {
     work();
-    JobProtocol.Train train = new JobProtocol.Train(attempt, "net", new RunOptions(TrainOptions.ofLoops(2), 0, true), true);
+    JobProtocol.Train train = new JobProtocol.Train(attempt, "net", new RunOptions(TrainOptions.ofLoops(2), 0, true), true, 0);
     assertThat(call(train)).containsExactly(new Effect.Serve(1, train, "n1"));
   }
 
@@ -273,17 +274,24 @@ class JobLeaderTest {
 
   /** Lets process 1 on n1 run task 0, and process 2 on n2 task 1. */
   private void runTasks(int count) {
+    runTasks(TaskKind.NETWORKS, count);
+  }
+
+  private List<Effect> askForTasks(int process, TaskKind kind, int count) {
+    return call(new JobProtocol.Ready(process, kind, "", count, IntStream.range(0, count).boxed().toList(), 1, 1));
+  }
+
+  private void runTasks(TaskKind kind, int count) {
     work();
-    assertThat(call(new JobProtocol.Ready(1, count, IntStream.range(0, count).boxed().toList(), 1, 1)))
-        .contains(new Effect.Reserve(Demand.Work.ofTasks(count, "n1")));
-    assertThat(fromNodes(new NodeProtocol.Planned(2))).contains(new Effect.Tell(host, new JobProtocol.RunTask(0, 1)));
-    assertThat(joinOther()).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1)));
+    assertThat(askForTasks(attempt, kind, count)).contains(new Effect.Reserve(Demand.Work.ofTasks(count, "n1")));
+    assertThat(fromNodes(new NodeProtocol.Planned(2))).contains(new Effect.Tell(host, new JobProtocol.RunTask(0, 1, "")));
+    assertThat(joinOther()).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")));
   }
 
   private List<Effect> joinOther() {
     assertThat(fromNodes(new NodeProtocol.Granted(OTHER))).contains(new Effect.Start(++attempt, OTHER, true));
     call(new JobProtocol.Started(attempt, otherHost));
-    return call(new JobProtocol.Ready(attempt, 0, List.of(), 1, 1));
+    return call(JobProtocol.Ready.joining(attempt, 1));
   }
 
   private List<Effect> completeTask(int process, int task) {
@@ -302,7 +310,7 @@ class JobLeaderTest {
     assertThat(fromNodes(new NodeProtocol.Reclaimed("n2", "why"))).filteredOn(Effect.Tell.class::isInstance)
         .containsExactly(new Effect.Tell(otherHost, new JobProtocol.Stop("why")));
     assertThat(ended(false, null)).contains(new Effect.Resize(2, List.of("n2")));
-    assertThat(completeTask(1, 0)).contains(new Effect.Tell(host, new JobProtocol.RunTask(1, 1)));
+    assertThat(completeTask(1, 0)).contains(new Effect.Tell(host, new JobProtocol.RunTask(1, 1, "")));
     assertThat(run.record().recoveries().total()).isZero();
   }
 
@@ -311,7 +319,7 @@ class JobLeaderTest {
     runTasks(2);
     lose(1);
     assertThat(run.state()).isEqualTo(RunState.RUNNING);
-    assertThat(completeTask(2, 1)).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(0, 1)));
+    assertThat(completeTask(2, 1)).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(0, 1, "")));
     assertThat(completeTask(2, 0)).contains(new Effect.Tell(otherHost, new JobProtocol.Done()));
     ended(true, null);
     assertThat(run.state()).isEqualTo(RunState.COMPLETED);
@@ -323,7 +331,7 @@ class JobLeaderTest {
     for (int task = 1; task <= 2; task++) {
       for (int i = 0; i < RetryPolicy.DEFAULT.maxFailures(); i++) {
         lose(attempt);
-        assertThat(joinOther()).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(task, 1)));
+        assertThat(joinOther()).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(task, 1, "")));
       }
       completeTask(attempt, 1);
     }
@@ -339,7 +347,7 @@ class JobLeaderTest {
       assertThat(call(new JobProtocol.TaskEnded(2, 1, "task1", false, new Failure(FailureKind.OCCUPIED, "is in use", null))))
           .contains(new Effect.Wait(Timer.RETRY, JobLeader.OCCUPIED_WAIT));
       now = now.plus(JobLeader.OCCUPIED_WAIT);
-      assertThat(on(Timer.RETRY)).containsExactly(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1)));
+      assertThat(on(Timer.RETRY)).containsExactly(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")));
     }
   }
 
@@ -382,7 +390,7 @@ class JobLeaderTest {
     int saved = 0;
     for (int outage = 1; outage <= 20; outage++) {
       work();
-      call(new JobProtocol.Train(attempt, "net/pilot", new RunOptions(TrainOptions.ofLoops(100), 0, true), false));
+      call(new JobProtocol.Train(attempt, "net/pilot", new RunOptions(TrainOptions.ofLoops(100), 0, true), false, 0));
       for (int loop : IntStream.rangeClosed(saved + 1, saved + 4).toArray()) {
         if (on(new JobSupervisor.FromShards(outage, new TrainingEvent.LoopCompleted(null))).contains(Action.SAVE_SHARDS)) {
           saved = loop;
@@ -431,5 +439,44 @@ class JobLeaderTest {
     assertThat(ended(false, new Failure(FailureKind.OCCUPIED, "is in use", null)))
         .contains(Action.RELEASE, new Effect.Wait(Timer.RETRY, JobLeader.OCCUPIED_WAIT));
     assertThat(run.record().recoveries().total()).isZero();
+  }
+
+  @Test
+  void shouldKeepAnIdleProcessForTheNextStepButGiveItsNodeBack() {
+    runTasks(TaskKind.SESSIONS, 2);
+    assertThat(completeTask(2, 1)).containsExactly(new Effect.Resize(1, List.of("n2")));
+    assertThat(completeTask(1, 0)).containsExactly(new Effect.Tell(host, new JobProtocol.Done()));
+    assertThat(askForTasks(1, TaskKind.TRIALS, 3)).containsExactly(new Effect.Resize(3, List.of()));
+    fromNodes(new NodeProtocol.Planned(2));
+    assertThat(fromNodes(new NodeProtocol.Granted(OTHER))).containsExactly(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")));
+  }
+
+  @Test
+  void shouldNotMindTheLossOfAnIdleProcess() {
+    runTasks(TaskKind.SESSIONS, 2);
+    completeTask(2, 1);
+    assertThat(on(new JobSupervisor.Lost(2))).containsExactly(new Effect.Unwatch(2));
+    assertThat(run.record().recoveries().total()).isZero();
+  }
+
+  @Test
+  void shouldEndAnIdleProcessWhoseMemoryShardsNeed() {
+    runTasks(TaskKind.SESSIONS, 2);
+    completeTask(2, 1);
+    completeTask(1, 0);
+    assertThat(call(new JobProtocol.Train(1, "net", new RunOptions(TrainOptions.ofLoops(2), 0, true), true, 1)))
+        .contains(new Effect.Tell(otherHost, new JobProtocol.Stop("shards need the memory")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SESSIONS, RECOVERING", "TRIALS, FAILED"})
+  void shouldRepeatTheAttemptWithoutItsFirstProcessAndCountOnlyStoredTasksAsProgress(TaskKind kind, RunState expected) {
+    for (int outage = 0; outage <= RetryPolicy.DEFAULT.maxFailures(); outage++) {
+      runTasks(kind, 3);
+      completeTask(attempt, 1);
+      assertThat(on(new JobSupervisor.Lost(attempt - 1))).contains(Action.RELEASE);
+      on(Timer.RETRY);
+    }
+    assertThat(run.state()).isEqualTo(expected);
   }
 }

@@ -30,6 +30,8 @@ final class Laptop {
   private static final int TRIALS = 40;
   private static final double TRIAL_S = 0.5;
   private static final double STEP_S = 0.001;
+  private static final double TRACE_S = 0.02;
+  private static final double COUPLING = 0.5;
 
   private final Path folder;
   private final ProcessCluster cluster;
@@ -42,28 +44,42 @@ final class Laptop {
     String java = JavaCommand.of(jvm, List.of()).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     Path forPython = Files.writeString(folder.resolve("entrain"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
     assertThat(forPython.toFile().setExecutable(true)).isTrue();
-    record("spikes.csv", 1);
+    record("spikes.csv", 1, 0);
     entrain("convert", "spikes.csv", RECORDING, "--trials", "trials.csv", "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
   }
 
   /** Replaces the recording by one that pools it with a second session. */
   void poolSessions() throws IOException {
-    record("later.csv", 2);
+    record("later.csv", 2, 0);
     Files.writeString(folder.resolve("sessions.csv"), "source,trials\nspikes.csv,trials.csv\nlater.csv,trials.csv\n");
     entrain("convert", "--sessions", "sessions.csv", RECORDING, "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
   }
 
-  /** Each unit fires most at another time after the cue. */
-  private void record(String file, long seed) throws IOException {
+  /** Replaces the recording by one that pools this number of sessions, whose single trials determine couplings. */
+  void poolCoupledSessions(int count) throws IOException {
+    StringBuilder table = new StringBuilder("source,trials\n");
+    for (int session = 1; session <= count; session++) {
+      record("day" + session + ".csv", session, COUPLING);
+      table.append("day").append(session).append(".csv,trials.csv\n");
+    }
+    Files.writeString(folder.resolve("sessions.csv"), table);
+    entrain("convert", "--sessions", "sessions.csv", RECORDING, "--align", "cue", "--window", "0s:0.5s", "--folds", "4");
+  }
+
+  /** Each unit fires most at another time after the cue. {@code coupling}: the spikes that a spike causes in the next unit. */
+  private void record(String file, long seed, double coupling) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);
     StringBuilder spikes = new StringBuilder("unit,time\n");
     StringBuilder trials = new StringBuilder("cue\n");
     for (int trial = 0; trial < TRIALS; trial++) {
       trials.append(trial).append('\n');
+      double[] tracesHz = new double[UNITS];
       for (int step = 0; step * STEP_S < 1; step++) {
         for (int unit = 0; unit < UNITS; unit++) {
           double rateHz = 20 + 15 * Math.cos(2 * Math.PI * (step * STEP_S / TRIAL_S - (double) unit / UNITS));
-          if (random.nextDouble() < rateHz * STEP_S) {
+          tracesHz[unit] *= 1 - STEP_S / TRACE_S;
+          if (random.nextDouble() < (rateHz + coupling * tracesHz[unit]) * STEP_S) {
+            tracesHz[(unit + 1) % UNITS] += 1 / TRACE_S;
             spikes.append(String.format(Locale.ROOT, "%d,%.4f\n", unit + 1, trial + (step + 0.5) * STEP_S));
           }
         }
@@ -111,7 +127,12 @@ final class Laptop {
 
   /** Gives later commands a heap of this size. */
   void useHeap(String size) {
-    jvm = Stream.concat(StartupCache.flags().stream(), Stream.of("-Xmx" + size)).toList();
+    useOption("-Xmx" + size);
+  }
+
+  /** Gives the JVM of later commands this option. */
+  void useOption(String option) {
+    jvm = Stream.concat(StartupCache.flags().stream(), Stream.of(option)).toList();
   }
 
   /** Runs a Python program that must succeed, and returns its output. */

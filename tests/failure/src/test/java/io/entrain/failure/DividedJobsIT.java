@@ -1,0 +1,62 @@
+package io.entrain.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests a pooled fit whose sessions and trials three nodes share, and of which one is killed. */
+@Tag("slow")
+class DividedJobsIT {
+  private static final int SESSIONS = 8;
+  private static final String DESIGN = "-Dentrain.fit.design=min_subnetwork_neurons=10,max_test_trials=60";
+  private static final List<String> FIT = List.of("fit", Laptop.RECORDING, "--seed", "3", "-n", "2");
+  private static final Pattern CALIBRATION = Pattern.compile("calibrating \\((day\\d)\\) has started on (node\\d)");
+
+  @TempDir
+  Path folder;
+
+  private record Start(String session, String node) {}
+
+  private static List<Start> starts(ProcessCluster cluster, String run) {
+    return CALIBRATION.matcher(cluster.events(run)).results().map(found -> new Start(found.group(1), found.group(2))).toList();
+  }
+
+  @ParameterizedTest(name = "the leading node is killed: {0}")
+  @ValueSource(booleans = {false, true})
+  void shouldFitAsInOneProcessAndRepeatNoFinishedSession(boolean leader) throws IOException {
+    try (ProcessCluster cluster = ProcessCluster.of(folder.resolve("cluster"), 3, List.of(DESIGN))) {
+      Laptop laptop = new Laptop(folder.resolve("laptop"), cluster);
+      laptop.poolCoupledSessions(SESSIONS);
+      int leading = cluster.leader();
+      String run = Laptop.idOf(laptop.run(FIT, "divided", "--submit", "--nodes", "3"));
+      List<Start> before = Patience.await("a second node to calibrate, and a session to be finished").pollInterval(Duration.ofMillis(50))
+          .until(() -> starts(cluster, run), all -> all.size() > 3 && all.stream().map(Start::node).distinct().count() > 1);
+      String first = cluster.events(run).replaceFirst("(?s).*?the job has started on (node\\d).*", "$1");
+      String further = before.stream().map(Start::node).filter(node -> !node.equals(first)).toList().getLast();
+      NodeProcess killed = cluster.node(leader ? leading : Integer.parseInt(further.substring("node".length())));
+      killed.kill();
+      killed.start().awaitUp();
+      assertThat(cluster.awaitState(run, "completed", "failed").path("state").asText()).as(cluster.events(run)).isEqualTo("completed");
+
+      // A node has one thread, so it has finished a session when it begins the next one.
+      List<String> finished = IntStream.range(0, before.size())
+          .filter(i -> before.stream().skip(i + 1).anyMatch(later -> later.node.equals(before.get(i).node)))
+          .mapToObj(i -> before.get(i).session).toList();
+      assertThat(finished).isNotEmpty();
+      assertThat(starts(cluster, run)).extracting(Start::session).as(cluster.events(run)).containsOnlyOnceElementsOf(finished);
+      laptop.entrain("fetch", "divided");
+      laptop.useOption(DESIGN);
+      laptop.run(FIT, "local");
+      laptop.assertSameResults("divided", "local");
+    }
+  }
+}
