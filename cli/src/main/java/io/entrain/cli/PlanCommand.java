@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkMemory;
@@ -59,13 +60,17 @@ final class PlanCommand extends BaseCommand {
 
   /** Prints a forecast. A separate class, so that {@code --help} does not load the engine. */
   private static final class Report {
+    /** The time of an exchange of spikes between two nodes on one machine, and an assumed one between eight nodes with Ethernet. */
+    private static final double FAST_EXCHANGE_S = 25e-6;
+    private static final double SLOW_EXCHANGE_S = 200e-6;
+
     private Report() {}
 
     static void print(TrainingForecast forecast, int processors, boolean json, PrintWriter out) {
       Optional<Backend> gpu = Backend.named(Backend.GPU);
       Optional<NetworkMemory> ofGpu = gpu.flatMap(backend -> backend.deviceMemory(forecast.network(), 1));
       if (json) {
-        out.println(json(forecast.sizes(), ofGpu, forecast.measure(processors)));
+        out.println(json(forecast, ofGpu, forecast.measure(processors)));
         return;
       }
       printSizes(forecast.sizes(), out);
@@ -74,6 +79,16 @@ final class PlanCommand extends BaseCommand {
               out, "memory of a GPU", megabytes(memory.total()) + ", and " + megabytes(memory.checkpointCopy()) + " for the copy"));
       out.flush();
       printSpeed(forecast.sizes().neurons(), forecast.measure(processors), out);
+      printExchanges(forecast, out);
+    }
+
+    private static void printExchanges(TrainingForecast forecast, PrintWriter out) {
+      int exchanges = forecast.exchanges();
+      print(out, "exchanges of spikes", exchanges + " in a loop, with synaptic_delay = " + ValueText.plain(forecast.delayMs()) + " ms");
+      print(
+          out, "  their time on a cluster",
+          String.format(
+              Locale.ROOT, "%.2f to %.2f s; a longer delay shortens it", FAST_EXCHANGE_S * exchanges, SLOW_EXCHANGE_S * exchanges));
     }
 
     private static void printSizes(DataSizes sizes, PrintWriter out) {
@@ -117,7 +132,8 @@ final class PlanCommand extends BaseCommand {
           "tables", memory.tables(), "state", memory.state(), "total", memory.total(), "checkpoint_copy", memory.checkpointCopy());
     }
 
-    private static String json(DataSizes sizes, Optional<NetworkMemory> ofGpu, Speed speed) {
+    private static String json(TrainingForecast forecast, Optional<NetworkMemory> ofGpu, Speed speed) {
+      DataSizes sizes = forecast.sizes();
       Map<String, Object> values = new LinkedHashMap<>();
       values.put("neurons", sizes.neurons());
       values.put("plastic_inputs", sizes.plasticInputs());
@@ -128,6 +144,7 @@ final class PlanCommand extends BaseCommand {
       values.put("loop_s", speed.times().stream().collect(Collectors.toMap(time -> String.valueOf(time.threads()), LoopTime::seconds)));
       values.put("best_threads", speed.best().threads());
       values.put("measured_neurons", speed.measuredNeurons());
+      values.put("exchanges", forecast.exchanges());
       return Json.of(values).toString();
     }
   }

@@ -2,6 +2,7 @@ package io.entrain.training;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.TimeConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.Experiment;
@@ -104,6 +105,21 @@ public final class TrainingForecast {
   /** Size of the network, from which follows the memory that it needs on a device. */
   public NetworkSize network() {
     return network;
+  }
+
+  /** The synaptic delay, ms. */
+  public double delayMs() {
+    return config.time().synapticDelayMs();
+  }
+
+  /** How often the nodes of a cluster exchange spikes in a loop: once in every synaptic delay, and before every update of the weights. */
+  public int exchanges() {
+    TimeConfig time = config.time();
+    int exchanges = 0;
+    for (int step = 1; step <= time.steps(); step = Math.min(step + time.delaySteps(), time.nextUpdate(step))) {
+      exchanges++;
+    }
+    return exchanges;
   }
 
   private SynapseTable somePlasticSynapses() {
