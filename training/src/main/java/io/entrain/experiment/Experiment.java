@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,8 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * @throws DataFileException if a file is missing, damaged or inconsistent
    */
   public static Experiment read(ExperimentDirectory directory) {
-    return read(directory, new NeuronRange(0, directory.loaded().experiment().population().neurons()));
+    Supplier<Experiment> kept = directory.kept();
+    return kept != null ? kept.get() : read(directory, new NeuronRange(0, directory.loaded().experiment().population().neurons()));
   }
 
   /**

@@ -4,18 +4,23 @@ import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.parallel.Lazy;
 import io.entrain.plugin.PluginLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data directory of an experiment, with the settings to read it.
  *
  * @param plugins loads the generators that the parameters name
  * @param visibilityTimeout how long to wait for files that other machines have written
+ * @param kept the whole experiment, if it is read only once; null: it is read whenever it is needed
  */
-public record ExperimentDirectory(Path path, LoadedConfig loaded, PluginLoader plugins, VisibilityTimeout visibilityTimeout) {
+public record ExperimentDirectory(
+    Path path, LoadedConfig loaded, PluginLoader plugins, VisibilityTimeout visibilityTimeout, @Nullable Supplier<Experiment> kept) {
   /**
    * Opens a directory that only this process uses, and reads its parameters. If they do not set a seed, one is drawn and saved.
    *
@@ -41,7 +46,7 @@ public record ExperimentDirectory(Path path, LoadedConfig loaded, PluginLoader p
 
   /** A directory that only this process uses. Runs any plugin that the parameters name. */
   public static ExperimentDirectory local(Path path, LoadedConfig loaded) {
-    return new ExperimentDirectory(path, loaded, PluginLoader.ofAnySource(), VisibilityTimeout.NONE);
+    return new ExperimentDirectory(path, loaded, PluginLoader.ofAnySource(), VisibilityTimeout.NONE, null);
   }
 
   /** Whether a directory has a parameter file, and all files that initialisation writes. */
@@ -58,7 +63,12 @@ public record ExperimentDirectory(Path path, LoadedConfig loaded, PluginLoader p
 
   /** A directory that several machines use. Waits for files that are not visible yet. */
   public static ExperimentDirectory shared(Path path, LoadedConfig loaded, PluginLoader plugins) {
-    return new ExperimentDirectory(path, loaded, plugins, VisibilityTimeout.SHARED);
+    return new ExperimentDirectory(path, loaded, plugins, VisibilityTimeout.SHARED, null);
+  }
+
+  /** The same directory for several steps that share its experiment. The caller must hold its lock for all of them. */
+  public ExperimentDirectory keepingExperiment() {
+    return new ExperimentDirectory(path, loaded, plugins, visibilityTimeout, new Lazy<>(() -> Experiment.read(this)));
   }
 
   public ExperimentFiles files() {

@@ -6,21 +6,27 @@ import io.entrain.attributes.CalciumImaging;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TargetSource;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is known of the neurons of a network, such as the area in which each was recorded: the file {@value #FILE} of the data directory. It
@@ -31,6 +37,11 @@ public final class NeuronAttributes {
   public static final String FILE = "neurons.csv";
 
   private static final String NUMBER = "neuron";
+
+  /** The steps of a job ask for the same table about ten times, and that of a large network takes a third of a second to parse. */
+  private static final AtomicReference<@Nullable Parsed> LAST_PARSED = new AtomicReference<>();
+
+  private record Parsed(Path file, String checksum, AttributeTable table, List<String> notes) {}
 
   private NeuronAttributes() {}
 
@@ -58,7 +69,7 @@ public final class NeuronAttributes {
     if (!Files.exists(file)) {
       return AttributeTable.ofRows(neurons);
     }
-    AttributeTable table = AttributeCsv.read(file, notes);
+    AttributeTable table = parse(file, notes);
     if (table.rows() != neurons) {
       throw new DataFileException(
           file, "has " + table.rows() + " rows", "must have one for each of the " + neurons + " neurons, or be deleted");
@@ -175,7 +186,24 @@ public final class NeuronAttributes {
   /** The rows of the file, however many there are; none if it is missing. */
   static AttributeTable stored(Path directory) {
     Path file = directory.resolve(FILE);
-    return Files.exists(file) ? ordered(AttributeCsv.read(file, _ -> {})) : AttributeTable.ofRows(0);
+    return Files.exists(file) ? ordered(parse(file, _ -> {})) : AttributeTable.ofRows(0);
+  }
+
+  private static AttributeTable parse(Path file, Consumer<String> notes) {
+    String checksum;
+    try {
+      checksum = Sha256.fingerprint(file);
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+    Parsed parsed = LAST_PARSED.get();
+    if (parsed == null || !parsed.file.equals(file) || !parsed.checksum.equals(checksum)) {
+      List<String> found = new ArrayList<>();
+      parsed = new Parsed(file, checksum, AttributeCsv.read(file, found::add), found);
+      LAST_PARSED.set(parsed);
+    }
+    parsed.notes.forEach(notes);
+    return parsed.table;
   }
 
   /** The neurons that were matched to a recording; empty if the network has no others. */

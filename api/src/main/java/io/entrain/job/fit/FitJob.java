@@ -146,7 +146,9 @@ public final class FitJob {
       }
       reporter.report(training);
       Optional<Evaluation> evaluation = training.complete()
-          ? Optional.of(new FitEvaluation(directory, design, recording.reopenIfModified(), estimates, trials, reporter).run(prepared))
+          ? Optional.of(
+              new FitEvaluation(directory.keepingExperiment(), design, recording.reopenIfModified(), estimates, trials, reporter)
+                  .run(prepared))
           : Optional.empty();
       if (evaluation.isPresent()) {
         Directories.remove(directory.path().resolve(DividedWork.FOLDER));
