@@ -2,33 +2,43 @@
 """How long does a training loop take on one thread, on two threads, and on two nodes with one thread each?
 
     benchmarks/scaling.py [--rounds N] [--tls] [--ways WAY ...] [NEURONS ...]
+    benchmarks/scaling.py --fit FILE
 
 Each round trains a network in each way, one after the other. The ways are "thread", "threads", "node", "nodes", and "default", which
-leaves the number of nodes to the run. Prints the median seconds of the later loops, and what the model of RunSize predicts for larger
-clusters. The nodes listen on loopback, on six ports from FIRST_PORT (default: 26520).
+leaves the number of nodes to the run. Prints the median seconds of the later loops, and predictions for larger clusters. The nodes listen
+on loopback, on six ports from FIRST_PORT (default: 26520). With --fit, it only predicts the time of a whole fit, from the stages that
+"nodes.py --stages FILE" has measured.
 """
 
 import argparse
-import contextlib
 import csv
 import itertools
+import json
 import math
 import os
 import shutil
 import statistics
-import subprocess
 import tempfile
 import time
 from pathlib import Path
-from typing import Dict, Iterator, List, NamedTuple
+from typing import Dict, List, NamedTuple
 
-ENTRAIN = os.environ.get("ENTRAIN", str(Path(__file__).resolve().parents[1] / "entrain"))
-PORT = int(os.environ.get("FIRST_PORT", "26520"))
+from nodes import Stages, cluster, entrain
+
 WAYS = ("thread", "threads", "node", "nodes", "default")
 LATENCIES_US = (5, 50)
 CLUSTERS = (8, 64)
 # On two nodes, this network does hardly anything but exchange spikes.
 SMALLEST = 200
+# As in ExchangePlan, up to so many nodes send their spikes directly to each other.
+MOST_DIRECT = 8
+# The time of an exchange between two nodes on loopback.
+EXCHANGE_S = 23e-6
+# A node works on at most so many sessions at a time. Of the work on one, this share is serial, as stages.py measures it.
+MAX_SESSIONS = 4
+SERIAL_SHARE = 0.15
+# A cluster trains with at least this number of neurons on each node.
+NEURONS_PER_NODE = 2000
 
 
 class Network(NamedTuple):
@@ -49,47 +59,6 @@ NETWORKS = {
         3,
     ),
 }
-
-
-def entrain(*words: object) -> str:
-    done = subprocess.run([ENTRAIN, *map(str, words)], capture_output=True, text=True, check=False)
-    if done.returncode != 0:
-        raise RuntimeError(done.stderr)
-    return done.stdout
-
-
-@contextlib.contextmanager
-def cluster(work: Path, tls: bool) -> Iterator[None]:
-    """Runs two nodes with one thread each, whose root is the folder ``runs``."""
-    os.environ.update(ENTRAIN_ADDRESS=f"{'https' if tls else 'http'}://localhost:{PORT + 2}", ENTRAIN_TOKEN=str(work / "token"))
-    options = ["--root", work / "runs", "--token", work / "token", "--threads", 1, "--host", "localhost", "--join", f"localhost:{PORT}"]
-    if tls:
-        entrain("certs", work / "certs", "--node", "localhost")
-        os.environ["ENTRAIN_CA"] = str(work / "certs" / "ca" / "ca.pem")
-        options += ["--tls", work / "certs" / "localhost"]
-    nodes: List["subprocess.Popen[bytes]"] = []
-    try:
-        for node in range(2):
-            ports = ["--port", PORT + node, "--api-port", PORT + 2 + node, "--data-port", PORT + 4 + node]
-            words = ["node", "--name", f"node{node + 1}", "--log", work / f"node{node + 1}.log", *options, *ports]
-            nodes.append(subprocess.Popen([ENTRAIN, *map(str, words)], stdout=subprocess.DEVNULL))
-            while nodes_up() <= node:
-                if nodes[-1].poll() is not None:
-                    raise RuntimeError(f"node {node + 1} has ended")
-                time.sleep(0.5)
-        yield
-    finally:
-        for process in nodes:
-            process.terminate()
-        for process in nodes:
-            process.wait()
-
-
-def nodes_up() -> int:
-    try:
-        return sum(line.split()[1:2] == ["up"] for line in entrain("nodes").splitlines())
-    except RuntimeError:
-        return 0
 
 
 def train(directory: Path, way: str, loops: int) -> float:
@@ -128,10 +97,42 @@ def measure(work: Path, neurons: int, ways: List[str], rounds: int) -> Dict[str,
     return seconds
 
 
+def exchange_seconds(on_two: float, nodes: int, latency_us: float) -> float:
+    """Seconds of an exchange, from those on two nodes on loopback, which is one frame in each direction. Each round adds the latency."""
+    rounds = 1 if nodes <= MOST_DIRECT else math.ceil(math.log2(nodes))
+    frames = nodes - 1 if nodes <= MOST_DIRECT else rounds
+    return 0 if nodes == 1 else frames * on_two + rounds * latency_us * 1e-6
+
+
 def predicted(network: Network, two_nodes: float, exchange: float, nodes: int, latency_us: float) -> float:
-    """Seconds of a loop, from those of a loop on two nodes and of one exchange on loopback. Each round of an exchange adds the latency."""
+    """Seconds of a loop, from those of a loop on two nodes and of one exchange on loopback."""
     computing = 2 * (two_nodes - network.steps * exchange)
-    return computing / nodes + network.steps * (exchange + latency_us * 1e-6) * math.log2(nodes)
+    return computing / nodes + network.steps * exchange_seconds(exchange, nodes, latency_us)
+
+
+def step_seconds(tasks: List[float], nodes: int, cores: int) -> float:
+    """Seconds of a step that is divided by sessions. The longest task begins first, in the slot that becomes free first."""
+    slots = min(MAX_SESSIONS, cores, math.ceil(len(tasks) / nodes))
+    slowness = SERIAL_SHARE + (1 - SERIAL_SHARE) / (cores // slots)
+    ends = [0.0] * (nodes * slots)
+    for seconds in sorted(tasks, reverse=True):
+        ends[ends.index(min(ends))] += seconds * slowness
+    return max(ends)
+
+
+def fit_seconds(stages: Stages, nodes: int, cores: int) -> float:
+    """Seconds of a whole fit. What stays on one node is taken to use one core."""
+    trainers = min(nodes, max(1, stages.neurons // NEURONS_PER_NODE))
+    training = stages.training / (trainers * cores) + stages.exchanges * exchange_seconds(EXCHANGE_S, trainers, max(LATENCIES_US))
+    sessions = sum(step_seconds(tasks, nodes, cores) for tasks in stages.sessions)
+    return stages.serial + training + sessions + stages.trials / (nodes * cores)
+
+
+def report_fit(stages: Stages) -> None:
+    for cores, nodes in itertools.product((1, 16), (1, 2, *CLUSTERS)):
+        seconds = fit_seconds(stages, nodes, cores)
+        gain = fit_seconds(stages, 1, cores) / seconds
+        print(f"predicted for {nodes:2} nodes with {cores:2} cores: {seconds:4.0f} s, {gain:.1f} times as fast as one such node")
 
 
 def report(results: Dict[int, Dict[str, List[float]]]) -> None:
@@ -156,13 +157,17 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--ways", nargs="+", choices=WAYS, default=["thread", "threads", "nodes"])
     parser.add_argument("--tls", action="store_true", help="encrypt the links between the nodes")
+    parser.add_argument("--fit", type=Path, metavar="FILE", help="the stages of a fit")
     given = parser.parse_args()
+    if given.fit:
+        report_fit(Stages(**json.loads(given.fit.read_text())))
+        return
     if given.ways[0] == "default" or not set(given.neurons) <= set(NETWORKS):
         parser.error(f"the first way must not be 'default', and the networks have {list(NETWORKS)} neurons")
     with tempfile.TemporaryDirectory() as folder:
         work = Path(folder)
         (work / "runs").mkdir()
-        with cluster(work, given.tls):
+        with cluster(work, 2, given.tls):
             results = {neurons: measure(work, neurons, given.ways, given.rounds) for neurons in given.neurons}
     report(results)
 

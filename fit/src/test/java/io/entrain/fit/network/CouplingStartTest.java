@@ -24,7 +24,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Four neurons: 1 and 3 excite, 2 inhibits, and the sign of 0 is not known. */
@@ -46,7 +45,10 @@ class CouplingStartTest {
   private static final FitDesign TILED =
       FitMethod.named("tiled").design(NetworkTraits.generated(true), OptionalInt.of(30), DesignOverrides.NONE);
 
-  private static final Supplier<SpikeTrains> NO_TRIALS = () -> new SpikeTrains(4, 1, List.of());
+  /** The couplings of these tests store their covariances, so no trials are read. */
+  private static SessionCouplings.Part part(SessionPart session, Optional<Couplings> couplings) {
+    return new SessionCouplings.Part(session, couplings, () -> new SpikeTrains(4, 1, List.of()));
+  }
 
   private static Couplings couplings(SparseMatrix covariance) {
     return new Couplings(
@@ -56,7 +58,7 @@ class CouplingStartTest {
 
   static SessionCouplings oneSession(Couplings couplings) {
     SessionPart whole = SessionPart.whole(couplings.signs().length, 1, 1);
-    return new SessionCouplings(List.of(new SessionCouplings.Part(whole, Optional.of(couplings), NO_TRIALS)), couplings.signs());
+    return new SessionCouplings(List.of(part(whole, Optional.of(couplings))), couplings.signs());
   }
 
   private static ExperimentConfig config(String parameters) {
@@ -143,8 +145,8 @@ class CouplingStartTest {
   void shouldGiveASessionTheSynapsesThatItHasAloneAndNoOthers() {
     int[] odd = {1, 3, 5, 7};
     List<SessionCouplings.Part> parts = List.of(
-        new SessionCouplings.Part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty(), NO_TRIALS),
-        new SessionCouplings.Part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS), NO_TRIALS));
+        part(new SessionPart("a", "", new int[] {0, 2, 4, 6}, new int[0], new int[1]), Optional.empty()),
+        part(new SessionPart("b", "", odd, new int[0], new int[1]), Optional.of(COUPLINGS)));
     ExperimentConfig config = config(ALL_INPUTS.replace("Ncells = 4, Ne = 3", "Ncells = 8, Ne = 7").replace("Lexc = 3", "Lexc = 4"));
     InitialCouplings pooled =
         CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, DESIGN, 1, List.of(), new BitSet(), _ -> {});
