@@ -6,11 +6,14 @@ import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.LongSteps;
 import io.entrain.fit.network.ParameterTexts;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.OrnsteinUhlenbeckStimulus;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Chooses the lead-in, the time step and the synaptic delay of a fit. */
 public final class FitTiming {
@@ -23,7 +26,13 @@ public final class FitTiming {
       return timed;
     }
     String delayed = timed + ConfigTemplate.DELAY.text();
-    return ParameterTexts.parse(delayed, given, directory).map(config -> delayed + withoutStimulus(config)).orElse(timed);
+    return ParameterTexts.parse(delayed, given, directory).filter(config -> toleratesDelay(config, overrides))
+        .map(config -> delayed + withoutStimulus(config)).orElse(timed);
+  }
+
+  /** A regression makes up for the delay of the inputs. If recurrent synapses must make brief responses, a delay blunts them. */
+  private static boolean toleratesDelay(ExperimentConfig config, DesignOverrides overrides) {
+    return FitMethod.of(config).design(NetworkTraits.of(config, false, List.of()), overrides).start().regression();
   }
 
   /** A stimulus of 0 would be stored for every neuron and step, and would be the largest file of a large network. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Directories;
 import io.entrain.fit.FitSpec;
@@ -127,11 +126,6 @@ class DividedFitIT {
     assertThat(folder.resolve("earlier").resolve(FitPlan.FILE)).content().contains("pilot_run").doesNotContain("\"sessions\"");
     assertThat(folder.resolve("local").resolve(FitPlan.FILE)).content().contains("\"sessions\"");
     assertThat(local.comparison().orElseThrow().results().score().explained().value()).isGreaterThan(0.8).isCloseTo(whole, within(0.05));
-  }
-
-  @Test
-  void shouldGiveALargeNetworkALongerDelay() {
-    assertThat(ConfigLoader.load(folder.resolve("local")).experiment().time().synapticDelayMs()).isEqualTo(2);
   }
 
   @Test
