@@ -42,7 +42,7 @@ class Stages:
     exchanges: int = 0
 
     def total(self) -> float:
-        return self.serial + self.training + self.trials + sum(map(sum, self.sessions))
+        return self.serial + self.training + self.trials + sum(seconds for tasks in self.sessions for seconds in tasks)
 
 
 def entrain(*words: object) -> str:
