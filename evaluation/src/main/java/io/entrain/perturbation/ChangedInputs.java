@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  */
 final class ChangedInputs {
   private static final double KNOWN_MS = 200;
+  /** The mean time of the event that trials are aligned to differs from its exact time by less than this. */
+  private static final double ROUNDING_MS = 1e-3;
 
   private final InputChange change;
   private final int tasks;
@@ -62,12 +64,12 @@ final class ChangedInputs {
 
   /** The last event before another one in a task, or the beginning of the trial. */
   private double previousMs(double eventMs, int task) {
-    return eventsMs(task).filter(time -> time < eventMs).max().orElse(0);
+    return eventsMs(task).filter(time -> time < eventMs - ROUNDING_MS).max().orElse(0);
   }
 
   /** The next event after another one in a task, or the end of the trial. */
   private double nextMs(double eventMs, int task) {
-    return eventsMs(task).filter(time -> time > eventMs).min().orElse(durationMs);
+    return eventsMs(task).filter(time -> time > eventMs + ROUNDING_MS).min().orElse(durationMs);
   }
 
   private DoubleStream eventsMs(int task) {

@@ -122,4 +122,10 @@ class ChangedInputsTest {
         new ChangedInputs((InputChange) Change.parse(kind, change), 1, 1000, TRIALS).ofPulses(tables(rows), 100).getFirst();
     return IntStream.range(0, 10).mapToDouble(row -> changed.get(row, 0)).toArray();
   }
+
+  @Test
+  void shouldNotTakeTheRoundedTimeOfAnEventForThatOfAnEarlierOne() {
+    RecordedTrials rounded = new RecordedTrials(List.of(""), "cue", -200, SmoothingKernel.NONE, Map.of("cue", new double[] {200 - 1e-9}));
+    assertThat(new ChangedInputs(new InputChange.Shift("cue", -100), 1, 1000, Optional.of(rounded)).beginMs()).isZero();
+  }
 }
