@@ -87,7 +87,7 @@ class FitMethodTest {
   void shouldDependOnEverySetting(DesignSetting setting) {
     String value = switch (setting.rule()) {
       case SWITCH -> "false";
-      case FRACTION -> "0.7";
+      case FRACTION -> "0.37";
       default -> "7";
     };
     assertThat(decisions(FitSettings.parse(setting.key() + "=" + value))).isNotEqualTo(decisions(DesignOverrides.NONE));
