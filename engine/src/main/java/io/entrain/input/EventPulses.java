@@ -5,8 +5,10 @@ import io.entrain.config.PluginConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Feed-forward neurons that each fire one brief pulse at an event, and a last one that fires all the time. The first event with a time for
@@ -18,16 +20,20 @@ import java.util.stream.IntStream;
  *   <tr><td>events, and one argument for each name</td><td>as for {@link EventResponses}</td></tr>
  *   <tr><td>duration</td><td>of the pulse of an event after time 0, ms</td></tr>
  *   <tr><td>peak</td><td>rate during a pulse, and of the last neuron</td></tr>
+ *   <tr><td>jitter</td><td>optional: training changes the interval before each event by up to this fraction. Networks without this argument
+ *       are those of release 0.7.0, whose hidden neurons do not wait for events</td></tr>
+ *   <tr><td>mixtures</td><td>optional: pairs of tasks whose mixtures are trained, too, such as {@code "1&2, 2&3"}</td></tr>
  * </table>
  */
 public final class EventPulses implements FeedForwardRates {
   /** Names of the arguments that are no events. */
-  public static final Set<String> ARGUMENTS = Set.of("events", "duration", "peak");
+  public static final Set<String> ARGUMENTS = Set.of("events", "duration", "peak", "jitter", "mixtures");
   public static final int MAX_DURATION_MS = 100;
   private static final int ALL_TASKS = -1;
+  private static final Pattern PAIR = Pattern.compile(" *([1-9]\\d{0,8})&([1-9]\\d{0,8}) *");
 
   /** {@code task}: the only one in which the neuron fires, or {@link #ALL_TASKS}. */
-  private record Pulse(double[] timesMs, int task) {
+  private record Pulse(int event, double[] timesMs, int task) {
     double startMs(int inTask) {
       EventResponses.require(
           timesMs.length == 1 || inTask < timesMs.length,
@@ -36,13 +42,22 @@ public final class EventPulses implements FeedForwardRates {
     }
   }
 
+  /** Two tasks, from 0, whose mixtures are trained. */
+  public record Mixture(int first, int second) {}
+
+  private final List<double[]> eventsMs;
   private final List<Pulse> pulses;
   private final double durationMs;
   private final double peakHz;
   private final double rowMs;
+  private final OptionalDouble jitter;
+  private final List<Mixture> mixtures;
 
   public EventPulses(ExperimentConfig experiment, PluginConfig args) {
-    pulses = pulses(EventResponses.timesOfEvents(args));
+    eventsMs = EventResponses.timesOfEvents(args);
+    pulses = pulses(eventsMs);
+    jitter = EventResponses.isSet(args, "jitter") ? OptionalDouble.of(args.number("jitter")) : OptionalDouble.empty();
+    mixtures = EventResponses.isSet(args, "mixtures") ? mixtures(args.text("mixtures"), tasks()) : List.of();
     durationMs = args.number("duration");
     peakHz = 1000 * args.number("peak");
     rowMs = experiment.time().feedForwardInterval() * experiment.time().dtMs();
@@ -58,6 +73,26 @@ public final class EventPulses implements FeedForwardRates {
     EventResponses.require(
         leadInMs + rowMs <= MAX_DURATION_MS,
         "lead_in = %s ms: must be at most %s ms, because the first pulse lasts as long".formatted(leadInMs, MAX_DURATION_MS - rowMs));
+    EventResponses.require(jitter() >= 0 && jitter() < 1, "jitter = " + jitter() + ": must be at least 0, and below 1");
+  }
+
+  /** The pulses of a network that has them; see {@link #areInputsOf}. */
+  public static EventPulses of(ExperimentConfig config) {
+    return new EventPulses(config, config.generators().feedForwardRates());
+  }
+
+  private static List<Mixture> mixtures(String text, int tasks) {
+    List<Mixture> mixtures = new ArrayList<>();
+    for (String part : text.isBlank() ? List.<String>of() : List.of(text.split(",", -1))) {
+      Matcher pair = PAIR.matcher(part);
+      Mixture mixture =
+          pair.matches() ? new Mixture(Integer.parseInt(pair.group(1)) - 1, Integer.parseInt(pair.group(2)) - 1) : new Mixture(0, 0);
+      EventResponses.require(
+          mixture.first != mixture.second && Math.max(mixture.first, mixture.second) < tasks,
+          "mixtures = \"%s\": must be pairs of different tasks from 1 to %d, such as \"1&2, 2&3\"".formatted(text, tasks));
+      mixtures.add(mixture);
+    }
+    return mixtures;
   }
 
   /** Whether a network has these inputs. */
@@ -72,20 +107,56 @@ public final class EventPulses implements FeedForwardRates {
 
   private static List<Pulse> pulses(List<double[]> eventsMs) {
     List<Pulse> pulses = new ArrayList<>();
-    for (double[] timesMs : eventsMs) {
+    for (int event = 0; event < eventsMs.size(); event++) {
+      double[] timesMs = eventsMs.get(event);
       if (timesMs.length > 1 && pulses.stream().allMatch(pulse -> pulse.task == ALL_TASKS)) {
-        IntStream.range(0, timesMs.length).forEach(task -> pulses.add(new Pulse(timesMs, task)));
+        for (int task = 0; task < timesMs.length; task++) {
+          pulses.add(new Pulse(event, timesMs, task));
+        }
       } else {
-        pulses.add(new Pulse(timesMs, ALL_TASKS));
+        pulses.add(new Pulse(event, timesMs, ALL_TASKS));
       }
     }
     return pulses;
   }
 
+  /** The number of tasks that the pulses tell apart. */
+  public int tasks() {
+    return (int) Math.max(1, pulses.stream().filter(pulse -> pulse.task != ALL_TASKS).count());
+  }
+
+  public int events() {
+    return eventsMs.size();
+  }
+
+  /** The time of an event in a task, ms after stim_off. */
+  public double timeMs(int event, int task) {
+    return new Pulse(event, eventsMs.get(event), task).startMs(task);
+  }
+
+  /** Whether the hidden neurons of the network wait for each event. */
+  public boolean waitsForEvents() {
+    return jitter.isPresent();
+  }
+
+  /** The fraction by which training changes the interval before an event at most. */
+  public double jitter() {
+    return jitter.orElse(0);
+  }
+
+  public List<Mixture> mixtures() {
+    return mixtures;
+  }
+
+  /** The fraction of the pulse of an event which has passed at a time after stim_off. */
+  public double passedFraction(int event, int task, double timeMs) {
+    double startMs = timeMs(event, task);
+    return startMs <= 0 ? 1 : Math.clamp((timeMs - startMs) / durationMs, 0, 1);
+  }
+
   /** The fraction of the pulse that tells a task which has passed at a time after stim_off; 0 if there is no such pulse. */
   public double toldFraction(int task, double timeMs) {
-    return pulses.stream().filter(pulse -> pulse.task == task).mapToDouble(pulse -> pulse.startMs(task))
-        .map(startMs -> startMs <= 0 ? 1 : Math.clamp((timeMs - startMs) / durationMs, 0, 1)).sum();
+    return pulses.stream().filter(pulse -> pulse.task == task).mapToDouble(pulse -> passedFraction(pulse.event, task, timeMs)).sum();
   }
 
   @Override
@@ -100,10 +171,16 @@ public final class EventPulses implements FeedForwardRates {
 
   @Override
   public void draw(int task, int neuron, double[] rows) {
+    draw(task, neuron, new double[events()], rows);
+  }
+
+  /** The same for a trial in which each event comes so much later than usual, ms. */
+  public void draw(int task, int neuron, double[] laterMs, double[] rows) {
     boolean tonic = neuron == pulses.size();
     Arrays.fill(rows, tonic ? peakHz : 0);
     if (!tonic && (pulses.get(neuron).task == task || pulses.get(neuron).task == ALL_TASKS)) {
-      int first = (int) Math.clamp(Math.ceil(pulses.get(neuron).startMs(task) / rowMs), 0, rows.length);
+      double startMs = pulses.get(neuron).startMs(task) + laterMs[pulses.get(neuron).event];
+      int first = (int) Math.clamp(Math.ceil(startMs / rowMs), 0, rows.length);
       Arrays.fill(rows, first, first == 0 ? 1 : Math.min(rows.length, first + (int) (durationMs / rowMs)), peakHz);
     }
   }

@@ -107,7 +107,7 @@ public final class EventResponses implements FeedForwardRates {
   }
 
   /** In parameter files of earlier releases, the name of an optional argument can be that of an event. */
-  private static boolean isSet(PluginConfig args, String name) {
+  static boolean isSet(PluginConfig args, String name) {
     return args.args().containsKey(name) && !eventNames(args).contains(name);
   }
 

@@ -46,4 +46,30 @@ class EventPulsesTest {
   void shouldRefuseLongPulsesAndAnotherNumberOfNeurons(String setting, String rule) {
     assertThatThrownBy(() -> pulses(setting)).hasMessageContaining(rule);
   }
+
+  @Test
+  void shouldMoveOnlyThePulseOfAShiftedEvent() {
+    double[] rows = new double[200];
+    pulses("").draw(0, 3, new double[] {0, 10, -30}, rows);
+    assertThat(IntStream.range(0, rows.length).filter(row -> rows[row] > 0)).containsExactly(120, 121, 122, 123);
+  }
+
+  @Test
+  void shouldWaitForEventsOnlyIfJitterIsAnArgumentAndNoEvent() {
+    assertThat(pulses("").waitsForEvents()).isFalse();
+    assertThat(pulses("feedforward_rates.args.jitter = 0").waitsForEvents()).isTrue();
+    assertThat(pulses("feedforward_rates.args { events = \"start, cue, jitter\", jitter = 150 ms }").waitsForEvents()).isFalse();
+  }
+
+  @Test
+  void shouldReadMixtures() {
+    assertThat(pulses("feedforward_rates.args.mixtures = \"2&1\"").mixtures()).containsExactly(new EventPulses.Mixture(1, 0));
+    assertThat(pulses("feedforward_rates.args.mixtures = \"\"").mixtures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"jitter = 1, below 1", "mixtures = \"1&3\", from 1 to 2", "mixtures = \"1&1\", different tasks", "mixtures = left, such as"})
+  void shouldRefuseVariationsThatCannotBeTrained(String argument, String rule) {
+    assertThatThrownBy(() -> pulses("feedforward_rates.args." + argument)).hasMessageContaining(rule);
+  }
 }

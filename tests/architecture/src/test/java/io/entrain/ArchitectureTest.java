@@ -229,7 +229,8 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule shouldAskOnlyTheMethodForTheKindOfAFit =
       noClasses().that().resideOutsideOfPackage("io.entrain.fit.method").and().doNotBelongToAnyOf(RecordedNetwork.class)
-          .and().haveNameNotMatching(".*\\.(RecordedUnits|HiddenNeurons|ExperimentInitializer|PlannedPerturbation|AblatedTrials)")
+          .and().haveNameNotMatching(".*\\.(RecordedUnits|HiddenNeurons|ExperimentInitializer|VariedTrials)")
+          .and().haveNameNotMatching(".*\\.(PlannedPerturbation|AblatedTrials)")
           .should().accessTargetWhere(member(RecordedNetwork.Inputs.class, "[A-Z]+|ordinal"))
           .orShould().accessTargetWhere(member(EventPulses.class, "areInputsOf").or(member(EventInputs.class, "respondWith")));
 

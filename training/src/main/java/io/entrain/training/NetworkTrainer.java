@@ -9,6 +9,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.NetworkCut;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
+import io.entrain.experiment.VariedTrials;
 import io.entrain.metrics.CorrelationSum;
 import io.entrain.metrics.PartSummary;
 import io.entrain.metrics.Validation;
@@ -24,6 +25,7 @@ import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.simulation.TrialTime;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ public final class NetworkTrainer {
   private final ExperimentConfig config;
   private final NeuronConstants constants;
   private final List<TaskTables> tasks;
+  private final Optional<VariedTrials> varied;
   private final ExperimentDigest digest;
   private final NetworkCut cut;
   private final LocalNetworkPart part;
@@ -49,6 +52,7 @@ public final class NetworkTrainer {
     config = experiment.config();
     constants = experiment.model().constants();
     tasks = experiment.trainedTasks();
+    varied = VariedTrials.of(experiment);
     digest = experiment.digest();
     this.cut = cut;
     part = LocalNetworkPart.forTraining(backend, experiment.model(), cut.partitions(), remote);
@@ -128,9 +132,11 @@ public final class NetworkTrainer {
    */
   public PartSummary run(int shard, PlannedLoop planned) {
     NeuronRange range = cut.shards().get(shard);
-    TaskTables tables = tasks.get(planned.task());
+    VariedTrials.Trial trial = varied.map(trials -> trials.of(planned.loop(), planned.task(), planned.guidance()))
+        .orElseGet(() -> new VariedTrials.Trial(tasks.get(planned.task()), planned.guidance()));
+    TaskTables tables = trial.tables();
     RandomTrialInputs inputs =
-        new RandomTrialInputs(config, constants, "training", planned.loop(), tables, planned.guidance()).antithetic(tasks.size());
+        new RandomTrialInputs(config, constants, "training", planned.loop(), tables, trial.guidance()).antithetic(tasks.size());
     CorrelationMeter meter = planned.measure() ? meter(tables.targets()) : null;
     long spikes = cut.run(part, shard, planned.loop(), TrialKind.TRAINING, inputs, meter == null ? TrialObserver.NONE : meter);
     TrialTime time = cut.time(part, shard);

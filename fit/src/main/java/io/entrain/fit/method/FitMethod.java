@@ -133,6 +133,11 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
     return false;
   }
 
+  /** Whether the network gets only a pulse at each event, so that it has to keep the time and the condition by itself. */
+  default boolean generatesActivity() {
+    return false;
+  }
+
   /** Whether the second population is hidden. The calibration gives it its targets and synapses, so even {@code init} must run one. */
   default boolean hasHiddenPopulation() {
     return false;

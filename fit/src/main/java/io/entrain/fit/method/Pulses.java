@@ -38,7 +38,9 @@ record Pulses() implements FitMethod {
   private static final DesignSetting HIDDEN_RATE = DesignSetting.number("hidden_rate_hz", 15);
   /** It is so large that a neuron is silent for most of the time. */
   private static final DesignSetting HIDDEN_AMPLITUDE = DesignSetting.number("hidden_amplitude", 2);
-  /** With a fifth, a network loses its way in long periods of rest. */
+  /** With less, the conditions are so far apart that mixed pulses fall into one of them. */
+  private static final DesignSetting HIDDEN_CLOCK = DesignSetting.number("hidden_clock", 0.7, DesignSetting.Rule.FRACTION);
+  private static final DesignSetting HIDDEN_CODE = DesignSetting.number("hidden_code", 0.25, DesignSetting.Rule.FRACTION);
   private static final DesignSetting HIDDEN_NOISE = DesignSetting.number("hidden_noise", 0.5, DesignSetting.Rule.FRACTION);
   private static final DesignSetting HIDDEN_NOISE_WIDTH = DesignSetting.number("hidden_noise_width", 1.5);
   private static final DesignSetting HIDDEN_FACTORS = DesignSetting.count("hidden_factors", 12);
@@ -61,8 +63,8 @@ record Pulses() implements FitMethod {
   @Override
   public List<DesignSetting> settings() {
     return List.of(
-        PULSE_LOOPS, PULSE_PENALTY, HIDDEN_RATE, HIDDEN_AMPLITUDE, HIDDEN_NOISE, HIDDEN_NOISE_WIDTH, HIDDEN_FACTORS, HIDDEN_INHIBITION,
-        HIDDEN_RIDGE);
+        PULSE_LOOPS, PULSE_PENALTY, HIDDEN_RATE, HIDDEN_AMPLITUDE, HIDDEN_CLOCK, HIDDEN_CODE, HIDDEN_NOISE, HIDDEN_NOISE_WIDTH,
+        HIDDEN_FACTORS, HIDDEN_INHIBITION, HIDDEN_RIDGE);
   }
 
   @Override
@@ -133,8 +135,9 @@ record Pulses() implements FitMethod {
 
   static HiddenDesign hiddenDesign(DesignOverrides settings) {
     return new HiddenDesign(
-        settings.number(HIDDEN_RATE), settings.number(HIDDEN_AMPLITUDE), settings.number(HIDDEN_NOISE), settings.number(HIDDEN_NOISE_WIDTH),
-        settings.count(HIDDEN_FACTORS), settings.number(HIDDEN_INHIBITION), settings.number(HIDDEN_RIDGE));
+        settings.number(HIDDEN_RATE), settings.number(HIDDEN_AMPLITUDE), settings.number(HIDDEN_CLOCK), settings.number(HIDDEN_CODE),
+        settings.number(HIDDEN_NOISE), settings.number(HIDDEN_NOISE_WIDTH), settings.count(HIDDEN_FACTORS),
+        settings.number(HIDDEN_INHIBITION), settings.number(HIDDEN_RIDGE));
   }
 
   @Override
@@ -156,6 +159,11 @@ record Pulses() implements FitMethod {
   @Override
   public boolean hasTrialCurrents(@Nullable Boolean requested) {
     return false;
+  }
+
+  @Override
+  public boolean generatesActivity() {
+    return true;
   }
 
   @Override

@@ -24,7 +24,7 @@ import java.util.function.ToDoubleBiFunction;
  * the {@link LatentFactors} of its area at several nearby times (a delay embedding). Smooth noise is added, which tells apart the times and
  * conditions at which the recorded rates are alike, as the hints of full-FORCE do (DePasquale et al., 2018). Until a pulse has told the
  * condition, all conditions have the same targets. A stimulation changes their rates and their selectivity as it changes those of
- * their {@link StimulatedArea}.
+ * their {@link StimulatedArea}. The {@link HiddenTiming} says how both parts depend on the events.
  *
  * <pre>input = offset + amplitude (sqrt(1 - f) mixture + sqrt(f) noise)</pre>
  *
@@ -32,12 +32,9 @@ import java.util.function.ToDoubleBiFunction;
  * all arrays are {@code [condition][bin]}.
  */
 final class HiddenTargets {
-  /** The times of the factors after that of a target, in synaptic time constants. Most are later, because synapses delay their effect. */
-  private static final double[] LAGS = {-0.5, 0, 0.5, 1, 1.5};
   /** States are scaled to the same length, unless their squared length is below about this fraction of the mean one. */
   private static final double MIN_POWER = 0.05;
   private static final double MAX_CURRENT = 5;
-  private static final int KERNEL_WIDTHS = 3;
   private static final int OFFSET_ITERATIONS = 6;
 
   private final Draft draft;
@@ -47,10 +44,8 @@ final class HiddenTargets {
   /** The number of conditions without a stimulation. */
   private final int controls;
   private final int bins;
-  private final double binsPerTau;
-  /** The fraction that has passed of the pulse which signals a control condition. */
-  private final double[][] signalled;
   private final RandomStream random;
+  private final HiddenTiming timing;
 
   HiddenTargets(Draft draft, HiddenDesign design) {
     this.draft = draft;
@@ -60,15 +55,8 @@ final class HiddenTargets {
     conditions = draft.rates().conditions();
     controls = draft.controlRates().conditions();
     bins = draft.rates().bins();
-    binsPerTau = draft.network().model().constants().synapses().tauPlasMs()[0] / draft.binMs();
-    EventPulses pulses = new EventPulses(config, config.generators().feedForwardRates());
-    signalled = new double[controls][bins];
-    for (int condition = 0; condition < controls; condition++) {
-      for (int bin = 0; bin < bins; bin++) {
-        signalled[condition][bin] = pulses.toldFraction(condition, (bin + 1) * draft.binMs());
-      }
-    }
     random = RandomStream.of(config.seed(), "hidden-targets");
+    timing = EventPulses.of(config).waitsForEvents() ? new EventTiming(draft, design, random) : new FixedTiming(draft, design, random);
   }
 
   /** Returns the total input of each hidden neuron. {@code neurons}: the table of all neurons, with their areas. */
@@ -79,56 +67,13 @@ final class HiddenTargets {
       int[] hidden = Arrays.stream(area).filter(neuron -> neuron >= first).toArray();
       if (hidden.length > 0) {
         RateTable recorded = draft.rates().ofNeurons(Arrays.copyOf(area, area.length - hidden.length));
-        double[][][] states = states(delayEmbedding(LatentFactors.of(recorded, controls, design.maxFactors())));
+        double[][][] states = timing.states(LatentFactors.of(recorded, controls, design.maxFactors()));
         normalise(states);
         StimulatedArea stimulated = StimulatedArea.of(recorded, stimulations);
         Parallel.forEach(hidden.length, i -> inputs[hidden[i] - first] = input(hidden[i], states, stimulated));
       }
     }
     return List.of(inputs);
-  }
-
-  private double[][][] delayEmbedding(double[][][] factors) {
-    double[][][] embedded = new double[conditions][bins][];
-    double[][] atLags = new double[LAGS.length][];
-    for (int condition = 0; condition < conditions; condition++) {
-      for (int bin = 0; bin < bins; bin++) {
-        for (int lag = 0; lag < LAGS.length; lag++) {
-          atLags[lag] = factors[condition][Math.clamp(Math.round(bin + LAGS[lag] * binsPerTau), 0, bins - 1)];
-        }
-        embedded[condition][bin] = Vectors.concatenate(atLags, LAGS.length);
-      }
-    }
-    return embedded;
-  }
-
-  /**
-   * The states of an area. A control condition leaves the mean of all while its pulse passes. A stimulated one leaves its control within a
-   * synaptic time constant after the onset.
-   */
-  private double[][][] states(double[][][] embedded) {
-    double[][][] states = new double[conditions][bins][];
-    for (int bin = 0; bin < bins; bin++) {
-      double[] mean = new double[embedded[0][bin].length];
-      for (int condition = 0; condition < controls; condition++) {
-        Vectors.addScaled(mean, embedded[condition][bin], 1.0 / controls);
-      }
-      for (int condition = 0; condition < controls; condition++) {
-        states[condition][bin] = interpolate(mean, embedded[condition][bin], signalled[condition][bin]);
-      }
-      for (Stimulation stimulation : stimulations) {
-        double spread = Math.clamp((bin + 1 - stimulation.fromMs() / draft.binMs()) / binsPerTau, 0, 1);
-        states[stimulation.task()][bin] = interpolate(states[stimulation.undisturbed()][bin], embedded[stimulation.task()][bin], spread);
-      }
-    }
-    return states;
-  }
-
-  private static double[] interpolate(double[] from, double[] to, double fraction) {
-    double[] between = new double[from.length];
-    Vectors.addScaled(between, to, fraction);
-    Vectors.addScaled(between, from, 1 - fraction);
-    return between;
   }
 
   /** Gives the states about the same length, so that the hidden neurons are as active at rest as in a response. */
@@ -147,9 +92,9 @@ final class HiddenTargets {
     double[] loadings = random.normals(neuron, 0, states[0][0].length);
     double[][] mixture = table((condition, bin) -> Vectors.dot(states[condition][bin], loadings));
     double variance = Vectors.variance(ofControls(mixture));
-    double mixtureScale = variance > 0 ? Math.sqrt((1 - design.noiseFraction()) / variance) : 0;
-    double[][] noise = noise(neuron, area.selectivities());
-    double noiseScale = Math.sqrt(design.noiseFraction());
+    double mixtureScale = variance > 0 ? Math.sqrt((1 - timing.noiseFraction()) / variance) : 0;
+    double[][] noise = timing.noise(neuron, area.selectivities());
+    double noiseScale = Math.sqrt(timing.noiseFraction());
     double[][] input =
         table((condition, bin) -> design.amplitude() * (mixtureScale * mixture[condition][bin] + noiseScale * noise[condition][bin]));
     RicciardiTransfer cell = draft.cells()[neuron];
@@ -182,31 +127,6 @@ final class HiddenTargets {
     for (double[] timeCourse : input) {
       Arrays.setAll(timeCourse, bin -> timeCourse[bin] + offset);
     }
-  }
-
-  /** Smooth noise with a variance of 1, which becomes independent between conditions while their pulses pass. */
-  private double[][] noise(int neuron, double[][] selectivities) {
-    double width = design.noiseWidth() * binsPerTau;
-    int margin = (int) (KERNEL_WIDTHS * width);
-    double[] gaussian = new double[2 * margin + 1];
-    for (int lag = -margin; lag <= margin; lag++) {
-      gaussian[margin + lag] = StrictMath.exp(-0.5 * lag * lag / (width * width));
-    }
-    double[] kernel = Vectors.divided(gaussian, Math.sqrt(Vectors.dot(gaussian, gaussian)));
-    double[] shared = random.normals(neuron, 1, bins + kernel.length);
-    double[][] noise = new double[conditions][bins];
-    for (int condition = 0; condition < conditions; condition++) {
-      int control = Stimulation.in(stimulations, condition).map(Stimulation::undisturbed).orElse(condition);
-      double[] specific = random.normals(neuron, 2 + control, shared.length);
-      for (int bin = 0; bin < bins; bin++) {
-        double specificWeight = signalled[control][bin] * selectivities[condition][bin];
-        double sharedWeight = Math.sqrt(1 - specificWeight * specificWeight);
-        for (int k = 0; k < kernel.length; k++) {
-          noise[condition][bin] += kernel[k] * (sharedWeight * shared[bin + k] + specificWeight * specific[bin + k]);
-        }
-      }
-    }
-    return noise;
   }
 
   private double[][] table(ToDoubleBiFunction<Integer, Integer> ofConditionAndBin) {

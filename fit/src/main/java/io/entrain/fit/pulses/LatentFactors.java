@@ -17,6 +17,10 @@ final class LatentFactors {
 
   private LatentFactors() {}
 
+  static double root(double rateHz) {
+    return Math.sqrt(rateHz + OFFSET_HZ);
+  }
+
   /**
    * Returns the factors, {@code [condition][bin][factor]}: the projections on the components, divided by the square roots of their singular
    * values. Only the conditions without a stimulation determine the components.
@@ -25,7 +29,7 @@ final class LatentFactors {
     int bins = area.bins();
     double[][] roots = area.toMatrix();
     for (double[] sample : roots) {
-      Arrays.setAll(sample, unit -> Math.sqrt(sample[unit] + OFFSET_HZ));
+      Arrays.setAll(sample, unit -> root(sample[unit]));
     }
     double[][] controlRoots = Arrays.copyOf(roots, controlConditions * bins);
     double[] means = new double[area.neurons()];

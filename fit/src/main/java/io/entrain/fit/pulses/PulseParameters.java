@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.fit.data.RateTable;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
@@ -11,11 +12,15 @@ import io.entrain.fit.network.ParameterTexts;
 import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.input.EventPulses;
+import io.entrain.parallel.Parallel;
 import io.entrain.recording.TrialEvents.Event;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
 
 /** Chooses the parameters of a network that generates a recording after pulses. */
 public final class PulseParameters {
@@ -36,6 +41,8 @@ public final class PulseParameters {
   /** Recorded units are modulated far less than hidden neurons, so it takes several of them to replace one. */
   private static final double UNITS_PER_HIDDEN = 8;
   private static final int HIDDEN_STEP = 64;
+  /** Conditions on a line or a circle, such as contrasts or directions, have this number of neighbours. */
+  private static final int NEIGHBOURS = 2;
 
   private PulseParameters() {}
 
@@ -56,10 +63,50 @@ public final class PulseParameters {
     values.put("decay", ParameterTexts.ms(decayMs));
     values.put("count", String.valueOf(EventPulses.neurons(events.stream().map(Event::timesMs).toList())));
     values.put("penalty", ParameterTexts.rounded(design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs, 2));
+    values.put("mixtures", mixtures(rates.table().firstConditions(rates.tasks())));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.PULSES.text(values), Path.of("")).experiment();
     values.put("external", ParameterTexts.rounded(RecurrentParameters.externalInput(rates, config), 2));
     return ConfigTemplate.PULSES.text(values) + RecurrentParameters.window(timescaleMs);
+  }
+
+  /**
+   * Pairs each condition with those whose responses are most similar. Two conditions are left unmixed: they are usually the alternatives of
+   * a choice, and a network that can hold any mixture of them recovers less from a perturbation.
+   */
+  static String mixtures(RateTable rates) {
+    int conditions = rates.conditions();
+    if (conditions <= NEIGHBOURS) {
+      return "";
+    }
+    boolean[][] paired = new boolean[conditions][conditions];
+    for (int condition = 0; condition < conditions; condition++) {
+      int own = condition;
+      List<Double> distances = Parallel.map(conditions, other -> squaredDistance(rates, own, other));
+      IntStream.range(0, conditions).filter(other -> other != own).boxed().sorted(Comparator.comparing(distances::get)).limit(NEIGHBOURS)
+          .forEach(other -> paired[Math.min(own, other)][Math.max(own, other)] = true);
+    }
+    StringJoiner pairs = new StringJoiner(", ");
+    for (int first = 0; first < conditions; first++) {
+      for (int second = first + 1; second < conditions; second++) {
+        if (paired[first][second]) {
+          pairs.add((first + 1) + "&" + (second + 1));
+        }
+      }
+    }
+    return pairs.toString();
+  }
+
+  /** Square roots give all neurons about the same noise. */
+  private static double squaredDistance(RateTable rates, int first, int second) {
+    double sum = 0;
+    for (int bin = 0; bin < rates.bins(); bin++) {
+      for (int neuron = 0; neuron < rates.neurons(); neuron++) {
+        double difference = LatentFactors.root(rates.hz(first, bin, neuron)) - LatentFactors.root(rates.hz(second, bin, neuron));
+        sum += difference * difference;
+      }
+    }
+    return sum;
   }
 
   /** More and longer conditions need more hidden neurons. Many recorded units can do a part of their work. */
