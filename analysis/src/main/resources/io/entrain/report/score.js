@@ -24,7 +24,8 @@ const Imaging = () => data.imaging && html`<p id="imaging"><strong>Calcium imagi
 const currentFit = () => data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
 
 /** Where the responses come from. */
-const Ablation = ({ scores }) => scores && html`<p class="caption" id="ablation">${scores.text} Mean rates were restored after the cut.</p>`;
+const Ablation = ({ scores }) => scores && html`<p class="caption" id="ablation">${scores.text} Mean rates were restored after the cut.</p>
+  ${scores.shifts?.map((shift) => html`<p class="caption">${shift.text}</p>`)}`;
 
 /** Whether the fit has failed, and how it compares with its baseline. */
 const Conclusion = () => {

@@ -4,6 +4,8 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.comparison.AblatedTrials;
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.RescaledPsths;
+import io.entrain.comparison.ShiftScore;
+import io.entrain.comparison.ShiftedTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ExperimentConfig;
@@ -11,11 +13,14 @@ import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -63,7 +68,15 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
       return Optional.of(
           new Ablation(
               inTrials.isEmpty(), hidden, intact, scoring.applyAsDouble(ablated.withoutRecurrence()),
-              hidden == 0 ? null : scoring.applyAsDouble(ablated.withoutRecordedOutputs())));
+              hidden == 0 ? null : scoring.applyAsDouble(ablated.withoutRecordedOutputs()),
+              inTrials.isPresent() ? shifts(network, tested, fold, trials) : List.of()));
     }, context);
+  }
+
+  private List<ShiftScore> shifts(TestedNetwork network, SpikeTrains tested, int fold, int trials) {
+    return RecordedTrials.in(directory.path().resolve(ExperimentFiles.RATES))
+        .filter(_ -> FitMethod.of(network.experiment().config()).generatesActivity())
+        .map(learned -> new ShiftedTrials(network, learned, recording.trials(), fold, CompareJob.DEFAULT_BIN_MS, trials, reporter))
+        .map(shifted -> shifted.scores(tested)).orElse(List.of());
   }
 }

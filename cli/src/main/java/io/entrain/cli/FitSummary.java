@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.Ablation;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.coupling.SingleTrialScore;
@@ -64,7 +65,7 @@ final class FitSummary {
         }
       });
     });
-    evaluation.ablation().ifPresent(ablation -> screen.text(ablation.text()));
+    evaluation.ablation().ifPresent(ablation -> print(ablation, screen));
     warnings.stream().filter(warning -> warning.kind() == Warning.Kind.WRONG_RATES).forEach(warning -> screen.text(warning.message()));
     evaluation.comparison().ifPresent(comparison -> CompareOutput.printScores(comparison.results().stimulationScores(), screen));
     Optional<Warning> doubt = first(warnings, Warning.Kind.UNDETERMINED_WEIGHTS);
@@ -150,5 +151,10 @@ final class FitSummary {
       screen.line("  Shared input from unrecorded neurons can also produce this result.");
       screen.text("  " + score.get().rule());
     }
+  }
+
+  static void print(Ablation ablation, Screen screen) {
+    screen.text(ablation.text());
+    ablation.shifts().forEach(shift -> screen.text(shift.text()));
   }
 }

@@ -21,16 +21,29 @@ import org.jspecify.annotations.Nullable;
  * @param intact the score with all synapses
  * @param withoutRecurrence the score with the synapses from the inputs alone
  * @param withoutRecordedOutputs the score without the synapses from the recorded neurons; null if there are no hidden neurons
+ * @param shifts the scores with shifted events; only a network with pulses has them
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Ablation(
-    boolean ofMeanRates, int hiddenNeurons, double intact, double withoutRecurrence, @Nullable Double withoutRecordedOutputs) {
+    boolean ofMeanRates, int hiddenNeurons, double intact, double withoutRecurrence, @Nullable Double withoutRecordedOutputs,
+    List<ShiftScore> shifts) {
   /** Nothing is concluded about a network that explains less than this. */
-  private static final double MIN_SCORE = 0.2;
+  static final double MIN_SCORE = 0.2;
   /** Synapses are needed if less than this fraction of the score is left without them. */
   private static final double NEEDED = 0.25;
   /** They matter little if more than this fraction is left. */
   private static final double DISPENSABLE = 0.75;
+
+  /** The summaries of earlier releases have no shifts. */
+  public Ablation {
+    shifts = List.copyOf(Objects.requireNonNullElse(shifts, List.of()));
+  }
+
+  /** An ablation without shifted events. */
+  public Ablation(
+      boolean ofMeanRates, int hiddenNeurons, double intact, double withoutRecurrence, @Nullable Double withoutRecordedOutputs) {
+    this(ofMeanRates, hiddenNeurons, intact, withoutRecurrence, withoutRecordedOutputs, List.of());
+  }
 
   /** Reads the ablation in the summary of a fit; empty if the file is missing or damaged, or has none. */
   public static Optional<Ablation> read(Path summary) {
@@ -49,10 +62,13 @@ public record Ablation(
     }
     ToDoubleFunction<ToDoubleFunction<Ablation>> mean = value -> fits.stream().mapToDouble(value).sum() / fits.size();
     double withoutOutputs = mean.applyAsDouble(fit -> Objects.requireNonNullElse(fit.withoutRecordedOutputs, Double.NaN));
+    List<ShiftScore> shifts = fits.getFirst().shifts.stream()
+        .map(first -> fits.stream().flatMap(fit -> fit.shifts.stream()).filter(each -> each.event().equals(first.event())).toList())
+        .filter(ofEvent -> ofEvent.size() == fits.size()).map(ShiftScore::mean).toList();
     return Optional.of(
         new Ablation(
             false, (int) Math.round(mean.applyAsDouble(Ablation::hiddenNeurons)), mean.applyAsDouble(Ablation::intact),
-            mean.applyAsDouble(Ablation::withoutRecurrence), Double.isNaN(withoutOutputs) ? null : withoutOutputs));
+            mean.applyAsDouble(Ablation::withoutRecurrence), Double.isNaN(withoutOutputs) ? null : withoutOutputs, shifts));
   }
 
   /** The scores and what follows from them, as sentences. */
@@ -78,7 +94,7 @@ public record Ablation(
     return percent(score) + ": " + (score < NEEDED * intact ? needed : unlessNeeded) + ".";
   }
 
-  private static String percent(double score) {
+  static String percent(double score) {
     return Math.round(100 * score) + " %";
   }
 }

@@ -61,23 +61,39 @@ public final class RescaledPsths {
 
   /** The noise-corrected R^2 in the trials of a fold, from 1, or in all trials if it is 0. Recorded neurons are the first ones. */
   public double score(List<SessionTrials> sessions, int fold) {
-    double[] total = new double[2];
-    SessionPart.map(sessions, session -> errorAndSignal(session, fold)).forEach(sums -> Vectors.addScaled(total, sums, 1));
-    return 1 - total[0] / total[1];
+    return detailedScore(sessions, fold).value();
   }
 
-  private double[] errorAndSignal(SessionTrials session, int fold) {
+  /**
+   * A score.
+   *
+   * @param error its standard error from the noise of the simulated trials alone
+   * @param signal the variance of the recorded responses that it is a fraction of
+   */
+  record Score(double value, double error, double signal) {}
+
+  Score detailedScore(List<SessionTrials> sessions, int fold) {
+    double[] total = new double[3];
+    SessionPart.map(sessions, session -> sums(session, fold)).forEach(sums -> Vectors.addScaled(total, sums, 1));
+    return new Score(1 - total[0] / total[1], Math.sqrt(total[2]) / total[1], total[1]);
+  }
+
+  /** The squared error, the signal variance, and the sampling variance of the first. */
+  private double[] sums(SessionTrials session, int fold) {
     int[] neurons = session.part().neurons();
     SpikeTrains trials = session.read().select(trial -> fold == 0 || trial.fold() == fold - 1);
     int common = Responses.bins(model, trials, binMs);
     BinnedSpikes recorded = new BinnedSpikes(trials, neurons.length, model.tasks(), common, binMs);
-    double[] sums = new double[2];
+    double[] sums = new double[3];
     IntStream.range(0, recorded.series()).filter(recorded::repeated).forEach(series -> {
       double[] mean = Arrays.stream(recorded.sum(series)).map(sum -> sum / recorded.trials(series)).toArray();
+      int simulated = series / neurons.length * model.neurons() + neurons[series % neurons.length];
+      double error = error(simulated, mean);
       // The distance of the recording from its own mean is minus the noise of that mean.
-      sums[0] += error(series / neurons.length * model.neurons() + neurons[series % neurons.length], mean)
-          + recorded.squaredDistance(mean, series);
+      sums[0] += error + recorded.squaredDistance(mean, series);
       sums[1] += recorded.signalVariance(series);
+      double noise = noiseOfHalf(simulated);
+      sums[2] += noise * (noise + 2 * Math.max(0, error)) / common;
     });
     return sums;
   }
@@ -95,6 +111,13 @@ public final class RescaledPsths {
       }
     }
     return 1 - error / variance;
+  }
+
+  /** The variance that single spikes give a bin of one half. */
+  private double noiseOfHalf(int series) {
+    double[] difference = halves.getFirst()[series].clone();
+    Vectors.addScaled(difference, halves.getLast()[series], -1);
+    return Vectors.dot(difference, difference) / (2 * difference.length);
   }
 
   private double error(int series, double[] expected) {

@@ -175,6 +175,14 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
         : new SpikeTrains(neurons, periodMs - beginMs, binMs, antithetic, trials.stream().map(trial -> trial.from(beginMs)).toList());
   }
 
+  /** A part of the period that begins at another time in each task, ms. */
+  SpikeTrains window(double[] beginMs, double durationMs) {
+    return new SpikeTrains(neurons, durationMs, binMs, antithetic, Parallel.map(trials, trial -> {
+      double endMs = beginMs[trial.task] + durationMs + binMs / 2;
+      return trial.only(spike -> trial.timesMs[spike] < endMs).from(beginMs[trial.task]);
+    }));
+  }
+
   /**
    * Some neurons of a network, with new numbers. Times in which neurons were not observed are not kept.
    *

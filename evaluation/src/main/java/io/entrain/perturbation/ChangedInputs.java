@@ -53,7 +53,7 @@ final class ChangedInputs {
   }
 
   /** The time of an event in a task, ms after the end of the stimulus. */
-  private double eventMs(String event, int task) {
+  double eventMs(String event, int task) {
     RecordedTrials known =
         trials.filter(recorded -> !recorded.events().isEmpty())
             .orElseThrow(() -> wrong("the network has learned no recorded trials with events"));
@@ -96,7 +96,7 @@ final class ChangedInputs {
   }
 
   /** The share of each task, by its number. */
-  private double[] shares(InputChange.Mix mix) {
+  double[] shares(InputChange.Mix mix) {
     double[] shares = new double[tasks];
     for (Map.Entry<String, Double> share : mix.shares().entrySet()) {
       shares[task(share.getKey())] += share.getValue();
