@@ -8,6 +8,7 @@ import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.UnitAgreement;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,8 +25,15 @@ public final class CrossValidation {
    * The effects of a perturbation in all fits.
    *
    * @param groups the effects on each group of neurons, with their mean over folds
+   * @param recoveries the {@link PerturbationEffect#recovery} in each fit; empty unless it is defined in all of them
+   * @param agreement how well the fits agree on the effects on single units, which never makes an effect supported
    */
-  public record Effects(List<FoldEffects> groups, List<Warning> warnings) {}
+  public record Effects(List<FoldEffects> groups, List<Warning> warnings, List<Estimate> recoveries, Optional<UnitAgreement> agreement) {
+    /** Effects without recoveries and agreement. */
+    public Effects(List<FoldEffects> groups, List<Warning> warnings) {
+      this(groups, warnings, List.of(), Optional.empty());
+    }
+  }
 
   CrossValidation(Path directory, CrossValidationJob.Result result, int threads, Progress progress) {
     this.directory = directory;
@@ -86,7 +94,9 @@ public final class CrossValidation {
    */
   public Effects perturb(Perturbation perturbation) {
     PerturbFoldsJob.Result perturbed = PerturbFoldsJob.run(perturbation.request(directory), new ProgressAdapter(progress).context(threads));
-    return new Effects(perturbed.effects(), perturbed.warnings());
+    return new Effects(
+        perturbed.effects(), perturbed.warnings(), perturbed.recovery().stream().flatMap(each -> each.fits().stream()).toList(),
+        perturbed.agreement().stream().findFirst());
   }
 
   /** Writes the scores, checks and effects across folds to {@code report.html} in the directory, and returns this file. */

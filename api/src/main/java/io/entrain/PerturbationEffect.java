@@ -6,10 +6,12 @@ import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.perturbation.TimeJump;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -142,6 +144,16 @@ public final class PerturbationEffect {
   /** The standard error of {@link #recovery} over pairs of trials. */
   public double recoveryError() {
     return results.recovery().atEnd().error();
+  }
+
+  /** The {@link #recovery} for random sets of neurons; empty unless a percentage of a network with pulses was perturbed. */
+  public List<Double> recoveryDraws() {
+    return results.recoveryDraws();
+  }
+
+  /** The trials that go on at another time after the perturbation; empty if there are hardly any, or if the network has no pulses. */
+  public Optional<TimeJump> timeJump() {
+    return results.timeJump();
   }
 
   private TaskEffects effects() {

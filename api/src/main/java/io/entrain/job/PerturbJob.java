@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates pairs of trials with and without a change to neurons, synapses or inputs, and saves the effects. */
@@ -68,6 +69,7 @@ public final class PerturbJob {
    * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one
    * @param recorded what is known of the trials that the network has learned
    * @param doubt the warning, if an effect is doubted
+   * @param limits the warnings about what the network was not made for, and about its recovery
    */
   public record Effect(
       PerturbationResults results,
@@ -77,7 +79,13 @@ public final class PerturbJob {
       ExperimentConfig config,
       AttributeTable neurons,
       Optional<RecordedTrials> recorded,
-      Optional<Warning> doubt) implements JobEvent {
+      Optional<Warning> doubt,
+      List<Warning> limits) implements JobEvent {
+    /** All warnings about this perturbation. */
+    public List<Warning> warnings() {
+      return Stream.concat(doubt.stream(), limits.stream()).toList();
+    }
+
     /** The perturbation as a text for people, with the ids of the units that it lists. */
     public String title() {
       return new UnitNames(neurons).perturbation(results.choice().change().text());
@@ -126,7 +134,8 @@ public final class PerturbJob {
         if (!sessions.isEmpty()) {
           files.add(VerdictTable.writeSessions(results, sessions, path));
         }
-        measured.add(new Effect(results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts)));
+        List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
+        measured.add(new Effect(results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts), limits));
         reporter.report(measured.getLast());
       });
       return measured;
@@ -141,7 +150,7 @@ public final class PerturbJob {
     if (choices.stream().anyMatch(choice -> InferredSigns.areUsedBy(choice.change().condition(), neurons))) {
       InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
     }
-    effects.stream().flatMap(effect -> effect.doubt().stream()).distinct().forEach(reporter::warn);
+    effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);
     return new Result(effects, reporter.warnings());
   }
 

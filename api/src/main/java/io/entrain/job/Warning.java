@@ -53,7 +53,11 @@ public record Warning(Kind kind, String message, @JsonIgnore List<String> paragr
     /** The network explains much less of the held-out responses than their denoised baseline. */
     FAILED_FIT,
     /** A stored result describes other weights than the current ones. */
-    NOT_CURRENT
+    NOT_CURRENT,
+    /** The network was not trained for a shifted event or a mixed condition, or its fit has failed to follow such a shift. */
+    UNTRAINED_INPUT,
+    /** A recovery may be due to the synapses alone, or the trials go on at another time. */
+    DOUBTED_RECOVERY
   }
 
   public Warning {

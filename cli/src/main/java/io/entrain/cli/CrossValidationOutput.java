@@ -8,6 +8,7 @@ import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.UnitAgreement;
 import io.entrain.verdict.ConnectivityCheck;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Prints the scores of a cross-validation, and the effects of perturbations in its fits. */
 final class CrossValidationOutput extends JobConsole {
@@ -52,6 +54,20 @@ final class CrossValidationOutput extends JobConsole {
       screen.text(
           "Recovery after %s: the fits end with %d to %d %% of the usual difference between the conditions. No verdict covers this."
               .formatted(result.units().perturbation(recovery.perturbation()), percent.getMin(), percent.getMax()));
+      screen.text(
+          "In the order of the fits: " + recovery.fits().stream()
+              .map(fit -> Math.round(100 * fit.mean()) + " \u00b1 " + Math.round(100 * fit.error())).collect(Collectors.joining(", "))
+              + " %.");
+      VerdictOutput.printDraws(recovery.draws(), screen);
+    }
+    for (UnitAgreement agreement : result.agreement()) {
+      screen.text(
+          String.format(
+              Locale.ROOT,
+              "Agreement after %s: the effects on %d single units correlate by r = %.2f between two fits (%.2f to %.2f). Agreement does "
+                  + "not support an effect, because all fits can share an error.",
+              result.units().perturbation(agreement.perturbation()), agreement.units(), agreement.correlation(), agreement.lowest(),
+              agreement.highest()));
     }
     screen.line("");
     endStep();
@@ -91,7 +107,7 @@ final class CrossValidationOutput extends JobConsole {
           "Denoised baseline: %s. Network minus denoised baseline: %s; judge the networks by this."
               .formatted(percent(result.denoisedBaseline()), percent(result.denoisedDifference())));
     }
-    Optional.ofNullable(result.ablation()).ifPresent(mean -> screen.text(mean.text()));
+    Optional.ofNullable(result.ablation()).ifPresent(mean -> FitSummary.print(mean, screen));
     CompareOutput.printScores(result.stimulations(), screen);
     screen.line("");
     endStep();

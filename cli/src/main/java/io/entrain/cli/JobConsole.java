@@ -83,7 +83,8 @@ class JobConsole implements JobListener, AutoCloseable {
   void show(Warning warning) {
     String message = Screen.withFlags(warning.message());
     switch (warning.kind()) {
-      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, DOUBTED_EFFECT, BUILT_IN_RECOVERY -> screen.text(message);
+      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, DOUBTED_EFFECT, BUILT_IN_RECOVERY, UNTRAINED_INPUT, DOUBTED_RECOVERY ->
+          screen.text(message);
       case UNDETERMINED_WEIGHTS -> warning.paragraphs().stream().map(Screen::withFlags).forEach(screen::text);
       default -> screen.text("note: " + message);
     }

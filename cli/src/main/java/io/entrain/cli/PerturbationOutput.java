@@ -143,7 +143,7 @@ final class PerturbationOutput extends JobConsole {
     }
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
-      screen.result(json(fields(effect, task), effect.doubt().stream().toList()));
+      screen.result(json(fields(effect, task), effect.warnings()));
       List<String> conditions = recorded.map(RecordedTrials::conditions).orElse(List.of());
       if (task < conditions.size() && !conditions.get(task).isEmpty()) {
         screen.line("task #" + (task + 1) + ": " + conditions.get(task));
@@ -169,7 +169,7 @@ final class PerturbationOutput extends JobConsole {
       VerdictOutput.printWithinNoise(effect.verdicts(), screen);
     }
     VerdictOutput.printSessions(effect, screen);
-    VerdictOutput.recovery(effect).ifPresent(screen::text);
+    VerdictOutput.printRecovery(effect, screen);
     screen.line("wrote " + file);
     if (figures != null) {
       printFiles(PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
@@ -271,6 +271,8 @@ final class PerturbationOutput extends JobConsole {
     fields.put("position", position.in(Period.DURING).mean());
     fields.put("nearer_other", position.nearerChanged());
     fields.put("recovery", results.recovery().isDefined() ? results.recovery().atEnd() : null);
+    fields.put("recovery_draws", results.recoveryDraws());
+    fields.put("time_jump", results.timeJump().orElse(null));
     fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
     fields.put("effects", effect.verdicts());
     fields.put("sessions", effect.sessions());

@@ -6,6 +6,7 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.DirectoryIdentity;
+import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
@@ -13,6 +14,7 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TimeBins;
+import io.entrain.perturbation.TimeJump;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
 import io.entrain.verdict.EffectVerdict;
@@ -24,7 +26,6 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -46,6 +47,8 @@ final class VerdictOutput extends JobConsole {
       List<EffectVerdict> effects,
       List<SessionEffect> sessions,
       @Nullable Estimate recovery,
+      List<Double> recoveryDraws,
+      @Nullable TimeJump timeJump,
       List<Path> files,
       List<Warning> warnings) {}
 
@@ -89,7 +92,7 @@ final class VerdictOutput extends JobConsole {
             + (effect.recorded().isPresent() ? " What happens after the perturbation is not validated." : ""));
     printWithinNoise(effect.verdicts(), screen);
     printSessions(effect, screen);
-    recovery(effect).ifPresent(screen::text);
+    printRecovery(effect, screen);
     if (!results.controls().isEmpty()) {
       screen.text(controls(results));
     }
@@ -105,8 +108,8 @@ final class VerdictOutput extends JobConsole {
     screen.result(
         new Fields(
             results.choice().change().text(), fromS, toS, results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
-            effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null, files,
-            effect.doubt().stream().toList()));
+            effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
+            results.recoveryDraws(), results.timeJump().orElse(null), files, effect.warnings()));
   }
 
   static TextTable table(List<EffectVerdict> verdicts) {
@@ -136,13 +139,26 @@ final class VerdictOutput extends JobConsole {
     }
   }
 
-  /** Says how much of the difference between conditions returns; empty if this is not defined. */
-  static Optional<String> recovery(PerturbJob.Effect effect) {
-    boolean learned = effect.verdicts().getFirst().reason() != Reason.NO_RECORDING;
-    return Optional.of(effect.results().recovery()).filter(Recovery::isDefined).map(
-        recovery -> "Recovery: the trials end with %d \u00b1 %d %% of the usual difference between the conditions.%s".formatted(
-            Math.round(100 * recovery.atEnd().mean()), Math.round(100 * recovery.atEnd().error()),
-            learned ? " Nothing supports this for the brain: networks with equal scores differ widely in it." : ""));
+  /** Says how much of the difference between conditions returns, if this is defined. */
+  static void printRecovery(PerturbJob.Effect effect, Screen screen) {
+    Recovery recovery = effect.results().recovery();
+    if (recovery.isDefined()) {
+      boolean learned = effect.verdicts().getFirst().reason() != Reason.NO_RECORDING;
+      screen.text(
+          "Recovery: the trials end with %d \u00b1 %d %% of the usual difference between the conditions.%s".formatted(
+              Math.round(100 * recovery.atEnd().mean()), Math.round(100 * recovery.atEnd().error()),
+              learned ? " Nothing supports this for the brain: networks with equal scores differ widely in it." : ""));
+    }
+    printDraws(effect.results().recoveryDraws(), screen);
+  }
+
+  static void printDraws(List<Double> recoveries, Screen screen) {
+    if (!recoveries.isEmpty()) {
+      double[] sorted = recoveries.stream().mapToDouble(recovery -> 100 * recovery).sorted().toArray();
+      screen.text(
+          "With %d random draws of as many neurons, the recovery is %d to %d %%, with a median of %d %%.".formatted(
+              sorted.length, Math.round(sorted[0]), Math.round(sorted[sorted.length - 1]), Math.round(Quantiles.of(sorted).median())));
+    }
   }
 
   private static String controls(PerturbationResults results) {

@@ -63,6 +63,12 @@ class EarlierPulseFitsIT {
   }
 
   @Test
+  void shouldWarnThatTheNetworkWasNotTrainedWithShiftedEvents() {
+    assertThat(succeed("perturb", stored.resolve("generated"), "--shift", "cue: 40ms", "-n", 2, "-t", 1, "--no-plot", "-o", "json"))
+        .contains("untrained_input", "at fixed times");
+  }
+
+  @Test
   void shouldDrawTheSameTrialsAndGiveThemTheSameScore() throws IOException {
     Path fit = stored.resolve("fitted");
     List.of("spikes.h5", "comparison.csv", "comparison-variance.csv").forEach(name -> Directories.remove(fit.resolve(name)));

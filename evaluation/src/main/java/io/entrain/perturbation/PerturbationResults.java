@@ -4,6 +4,7 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.metrics.RecordedUnits;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,9 @@ import java.util.stream.IntStream;
  * @param bins the bins of all results over time
  * @param groups the effects that get a verdict
  * @param recovery how much of the difference between the tasks is left
+ * @param recoveryDraws the same at the end of the trial, for random sets of neurons in place of a percentage of them
+ * @param timeJump the trials that go on at another time; only networks with pulses are checked
+ * @param whyUntrained sentences that say why training has not prepared the network for the changed inputs
  * @param recordedNeurons the number of neurons, the first ones, that are not hidden
  */
 public record PerturbationResults(
@@ -31,6 +35,9 @@ public record PerturbationResults(
     List<TaskEffects> tasks,
     List<GroupEffect> groups,
     Recovery recovery,
+    List<Double> recoveryDraws,
+    Optional<TimeJump> timeJump,
+    Optional<String> whyUntrained,
     int recordedNeurons) {
   /** The loop of the checkpoint that was tested; 0 for the untrained network. */
   public int checkpointLoop() {

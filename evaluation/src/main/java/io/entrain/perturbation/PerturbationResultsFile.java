@@ -51,6 +51,8 @@ import java.util.stream.Stream;
  *     task</td></tr>
  * <tr><td>{@code recovery_course}, {@code recovery_course_error} (bins), {@code recovery} (2)</td><td>the {@link Recovery} in each bin, its
  *     standard error, and both at the end of the trial</td></tr>
+ * <tr><td>{@code recovery_draws} (draws), {@code time_jump} (2)</td><td>if there are any: the recovery for random sets of neurons, and the
+ *     share and the lag of a {@link TimeJump}</td></tr>
  * </table>
  */
 public final class PerturbationResultsFile {
@@ -173,6 +175,10 @@ public final class PerturbationResultsFile {
     Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
     int neurons = results.ratesHz().length;
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
+    if (!results.recoveryDraws().isEmpty()) {
+      writer.doubles("recovery_draws", results.recoveryDraws().stream().mapToDouble(Double::doubleValue).toArray());
+    }
+    results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
     results.weights().addTo(writer)
         .attribute("/", PERTURBATION, results.choice().toString())
         .attribute("/", "trials", results.trials())

@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  * noise, stimulus and initial state. The trials without it are those of a test of the network.
  */
 public final class PerturbationRunner {
+  /** The recovery from a percentage of the neurons is repeated for this number of random sets, each with a fraction of the trials. */
+  private static final int DRAWS = 8;
+  private static final double DRAW_TRIAL_FRACTION = 0.2;
+
   private final TestedNetwork intact;
   private final Path directory;
   /** Without the tasks in which neurons were stimulated. */
@@ -122,6 +126,7 @@ public final class PerturbationRunner {
     List<Integer> cutSynapses = planned.stream().map(perturbation -> perturbation.cut().map(this::count).orElse(0)).toList();
     int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
     total = trials * (2 * references(planned) + planned.size() * (1 + options.controls()));
+    total += DRAWS * drawTrials() * experiment.tasks().size() * (int) planned.stream().filter(each -> each.needsDraws(experiment)).count();
     Change alone = new Change(List.of(), null);
     Reference reference = null;
     for (int index = 0; index < planned.size(); index++) {
@@ -183,11 +188,36 @@ public final class PerturbationRunner {
           effects.get(task).halfTimeMs(bins), TaskEffects.groups(ofTask, groups),
           IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
     }).toList();
+    Recovery recovery = Recovery.of(bins, reference.other(), reference.trials(), changed, units.count());
+    Optional<TimeJump> jump = PlannedPerturbation.keepsTime(experiment)
+        ? TimeJump.of(bins, reference.other(), reference.trials(), changed)
+        : Optional.empty();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), cutSynapses, controls, options.trials(),
         network.weightsId(),
         config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, attributes, units),
-        Recovery.of(bins, reference.other(), reference.trials(), changed, units.count()), units.count());
+        recovery, recoveryDraws(perturbation, reference, recovery), jump, perturbation.whyUntrained(experiment), units.count());
+  }
+
+  private int drawTrials() {
+    return (int) Math.ceil(DRAW_TRIAL_FRACTION * options.trials());
+  }
+
+  private List<Double> recoveryDraws(PlannedPerturbation perturbation, Reference reference, Recovery recovery) {
+    if (!perturbation.needsDraws(experiment)) {
+      return List.of();
+    }
+    if (!recovery.isDefined()) {
+      progress.advanced("trials", done.addAndGet(DRAWS * drawTrials() * experiment.tasks().size()), total);
+      return List.of();
+    }
+    List<Double> recoveries = new ArrayList<>();
+    for (int draw = 0; draw < DRAWS; draw++) {
+      Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), neurons));
+      List<List<TrialResponse>> changed = respond(intact, reference.bins(), 0, drawTrials(), change, null);
+      recoveries.add(Recovery.meanAtEnd(reference.bins(), reference.other(), reference.trials(), changed, units.count()));
+    }
+    return recoveries;
   }
 
   /**
@@ -228,8 +258,13 @@ public final class PerturbationRunner {
   /** Simulates trials of all tasks. Returns the responses, [task][trial]. */
   private List<List<TrialResponse>> respond(
       TestedNetwork network, TimeBins bins, int firstTrial, Change change, @Nullable Spikes spikes) {
+    return respond(network, bins, firstTrial, options.trials(), change, spikes);
+  }
+
+  private List<List<TrialResponse>> respond(
+      TestedNetwork network, TimeBins bins, int firstTrial, int count, Change change, @Nullable Spikes spikes) {
     int tasks = experiment.tasks().size();
-    List<TrialBatch.Trial> trials = IntStream.range(0, options.trials() * tasks) // numbered as in a test without perturbation
+    List<TrialBatch.Trial> trials = IntStream.range(0, count * tasks) // numbered as in a test without perturbation
         .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks))
         .toList();
     // The standard errors of effects need independent trials.
@@ -247,6 +282,6 @@ public final class PerturbationRunner {
       return recorder.response(outcome.currents());
     }, _ -> {});
     return IntStream.range(0, tasks)
-        .mapToObj(task -> IntStream.range(0, options.trials()).mapToObj(trial -> responses.get(trial * tasks + task)).toList()).toList();
+        .mapToObj(task -> IntStream.range(0, count).mapToObj(trial -> responses.get(trial * tasks + task)).toList()).toList();
   }
 }

@@ -17,6 +17,8 @@ import io.entrain.metrics.TestResults;
 import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TaskEffects.Members;
+import io.entrain.random.DrawSequence;
+import io.entrain.random.RandomStream;
 import io.entrain.simulation.NeuronPerturbation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -134,10 +136,42 @@ record PlannedPerturbation(
   List<NeuronTable> feedForwardRates(Experiment experiment) {
     return inputs.map(changed -> {
       TimeConfig time = experiment.config().time();
-      List<NeuronTable> learned = experiment.tasks().stream().map(TaskTables::feedForwardRates).toList();
-      double rowMs = time.feedForwardInterval() * time.dtMs();
-      return EventPulses.areInputsOf(experiment.config()) ? changed.ofPulses(learned, rowMs) : changed.of(learned, rowMs);
+      return EventPulses.areInputsOf(experiment.config())
+          ? PulseChanges.rates(experiment, changed)
+          : changed.of(experiment.tasks().stream().map(TaskTables::feedForwardRates).toList(), time.feedForwardInterval() * time.dtMs());
     }).orElse(List.of());
+  }
+
+  /** Sentences that say why a network with pulses is not prepared for these inputs; empty if it is, and for other networks. */
+  Optional<String> whyUntrained(Experiment experiment) {
+    return choice.change() instanceof InputChange change && EventPulses.areInputsOf(experiment.config())
+        ? PulseChanges.whyUntrained(experiment, change, inputs.orElseThrow())
+        : Optional.empty();
+  }
+
+  /** Whether the network has to keep the time by itself, so that a perturbation can make it jump. */
+  static boolean keepsTime(Experiment experiment) {
+    return EventPulses.areInputsOf(experiment.config());
+  }
+
+  /** Whether its neurons are an arbitrary share of a network with pulses, and a recovery can follow, which may depend on this choice. */
+  boolean needsDraws(Experiment experiment) {
+    return keepsTime(experiment) && !neurons.isEmpty() && ChoosableNeurons.isShare(choice.change().condition())
+        && experiment.tasks().size() > 1 && last < experiment.config().time().steps();
+  }
+
+  /** As many neurons as it has, drawn at random. The number of the draw, from 0, determines which. */
+  BitSet randomNeurons(int draw, int networkNeurons, long seed) {
+    DrawSequence random = RandomStream.of(seed, "recovery-draws").sequence(draw, 0);
+    BitSet drawn = new BitSet();
+    int missing = neurons.cardinality();
+    for (int neuron = 0; missing > 0; neuron++) {
+      if (random.nextIndex(networkNeurons - neuron) < missing) {
+        drawn.set(neuron);
+        missing--;
+      }
+    }
+    return drawn;
   }
 
   /** The same change to other neurons, for the engine. */

@@ -34,7 +34,24 @@ public record Recovery(List<Estimate> course, Estimate atEnd) {
     });
     return new Recovery(
         IntStream.range(0, bins.count()).mapToObj(bin -> fraction(with, without, bin, bin + 1)).toList(),
-        fraction(with, without, Math.max(bins.beginOfEnd(), bins.after()), bins.count()));
+        fraction(with, without, firstOfEnd(bins), bins.count()));
+  }
+
+  /** The fraction at the end alone, for perturbed trials that may be too few for a standard error. It must be defined. */
+  static double meanAtEnd(
+      TimeBins bins, List<List<TrialResponse>> other, List<List<TrialResponse>> alone, List<List<TrialResponse>> changed, int neurons) {
+    double part = 0;
+    double whole = 0;
+    for (int bin = firstOfEnd(bins); bin < bins.count(); bin++) {
+      double[][] directions = codingDirections(other, bin, neurons);
+      part += Vectors.mean(project(changed, bin, directions));
+      whole += Vectors.mean(project(alone, bin, directions));
+    }
+    return part / whole;
+  }
+
+  private static int firstOfEnd(TimeBins bins) {
+    return Math.max(bins.beginOfEnd(), bins.after());
   }
 
   /** Whether the perturbation ends before the trial does, and the conditions would then differ. */

@@ -81,7 +81,7 @@ public final class ChoosableNeurons {
    */
   public BitSet matching(String option, String condition) {
     BitSet chosen = new BitSet();
-    if (condition.strip().endsWith("%")) {
+    if (isShare(condition)) {
       boolean[] share = NeuronAttributes.share(option, condition, units.allNeurons());
       IntStream.range(0, share.length).filter(neuron -> share[neuron]).forEach(chosen::set);
     } else if (LIST.matcher(condition.strip()).matches()) {
@@ -96,6 +96,11 @@ public final class ChoosableNeurons {
       throw new ConfigException(option + " " + condition + ": selects no neuron" + valuesOfColumns(condition) + hint);
     }
     return chosen;
+  }
+
+  /** Whether a condition is a percentage of the neurons. */
+  public static boolean isShare(String condition) {
+    return condition.strip().endsWith("%");
   }
 
   private void add(String[] ends, BitSet chosen, String text) {

@@ -79,6 +79,11 @@ public record RecordedTrials(
     return Stream.concat(Stream.of(event), events.keySet().stream()).map(RecordedTrials::key).distinct().toList();
   }
 
+  /** Whether two names are spellings of one event, as {@code go cue} and {@code go_cue} are. */
+  public static boolean isSameEvent(String name, String other) {
+    return key(name).equals(key(other));
+  }
+
   private static String key(String name) {
     return name.strip().replaceAll("[^\\p{L}\\p{Nd}]+", "_");
   }

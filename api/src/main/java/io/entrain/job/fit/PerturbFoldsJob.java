@@ -14,7 +14,9 @@ import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
+import io.entrain.perturbation.UnitAgreement;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.table.FoldTables;
 import io.entrain.verdict.EffectVerdict;
@@ -32,13 +34,19 @@ public final class PerturbFoldsJob {
    *
    * @param effects for each perturbation in the order of the request, those on each group of neurons
    * @param recovery for each perturbation after which it is defined in all fits
+   * @param agreement for each perturbation that leaves enough units unperturbed
    * @param files a table for each perturbation; the other results are in the directories of the fits
    */
   public record Result(
-      List<FoldEffects> effects, List<Recoveries> recovery, List<Path> files, List<Warning> warnings, @JsonIgnore UnitNames units) {}
+      List<FoldEffects> effects, List<Recoveries> recovery, List<UnitAgreement> agreement, List<Path> files, List<Warning> warnings,
+      @JsonIgnore UnitNames units) {}
 
-  /** The {@link Recovery} with which the trials of a perturbation end in each fit. */
-  public record Recoveries(String perturbation, List<Estimate> fits) {}
+  /**
+   * The {@link Recovery} with which the trials of a perturbation end in each fit.
+   *
+   * @param draws the recoveries for random sets of neurons, fit after fit; empty unless a percentage of a network with pulses is perturbed
+   */
+  public record Recoveries(String perturbation, List<Estimate> fits, List<Double> draws) {}
 
   private PerturbFoldsJob() {}
 
@@ -86,17 +94,22 @@ public final class PerturbFoldsJob {
       effects.addAll(groups);
       files.add(FoldTables.writeEffects(groups, choice, directory));
     }
-    return new Result(effects, recoveries(results), files, reporter.warnings(), UnitNames.in(fits.getFirst().directory()));
+    List<List<PerturbationResults>> byPerturbation = IntStream.range(0, results.getFirst().effects().size())
+        .mapToObj(index -> results.stream().map(fit -> fit.effects().get(index).results()).toList()).toList();
+    return new Result(
+        effects, byPerturbation.stream().flatMap(inFits -> recoveries(inFits).stream()).toList(),
+        byPerturbation.stream().flatMap(inFits -> UnitAgreement.of(inFits).stream()).toList(), files, reporter.warnings(),
+        UnitNames.in(fits.getFirst().directory()));
   }
 
-  private static List<Recoveries> recoveries(List<PerturbJob.Result> fits) {
-    return IntStream.range(0, fits.getFirst().effects().size())
-        .mapToObj(index -> fits.stream().map(fit -> fit.effects().get(index).results()).toList())
-        .filter(results -> results.stream().allMatch(each -> each.recovery().isDefined()))
-        .map(
-            results -> new Recoveries(
-                results.getFirst().choice().change().text(), results.stream().map(each -> each.recovery().atEnd()).toList()))
-        .toList();
+  private static Optional<Recoveries> recoveries(List<PerturbationResults> fits) {
+    if (!fits.stream().allMatch(each -> each.recovery().isDefined())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Recoveries(
+            fits.getFirst().choice().change().text(), fits.stream().map(each -> each.recovery().atEnd()).toList(),
+            fits.stream().flatMap(each -> each.recoveryDraws().stream()).toList()));
   }
 
   private static boolean isComplete(Fit fit) {

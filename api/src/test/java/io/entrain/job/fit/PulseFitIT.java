@@ -23,6 +23,7 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.Reporter;
+import io.entrain.job.Warning;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.TestCorrelations;
@@ -36,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,6 +112,29 @@ class PulseFitIT {
     assertThat(all.recovery()).isCloseTo(0, within(0.3));
     assertThat(all.verdicts()).isNotEmpty().allMatch(each -> each.verdict() == Verdict.DOUBTED);
     assertThat(silence(network, "role != 'hidden'").recovery()).isCloseTo(1, within(0.2));
+  }
+
+  @Test
+  void shouldWarnOfASilenceThatTheSynapsesCanBridge() {
+    PerturbationEffect brief = Entrain.open(network).perturb(Perturbation.silence("neuron > 0").during(500, 550).trials(8));
+    assertThat(brief.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.DOUBTED_RECOVERY).extracting(Warning::message)
+        .anyMatch(message -> message.contains("through these 50 ms without any spikes"));
+    assertThat(silence(network, "role != 'hidden'").warnings()).extracting(Warning::kind).doesNotContain(Warning.Kind.DOUBTED_RECOVERY);
+  }
+
+  @Test
+  void shouldRepeatTheRecoveryForRandomNeuronsOnlyIfAShareIsPerturbed() {
+    PerturbationEffect few = Entrain.open(network).perturb(Perturbation.silence("5%").during(350, 850).trials(10));
+    assertThat(few.recoveryDraws()).hasSize(8).doesNotHaveDuplicates().allMatch(recovery -> Math.abs(recovery - 1) < 0.3);
+    assertThat(few.timeJump()).isEmpty();
+    assertThat(Entrain.open(network).perturb(Perturbation.silence("1:10").during(350, 850).trials(4)).recoveryDraws()).isEmpty();
+  }
+
+  @Test
+  void shouldWarnThatTwoConditionsWereNotMixedInTraining() {
+    PerturbationEffect mixed = Entrain.open(network).perturb(Perturbation.mix(Map.of("0", 0.5, "1", 0.5)).trials(2));
+    assertThat(mixed.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.UNTRAINED_INPUT).singleElement()
+        .extracting(Warning::message).asString().contains("feedforward_rates.args.mixtures = \"1&2\"");
   }
 
   @Test
