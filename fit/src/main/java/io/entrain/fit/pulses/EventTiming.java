@@ -14,10 +14,13 @@ import java.util.stream.IntStream;
  * Hidden neurons that wait for each event. They run through each interval between events by its {@link IntervalClock}, never look ahead
  * beyond its end, and pass to the next one while the pulse lasts. So only the pulse can start a response.
  *
- * <p>The noise has two parts. The larger one tells the time: it is smooth, new in each interval, and the same in all conditions. The other
- * is a constant code for each condition. So all conditions have nearby trajectories, and the network can also run between them.
+ * <p>The noise has two parts. One tells the time: it is smooth, new in each interval, and the same in all conditions. The other
+ * is a constant code for each condition. If it is small, the conditions have nearby trajectories, and mixtures can run between them.
  */
 final class EventTiming implements HiddenTiming {
+  /** Without mixtures, the code takes the rest of the variance of the clock. Conditions that are far apart are remembered better. */
+  private static final double UNMIXED_CLOCK = 0.5;
+
   private final HiddenDesign design;
   private final RandomStream random;
   private final EventIntervals intervals;
@@ -125,7 +128,8 @@ final class EventTiming implements HiddenTiming {
     double[][] ofIntervals = new double[intervals.count()][];
     Arrays.setAll(ofIntervals, interval -> smoothNoise(neuron, 2 + interval));
     double[] codes = random.normals(neuron, 1, moments.length + 1);
-    double clockShare = noiseFraction() > 0 ? design.clockFraction() / noiseFraction() : 0;
+    double clockFraction = design.clockFraction() * (intervals.pulses().mixtures().isEmpty() ? UNMIXED_CLOCK : 1);
+    double clockShare = noiseFraction() > 0 ? clockFraction / noiseFraction() : 0;
     double[][] noise = new double[conditions][bins];
     for (int condition = 0; condition < conditions; condition++) {
       int control = Stimulation.in(stimulations, condition).map(Stimulation::undisturbed).orElse(condition);
