@@ -95,10 +95,15 @@ class CrossValidation:
         mix: Union[str, Mapping[str, float], None] = None,
         **options: object,
     ) -> Tables:
-        """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`. Returns two tables.
+        """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`. Returns tables.
 
         ``folds`` has the ``change_hz`` and the ``verdict`` of each ``group`` of neurons in each fit. ``mean`` has the mean ``change_hz`` of
         each group over folds, and its standard error ``error_hz``. Other options are those of ``entrain perturb``.
+
+        The result also has two attributes. ``recovery`` is a table with the ``recovery`` of each fit and its standard ``error``; None
+        unless all fits have one. ``agreement`` is one with the ``correlation`` between the effects of two fits on single ``units``, as
+        the mean over all pairs, and its ``lowest`` and ``highest`` value; None if too few units are left. Agreement never
+        makes an effect supported.
 
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
@@ -123,7 +128,15 @@ class CrossValidation:
             dict(perturbation=named(group.perturbation), group=group.group, change_hz=group.change_hz.mean, error_hz=group.change_hz.error)
             for group in result.effects
         ]
-        return Tables(folds=_table(folds), mean=_table(means), warnings=result.warnings)
+        recoveries = [
+            dict(perturbation=named(each.perturbation), fold=fold, seed=seed, recovery=fit.mean, error=fit.error)
+            for each in result.recovery
+            for fold, seed, fit in zip(self.scores.fold, self.scores.seed, each.fits)
+        ]
+        agreements = [{**each, "perturbation": named(each.perturbation)} for each in result.agreement]
+        tables = Tables(folds=_table(folds), mean=_table(means), warnings=result.warnings)
+        vars(tables).update(recovery=_table(recoveries) if recoveries else None, agreement=_table(agreements) if agreements else None)
+        return tables
 
 
 def cross_validate(

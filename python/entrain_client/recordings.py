@@ -219,7 +219,9 @@ class FittedNetwork(Experiment):
         """Where the responses come from. None if the network has no score, or if it was trained since.
 
         It has the scores ``intact``, ``without_recurrence`` and, with ``hidden_neurons``, ``without_recorded_outputs``, as fractions, and a
-        ``text``. Mean rates are restored after each cut.
+        ``text``. Mean rates are restored after each cut. With pulses, ``shifts`` says for each ``event`` whether the response ``follows``
+        it, or None if the ``error`` is too large to tell. It has the scores at the ``usual`` time, and ``shift_ms`` ``earlier`` and
+        ``later``.
         """
         return self._fit.get("ablation") if self._state("fit.json") == "current" else None
 

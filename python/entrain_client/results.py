@@ -142,7 +142,9 @@ class PerturbationResults:
 
     ``recovery`` and ``recovery_error``: the fraction of the usual difference between the conditions with which the trials end, and its
     standard error; NaN if the perturbation lasts to the end, or if the conditions do not differ then. ``recovery_course`` (time): that
-    fraction in each bin. No verdict vouches for them.
+    fraction in each bin. ``recovery_draws``: the recovery for random sets of neurons, if a percentage of a network with pulses was
+    perturbed. No verdict vouches for them. ``time_jump``: the ``share`` of the trials that go on at another time after the perturbation,
+    and their lag ``ahead_ms``; None if there are hardly any.
 
     ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval of sampling
     noise ``low_hz`` to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an
@@ -189,6 +191,9 @@ class PerturbationResults:
             self.nearer_other_changed: np.ndarray = source["nearer_other_changed"][:]
             self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
             self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
+            self.recovery_draws = np.array(source.get("recovery_draws", ()))
+            jump = source.get("time_jump")
+            self.time_jump: Optional[Record] = None if jump is None else Record(share=float(jump[0]), ahead_ms=float(jump[1]))
         self.times_ms: np.ndarray = (self.edges_ms[1:] + self.edges_ms[:-1]) / 2
         self.times_s = alignment.seconds(self.edges_ms[:-1])
         self.task_names = alignment.task_names(len(self.rates_hz))
@@ -199,7 +204,12 @@ class PerturbationResults:
 
     def __repr__(self) -> str:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
-        return f"{self._title()}: {neurons}{self.pairs} pairs of trials"
+        lines = [f"{self._title()}: {neurons}{self.pairs} pairs of trials"]
+        if not np.isnan(self.recovery):
+            lines.append(f"recovery {100 * self.recovery:.0f} ± {100 * self.recovery_error:.0f} %")
+        if len(draws := 100 * self.recovery_draws):
+            lines.append(f"with {len(draws)} random draws of as many neurons: {draws.min():.0f} to {draws.max():.0f} %")
+        return "\n".join(lines)
 
     def _title(self) -> str:
         """The perturbation, with the ids of its units, and times that count from the alignment event."""

@@ -5,7 +5,7 @@ import unittest
 from pathlib import Path
 
 import numpy as np
-from test_recordings import TABLE, session
+from test_recordings import TABLE, TRIALS, session
 
 import entrain_client as entrain
 
@@ -31,6 +31,21 @@ class PulsesTest(unittest.TestCase):
         self.assertEqual(network.simulate(2).counts().shape[2], 10)
         self.assertEqual(network.simulate(2, hidden=True).unit_ids.tolist(), ids + list(range(-1, -65, -1)))
         self.assertEqual(network.perturb(2, silence=recording.unit_ids == 103).neurons.tolist(), [3])
+
+    def test_asks_the_fits_of_a_cross_validation_together(self) -> None:
+        random = np.random.default_rng(1)
+        ramps = {unit: np.arange(unit % 2, TRIALS, 2)[:, None] + 0.4 * random.random((TRIALS // 2, 30)) ** 0.5 for unit in range(10)}
+        spikes = {unit: np.sort(times.ravel()) for unit, times in ramps.items()}
+        recording = entrain.convert(spikes, self.folder / "session.h5", trials=TABLE, window=(0, 0.4), by="side", folds=2)
+        study = entrain.cross_validate(self.folder / "study", recording, inputs="pulses", hidden=64)
+        effects = study.perturb(10, silence="30%", during_s=(0.1, 0.15))
+        self.assertEqual(list(effects), ["folds", "mean"])
+        self.assertEqual(effects.agreement.units.tolist(), [7])
+        self.assertEqual(effects.recovery.fold.tolist(), [1, 2])
+        first = study.networks[0].perturb(10, silence="30%", during_s=(0.1, 0.15))
+        self.assertAlmostEqual(effects.recovery.recovery[0], first.recovery)
+        self.assertIn("with 8 random draws", repr(first))
+        self.assertIn("doubted_recovery", [warning.kind for warning in first.warnings])
 
     def test_generates_mean_rates_and_measures_the_recovery(self) -> None:
         ramp = np.linspace(0, 30, 40)[:, None]
