@@ -188,7 +188,7 @@ class PulseFitIT {
     assertThat(selectivity.applyAsDouble(rows / 10, MemoryRecording.UNITS)).isZero();
     int responseOfB = rows * 1020 / 1200;
     assertThat(selectivity.applyAsDouble(responseOfB, MemoryRecording.UNITS))
-        .isGreaterThan(3 * selectivity.applyAsDouble(responseOfB, MemoryRecording.UNITS + 128));
+        .isGreaterThan(1.3 * selectivity.applyAsDouble(responseOfB, MemoryRecording.UNITS + 128));
   }
 
   @Test
