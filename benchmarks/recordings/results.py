@@ -7,7 +7,7 @@ import statistics
 from collections import defaultdict
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Optional
+from typing import Any
 
 import numpy as np
 
@@ -22,10 +22,10 @@ DECIMALS = {
     "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
     "error": 1, "loss": 1, "fine_targets": 1, "fine_network": 1, "runaways": 0, "worst_fano": 2,
     "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
-    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0, "hidden": 0, "no_recurrence": 1, "no_outputs": 1}
+    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0, "hidden": 0, "no_recurrence": 1, "no_outputs": 1, "shift_loss": 1}
 SHOWN = {
     "tiled": ("reference", "targets", "network", "loss", "runaways", "worst_fano", "correlations", "single_trials", "cpu_seconds"),
-    "pulses": ("denoised", "network", "loss", "no_recurrence", "no_outputs", "runaways", "cpu_seconds")}
+    "pulses": ("denoised", "network", "loss", "no_recurrence", "no_outputs", "shift_loss", "runaways", "cpu_seconds")}
 MAX_GAP = 5
 MAX_FANO_RATIO = 1.25
 # The variability of a network matches that of its recording if all ratios are within these bounds.
@@ -66,11 +66,13 @@ def scores(fit: Fit) -> Row:
         **ablation(done["result"].get("ablation") or {})}
 
 
-def ablation(scores: dict[str, Optional[float]]) -> Row:
+def ablation(scores: dict[str, Any]) -> Row:
     known = defaultdict(lambda: math.nan, {name: value for name, value in scores.items() if value is not None})
+    decided = [shift for shift in scores.get("shifts", ()) if shift["follows"] is not None]
+    losses = [shift["usual"] - min(shift["earlier"], shift["later"]) for shift in decided]
     return {
         "hidden": known["hidden_neurons"], "no_recurrence": 100 * known["without_recurrence"],
-        "no_outputs": 100 * known["without_recorded_outputs"]}
+        "no_outputs": 100 * known["without_recorded_outputs"], "shift_loss": 100 * max(losses, default=math.nan)}
 
 
 def variability(fit: Fit) -> Row:
