@@ -55,7 +55,7 @@ public final class TestCluster implements AutoCloseable {
       return facts().membership().address();
     }
 
-    ActorSystem<?> system() {
+    public ActorSystem<?> system() {
       return server.join().system();
     }
 
