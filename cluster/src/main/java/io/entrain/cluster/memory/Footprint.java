@@ -7,6 +7,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
+import io.entrain.experiment.NeuronWork;
 import io.entrain.files.DataFileException;
 import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
@@ -30,9 +31,11 @@ import java.util.stream.Collectors;
  * @param gpusPossible whether GPUs can simulate the network
  * @param gpuBytes memory that a GPU needs for a number of neurons; a part of it depends on the whole network
  * @param speed how long a trial takes
+ * @param work the time that the first n neurons take on processors, in any unit
  */
 public record Footprint(
-    int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes, SpeedEstimate speed) {
+    int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes, SpeedEstimate speed,
+    IntToLongFunction work) {
   /** A network whose parameters cannot be read. It is assumed to fit on every node, and to gain nothing from GPUs. */
   public static final Footprint UNKNOWN = new Footprint(1, 0, 0, true, _ -> 0, new SpeedEstimate(1, Integer.MAX_VALUE, 1, 1));
 
@@ -45,7 +48,12 @@ public record Footprint(
   /** With fewer neurons on a node, the exchange of spikes usually takes longer than the node saves. */
   private static final int MIN_NEURONS_PER_NODE = 2000;
 
-  /** A network whose speed is proportional to that of the nodes. */
+  /** A network whose neurons all take the same time. */
+  public Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes, SpeedEstimate speed) {
+    this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, speed, count -> count);
+  }
+
+  /** Such a network whose speed is proportional to that of the nodes. */
   public Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
     this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, new SpeedEstimate(1, Integer.MAX_VALUE, 0, 0));
   }
@@ -65,10 +73,12 @@ public record Footprint(
     ExperimentConfig config = loaded.experiment();
     NetworkSize trained = NeuronMemory.size(config);
     int tasks = 1;
+    IntToLongFunction work = count -> count;
     try {
       ExperimentFiles files = ExperimentDirectory.local(directory, loaded).files();
       trained = files.storedSize().orElse(trained);
       tasks = files.tasks();
+      work = NeuronWork.cumulative(files);
     } catch (DataFileException _) {
       // The shards report what is wrong with the files.
     }
@@ -80,7 +90,7 @@ public record Footprint(
     return new Footprint(
         size.neurons(), memory.bytes(), memory.threadBytes(), possible,
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L),
-        SpeedEstimate.of(size, Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU)).orElseGet(Backend::processors)));
+        SpeedEstimate.of(size, Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU)).orElseGet(Backend::processors)), work);
   }
 
   /** The estimated seconds of a trial on one node, with the faster hardware that it may use. */

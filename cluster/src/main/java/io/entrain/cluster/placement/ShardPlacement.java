@@ -46,12 +46,14 @@ public final class ShardPlacement {
     Division onProcessors = new Division(network, ordered, node -> onGpus.onGpus.test(node) && insistsOnGpus(node));
     boolean processorsFaster = onProcessors.fits() && onProcessors.seconds < withGpus.seconds;
     Division division = processorsFaster ? onProcessors : withGpus;
+    long[] sizes =
+        ordered.stream().anyMatch(division.onGpus) ? division.sizes : WorkBalance.apply(network, division.sizes, division.limits);
     List<NodeShare> shares = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     int from = 0;
     for (int i = 0; i < ordered.size(); i++) {
       NodeFacts node = ordered.get(i);
-      int to = (int) Math.min(network.neurons(), from + division.sizes[i] * NeuronRange.LANES);
+      int to = (int) Math.min(network.neurons(), from + sizes[i] * NeuronRange.LANES);
       if (to > from) {
         boolean gpusSlower = processorsFaster && onGpus.onGpus.test(node) && !insistsOnGpus(node);
         if (gpusSlower) {
@@ -62,7 +64,7 @@ public final class ShardPlacement {
         Membership membership = node.membership();
         shares.add(new NodeShare(shares.size(), node.name(), shards, membership == null ? null : membership.links(), gpusSlower));
       }
-      if (division.sizes[i] == division.limits[i]) {
+      if (sizes[i] == division.limits[i]) {
         String neurons = to == from ? "no neurons" : "only " + (to - from) + " neurons";
         notes.add("%s gets %s, because %s".formatted(node.name(), neurons, limit(node, division.onGpus.test(node))));
       }
