@@ -4,6 +4,7 @@ package io.entrain.learning;
 import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /**
  * Covariances P of a range of neurons: one packed array per batch, and up to {@link FloatPackedKernel#PENDING_STEPS} pending rank-1 updates
@@ -22,10 +23,15 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
   private final float[][] scales;
 
   public FloatCovariance(LaneLayout layout, FloatPackedKernel kernel) {
-    this(layout, kernel, DEPTH);
+    this(layout, kernel, _ -> true);
   }
 
-  private FloatCovariance(LaneLayout layout, FloatPackedKernel kernel, int depth) {
+  /** Stores the covariances of some batches only. */
+  FloatCovariance(LaneLayout layout, FloatPackedKernel kernel, IntPredicate batches) {
+    this(layout, kernel, batches, DEPTH);
+  }
+
+  private FloatCovariance(LaneLayout layout, FloatPackedKernel kernel, IntPredicate batches, int depth) {
     super(layout);
     this.kernel = kernel;
     packed = new float[layout.batches()][];
@@ -33,8 +39,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     steps = new int[layout.batches()];
     scales = new float[layout.batches()][LANES];
     for (int batch = 0; batch < packed.length; batch++) {
-      int n = layout.inputs(batch);
-      packed[batch] = new float[FloatPackedKernel.length(n)];
+      packed[batch] = new float[batches.test(batch) ? FloatPackedKernel.length(layout.inputs(batch)) : 0];
     }
   }
 
@@ -71,7 +76,9 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     float[] r = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
     float[] unused = new float[r.length];
     for (int batch = 0; batch < packed.length; batch++) {
-      apply(batch, r, unused);
+      if (packed[batch].length > 0) {
+        apply(batch, r, unused);
+      }
     }
   }
 
@@ -99,7 +106,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
 
   @Override
   public LearnedRows allocateCopy() {
-    return new FloatCovariance(layout, kernel, 0);
+    return new FloatCovariance(layout, kernel, batch -> packed[batch].length > 0, 0);
   }
 
   @Override

@@ -5,18 +5,19 @@ import io.entrain.config.Precision;
 import io.entrain.linalg.RealArray;
 import java.util.Arrays;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /**
  * Covariances P that many neurons share, so that there are few of them. {@link FloatCovariance} computes 16 side by side, which would be
  * mostly zeros here. This class stores each as a {@link FloatCovarianceMatrix}, which the partitions of a process may share. Both round
- * at the same places in the same order: the bits are the same. Not thread-safe.
+ * at the same places in the same order: the bits are the same. Threads may update different batches at the same time.
  */
 public final class FloatSharedCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
   private static final int BEGIN = FloatPackedKernel.BEGIN;
   private static final int DEPTH = FloatPackedKernel.PENDING_STEPS;
 
-  /** With more lanes in use, less is computed with all of them side by side. */
+  /** With more lanes of full length in use, less is computed with all of them side by side. */
   private static final int MOST_LANES = 4;
 
   /** P of each lane in use, at index {@code 16 batch + lane}; others are empty. */
@@ -26,9 +27,11 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   private final float[][][] pending;
   private final int[] steps;
-  private final float[] x;
-  private final float[] y;
-  private final int[] active;
+
+  /** Working memory of each batch: the traces x of a lane, y = P x, and the inputs that are not silent. */
+  private final float[][] xs;
+  private final float[][] ys;
+  private final int[][] active;
 
   /** Covariances that no other partition shares. */
   public FloatSharedCovariance(LaneLayout layout) {
@@ -37,34 +40,41 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   /** {@code ofNeuron}: the P of a neuron of the range. */
   public FloatSharedCovariance(LaneLayout layout, IntFunction<FloatCovarianceMatrix> ofNeuron) {
+    this(layout, ofNeuron, _ -> true);
+  }
+
+  /** Stores the covariances of some batches only. */
+  FloatSharedCovariance(LaneLayout layout, IntFunction<FloatCovarianceMatrix> ofNeuron, IntPredicate batches) {
     super(layout);
     matrices = new FloatCovarianceMatrix[layout.batches() * LANES];
     ranks = new int[matrices.length];
     pending = new float[matrices.length][][];
     for (int slot = 0; slot < matrices.length; slot++) {
-      boolean used = layout.members(slot) > 0;
+      boolean used = layout.members(slot) > 0 && batches.test(slot / LANES);
       matrices[slot] = used ? ofNeuron.apply(layout.neuron(slot / LANES, slot % LANES, 0)) : new FloatCovarianceMatrix(0);
       ranks[slot] = matrices[slot].join();
       pending[slot] = new float[DEPTH][matrices[slot].rows.length];
     }
     steps = new int[matrices.length];
-    active = new int[layout.maxInputs()];
-    x = new float[layout.maxInputs()];
-    y = new float[layout.maxInputs()];
+    active = new int[layout.batches()][];
+    xs = new float[layout.batches()][];
+    ys = new float[layout.batches()][];
+    for (int batch = 0; batch < layout.batches(); batch++) {
+      int n = batches.test(batch) ? layout.inputs(batch) : 0;
+      active[batch] = new int[n];
+      xs[batch] = new float[n];
+      ys[batch] = new float[n];
+    }
   }
 
-  /** Whether so few lanes of each batch are in use that this class is faster than {@link FloatCovariance}. */
-  public static boolean suits(LaneLayout layout) {
-    for (int batch = 0; batch < layout.batches(); batch++) {
-      int used = 0;
-      for (int lane = 0; lane < LANES; lane++) {
-        used += layout.members(batch, lane) > 0 ? 1 : 0;
-      }
-      if (used > MOST_LANES) {
-        return false;
-      }
+  /** Whether a batch has so few lanes in use, or so few long ones, that this class is faster than {@link FloatCovariance}. */
+  static boolean suits(LaneLayout layout, int batch) {
+    long elements = 0;
+    for (int lane = 0; lane < LANES; lane++) {
+      long n = layout.members(batch, lane) > 0 ? layout.inDegree(layout.neuron(batch, lane, 0)) : 0;
+      elements += n * n;
     }
-    return true;
+    return elements <= (long) MOST_LANES * layout.inputs(batch) * layout.inputs(batch);
   }
 
   @Override
@@ -76,6 +86,7 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
   public void prepare(int[] sources, float[] traces) {
     for (int slot = 0; slot < matrices.length; slot++) {
       if (matrices[slot].isDivided()) {
+        float[] x = xs[slot / LANES];
         int first = layout.offset(slot / LANES) + slot % LANES;
         for (int input = 0; input < matrices[slot].rows.length; input++) {
           x[input] = traces[sources[first + input * LANES]];
@@ -92,6 +103,8 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   @Override
   public void update(int batch, float[] r, float[] k) {
+    float[] x = xs[batch];
+    float[] y = ys[batch];
     Arrays.fill(k, BEGIN, BEGIN + layout.inputs(batch) * LANES, 0);
     for (int lane = 0; lane < LANES; lane++) {
       int slot = batch * LANES + lane;
@@ -113,6 +126,8 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
     if (!matrices[slot].isDivided()) {
       multiply(slot);
     }
+    float[] x = xs[slot / LANES];
+    float[] y = ys[slot / LANES];
     float[][] updates = pending[slot];
     int n = matrices[slot].rows.length;
     System.arraycopy(matrices[slot].product, 0, y, 0, n);
@@ -125,11 +140,12 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   /** Multiplies the columns of this partition by x. Pending updates are applied if there is no room for another one. */
   private void multiply(int slot) {
+    int batch = slot / LANES;
     if (steps[slot] == DEPTH) {
-      matrices[slot].applyAndMultiply(ranks[slot], pending[slot], x, y);
+      matrices[slot].applyAndMultiply(ranks[slot], pending[slot], xs[batch], ys[batch]);
       steps[slot] = 0;
     } else {
-      matrices[slot].multiply(ranks[slot], x, y, active);
+      matrices[slot].multiply(ranks[slot], xs[batch], ys[batch], active[batch]);
     }
   }
 
@@ -169,7 +185,7 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
       for (int unused = steps[slot]; unused < DEPTH; unused++) {
         Arrays.fill(pending[slot][unused], 0);
       }
-      matrices[slot].applyAndMultiply(ranks[slot], pending[slot], x, y); // the product is not used
+      matrices[slot].applyAndMultiply(ranks[slot], pending[slot], xs[slot / LANES], ys[slot / LANES]); // the product is not used
       steps[slot] = 0;
     }
   }
@@ -185,7 +201,7 @@ public final class FloatSharedCovariance extends StoredCovariance implements Flo
 
   @Override
   public LearnedRows allocateCopy() {
-    return new FloatSharedCovariance(layout);
+    return new FloatSharedCovariance(layout, local -> new FloatCovarianceMatrix(layout.inDegree(local)), batch -> xs[batch].length > 0);
   }
 
   @Override

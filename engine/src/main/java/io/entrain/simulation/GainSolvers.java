@@ -5,20 +5,20 @@ import io.entrain.learning.DoubleCovariance;
 import io.entrain.learning.DoubleCovarianceMatrix;
 import io.entrain.learning.DoubleGainSolver;
 import io.entrain.learning.DoubleHistorySolver;
+import io.entrain.learning.DoubleMixedCovariance;
 import io.entrain.learning.DoublePackedKernel;
 import io.entrain.learning.DoublePlasticSynapses;
 import io.entrain.learning.DoubleQuantizedCovariance;
 import io.entrain.learning.DoubleRowCovariance;
-import io.entrain.learning.DoubleSharedCovariance;
 import io.entrain.learning.FloatCovariance;
 import io.entrain.learning.FloatCovarianceMatrix;
 import io.entrain.learning.FloatGainSolver;
 import io.entrain.learning.FloatHistorySolver;
+import io.entrain.learning.FloatMixedCovariance;
 import io.entrain.learning.FloatPackedKernel;
 import io.entrain.learning.FloatPlasticSynapses;
 import io.entrain.learning.FloatQuantizedCovariance;
 import io.entrain.learning.FloatRowCovariance;
-import io.entrain.learning.FloatSharedCovariance;
 import io.entrain.learning.GainState;
 import io.entrain.learning.InitialCovariance;
 import io.entrain.learning.InputPenalties;
@@ -44,9 +44,7 @@ final class GainSolvers {
       case CovarianceConfig.Stored _ when model.numerics().byRows() ->
           initialised(model, layout, new FloatRowCovariance(synapses, (float) model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
-        case FLOAT32 -> FloatSharedCovariance.suits(layout)
-            ? new FloatSharedCovariance(layout, shared)
-            : new FloatCovariance(layout, FloatPackedKernel.create());
+        case FLOAT32 -> FloatMixedCovariance.fastest(layout, shared);
         case FLOAT64 -> new WidenedCovariance(layout, new DoubleCovariance(layout, DoublePackedKernel.create()));
         case FLOAT16, INT32, INT16 -> new FloatQuantizedCovariance(layout, FloatPackedKernel.create(), stored);
       });
@@ -62,9 +60,7 @@ final class GainSolvers {
           initialised(model, layout, new DoubleRowCovariance(synapses, model.traceDecay()));
       case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
         case FLOAT32 -> new NarrowedCovariance(layout, new FloatCovariance(layout, FloatPackedKernel.create()));
-        case FLOAT64 -> DoubleSharedCovariance.suits(layout)
-            ? new DoubleSharedCovariance(layout, shared)
-            : new DoubleCovariance(layout, DoublePackedKernel.create());
+        case FLOAT64 -> DoubleMixedCovariance.fastest(layout, shared);
         case FLOAT16, INT32, INT16 -> new DoubleQuantizedCovariance(layout, DoublePackedKernel.create(), stored);
       });
     };

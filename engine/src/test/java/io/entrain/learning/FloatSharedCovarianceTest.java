@@ -7,20 +7,30 @@ import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.Random;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two groups of neurons, with 37 and 24 shared inputs: all bits must be those of covariances that are computed side by side. */
+/** All bits must be those of covariances that are computed side by side, whether some or all of them are stored as squares. */
 class FloatSharedCovarianceTest {
   private static final int NEURONS = 20;
 
-  private final LaneLayout layout = layout(2);
-  private final FloatCovariance packed = new FloatCovariance(layout, FloatPackedKernel.create());
-  private final FloatSharedCovariance shared = new FloatSharedCovariance(layout);
   private final Random random = new Random(3);
 
+  /** Groups with 37, 24 or other numbers of shared inputs. */
   private static LaneLayout layout(int groups) {
-    int[] inputs = IntStream.range(0, NEURONS).map(neuron -> 37 - 13 * (neuron % groups) % 37).toArray();
+    return layout(neuron -> 37 - 13 * (neuron % groups) % 37);
+  }
+
+  /** A batch of short lanes, and one with two short and a long one. */
+  private static LaneLayout mixedLayout() {
+    return layout(neuron -> neuron < 18 ? 10 + neuron : 301);
+  }
+
+  private static LaneLayout layout(IntUnaryOperator inDegree) {
+    int[] inputs = IntStream.range(0, NEURONS).map(inDegree).toArray();
     int[] offsets = new int[NEURONS + 1];
     for (int neuron = 0; neuron < NEURONS; neuron++) {
       offsets[neuron + 1] = offsets[neuron] + inputs[neuron];
@@ -31,12 +41,12 @@ class FloatSharedCovarianceTest {
     return new LaneLayout(table, range, Sharing.OF_INPUTS);
   }
 
-  private void begin(FloatGainSolver solver, int neuron) {
+  private static void begin(LaneLayout layout, FloatGainSolver solver, int neuron) {
     float[] triangle = new float[solver.length(neuron)];
     int at = 0;
     for (int row = 0; row < layout.inDegree(neuron); row++) {
       for (int column = 0; column <= row; column++) {
-        triangle[at++] = row == column ? 2 : 0.01f * (row - column);
+        triangle[at++] = row == column ? 2 : 1f / ((row - column + 1) * (row - column + 1)); // positive definite
       }
     }
     solver.set(neuron, new RealArray.Float32(triangle), 0, triangle.length);
@@ -48,7 +58,7 @@ class FloatSharedCovarianceTest {
     return copy.values();
   }
 
-  private float[] traces(int batch) {
+  private float[] traces(LaneLayout layout, int batch) {
     float[] r = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
     for (int lane = 0; lane < LaneLayout.LANES; lane++) {
       int inputs = layout.members(batch, lane) == 0 ? 0 : layout.inDegree(layout.neuron(batch, lane, 0));
@@ -59,29 +69,38 @@ class FloatSharedCovarianceTest {
     return r;
   }
 
-  private void updateBoth() {
+  private void updateBoth(LaneLayout layout, FloatGainSolver packed, FloatGainSolver shared) {
     for (int batch = 0; batch < layout.batches(); batch++) {
-      float[] r = traces(batch);
+      float[] r = traces(layout, batch);
       float[] expected = new float[r.length];
       float[] k = new float[r.length];
       packed.update(batch, r, expected);
       shared.update(batch, r, k);
-      assertThat(k).containsExactly(expected);
+      assertThat(k).containsExactly(expected).doesNotContain(Float.NaN);
     }
   }
 
-  @Test
-  void shouldGiveTheBitsOfCovariancesThatAreComputedSideBySide() {
+  private static FloatGainSolver fastest(LaneLayout layout) {
+    return FloatMixedCovariance.fastest(layout, local -> new FloatCovarianceMatrix(layout.inDegree(local)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldGiveTheBitsOfCovariancesThatAreComputedSideBySide(boolean mixed) {
+    LaneLayout layout = mixed ? mixedLayout() : layout(2);
+    FloatGainSolver packed = new FloatCovariance(layout, FloatPackedKernel.create());
+    FloatGainSolver shared = fastest(layout);
+    int last = layout.batches() - 1;
     for (int neuron = 0; neuron < NEURONS; neuron++) {
-      begin(packed, neuron);
-      begin(shared, neuron);
+      begin(layout, packed, neuron);
+      begin(layout, shared, neuron);
     }
-    float[] expectedColumns = new float[layout.inputs(0) * FloatPackedKernel.WIDTH];
+    float[] expectedColumns = new float[layout.inputs(last) * FloatPackedKernel.WIDTH];
     float[] columns = new float[expectedColumns.length];
     for (int update = 1; update <= 11; update++) {
-      updateBoth();
-      packed.columns(0, 8, 0, layout.inputs(0), expectedColumns);
-      shared.columns(0, 8, 0, layout.inputs(0), columns);
+      updateBoth(layout, packed, shared);
+      packed.columns(last, 8, 0, layout.inputs(last), expectedColumns);
+      shared.columns(last, 8, 0, layout.inputs(last), columns);
       assertThat(columns).containsExactly(expectedColumns);
       if (update == 6) {
         packed.flush();
@@ -99,7 +118,14 @@ class FloatSharedCovarianceTest {
 
   @Test
   void shouldSuitFewGroupsOnly() {
-    assertThat(FloatSharedCovariance.suits(layout)).isTrue();
-    assertThat(FloatSharedCovariance.suits(layout(10))).isFalse();
+    assertThat(fastest(layout(2))).isInstanceOf(FloatSharedCovariance.class);
+    assertThat(fastest(layout(neuron -> 30 + neuron % 10))).isInstanceOf(FloatCovariance.class);
+  }
+
+  @Test
+  void shouldNotPadShortLanesToALongOne() {
+    LaneLayout layout = mixedLayout();
+
+    assertThat(fastest(layout).bytes()).isLessThan(new FloatCovariance(layout, FloatPackedKernel.create()).bytes() / 7);
   }
 }
