@@ -71,7 +71,7 @@ public final class ExperimentFiles {
           NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
-  private static final String GROUP = "wpIndexIn/group";
+  static final String GROUP = "wpIndexIn/group";
 
   private static final String COVARIANCES = "covariances";
   private static final String DRAWN_TASKS = "drawn_tasks";
