@@ -62,9 +62,13 @@ final class ChangedInputs {
     return times[Math.min(task, times.length - 1)];
   }
 
-  /** The last event before another one in a task, or the beginning of the trial. */
+  /**
+   * The last event before another one in a task, or the beginning of the trial. The rounded time of the event itself must not keep it from
+   * coming earlier. For other changes it counts, so that stored networks predict what they have predicted before.
+   */
   private double previousMs(double eventMs, int task) {
-    return eventsMs(task).filter(time -> time < eventMs - ROUNDING_MS).max().orElse(0);
+    double toleranceMs = change instanceof InputChange.Shift shift && shift.laterMs() < 0 ? ROUNDING_MS : 0;
+    return eventsMs(task).filter(time -> time < eventMs - toleranceMs).max().orElse(0);
   }
 
   /** The next event after another one in a task, or the end of the trial. */
