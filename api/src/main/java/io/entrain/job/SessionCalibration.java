@@ -4,7 +4,6 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.Subnetworks;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.SessionGroup;
-import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.network.CouplingOutcome;
@@ -24,7 +23,7 @@ final class SessionCalibration {
 
   /** The sessions that are calibrated together; empty if the network must be calibrated as a whole. */
   static List<SessionGroup> groups(Experiment draft, List<SessionPart> sessions, FitDesign design, DesignOverrides overrides) {
-    List<SessionGroup> groups = SessionGroup.of(sessions, overrides.count(CommonSettings.MIN_SUBNETWORK_NEURONS));
+    List<SessionGroup> groups = SessionGroup.of(sessions, overrides);
     boolean possible = groups.size() > 1 && groups.getLast().neurons().to() == draft.model().neurons()
         && design.pilot().correction() == FitDesign.Correction.ITERATED && design.pilot().loopsPerTask() == 0
         && Subnetworks.exist(draft, groups.stream().map(SessionGroup::neurons).toList());

@@ -1,5 +1,7 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.fit.design.CommonSettings;
+import io.entrain.fit.design.DesignOverrides;
 import io.entrain.network.NeuronRange;
 import io.entrain.recording.SessionPart;
 import java.util.ArrayList;
@@ -10,11 +12,12 @@ import java.util.stream.IntStream;
 /** Consecutive sessions of a pooled recording that are calibrated together, and their neurons. */
 public record SessionGroup(List<String> sessions, NeuronRange neurons) {
   /**
-   * Divides the sessions into groups with at least this number of neurons, unless all together have fewer.
+   * Divides the sessions into groups with at least {@link CommonSettings#MIN_SUBNETWORK_NEURONS} neurons, unless all together have fewer.
    *
    * @return empty if the neurons of the sessions do not follow each other
    */
-  public static List<SessionGroup> of(List<SessionPart> sessions, int minNeurons) {
+  public static List<SessionGroup> of(List<SessionPart> sessions, DesignOverrides overrides) {
+    int minNeurons = overrides.count(CommonSettings.MIN_SUBNETWORK_NEURONS);
     int total = sessions.stream().mapToInt(session -> session.neurons().length).sum();
     List<SessionGroup> groups = new ArrayList<>();
     List<String> names = new ArrayList<>();

@@ -2,6 +2,8 @@ package io.entrain.fit.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.recording.SessionPart;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,15 +29,21 @@ class SessionGroupTest {
     return new SessionPart(name, "", neurons, new int[0], new int[0]);
   }
 
+  private static DesignOverrides atLeast(int neurons) {
+    return FitSettings.parse("min_subnetwork_neurons=" + neurons);
+  }
+
   @ParameterizedTest
   @CsvSource({"10 12 10, 10 12 10", "4 4 4 11, 12 11", "10 10 3, 10 13", "3 4, 7", "3 20 3, 26"})
   void shouldJoinSessionsUntilEachGroupHasEnoughNeurons(String sessions, String groups) {
-    assertThat(SessionGroup.of(sessions(sessions), 10).stream().map(group -> "" + group.neurons().size()).collect(Collectors.joining(" ")))
+    assertThat(
+        SessionGroup.of(sessions(sessions), atLeast(10)).stream().map(group -> "" + group.neurons().size())
+            .collect(Collectors.joining(" ")))
         .isEqualTo(groups);
   }
 
   @Test
   void shouldFindNoGroupsIfTheNeuronsOfSessionsAreInterleaved() {
-    assertThat(SessionGroup.of(List.of(session("a", 0, 2), session("b", 1, 3)), 1)).isEmpty();
+    assertThat(SessionGroup.of(List.of(session("a", 0, 2), session("b", 1, 3)), atLeast(1))).isEmpty();
   }
 }

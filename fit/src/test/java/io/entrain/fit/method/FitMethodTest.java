@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.fit.FitTiming;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.calibration.SessionGroup;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
@@ -14,11 +17,13 @@ import io.entrain.fit.design.FitDesign.Correction;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.rates.GivenRates;
+import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,7 +104,20 @@ class FitMethodTest {
         new NetworkTraits(false, false, 0, true, false, List.of(LIGHT)));
     List<FitDesign> designs =
         FitMethod.all().stream().flatMap(method -> networks.stream().map(network -> method.design(network, settings))).toList();
-    return List.of(designs, Pulses.hiddenDesign(settings));
+    return List.of(designs, Pulses.hiddenDesign(settings), parametersWithTiming(settings), sessionGroups(settings));
+  }
+
+  private static String parametersWithTiming(DesignOverrides settings) {
+    GivenRates rates = new GivenRates(RateTable.of(2, 20, 10, (_, bin, _) -> 5 + bin), 20);
+    String usual = RecordedNetwork.method(Inputs.TILED).parameters(NetworkRequest.of(rates));
+    return FitTiming.addTo(usual, rates, new GivenSettings("--set", List.of("seed = 1")), Path.of(""), settings);
+  }
+
+  private static int sessionGroups(DesignOverrides settings) {
+    List<SessionPart> sessions = IntStream.range(0, 2)
+        .mapToObj(index -> new SessionPart("s" + index, "", IntStream.range(10 * index, 10 * index + 10).toArray(), new int[0], new int[0]))
+        .toList();
+    return SessionGroup.of(sessions, settings).size();
   }
 
   @ParameterizedTest
