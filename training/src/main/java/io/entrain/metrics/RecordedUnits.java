@@ -47,7 +47,7 @@ public final class RecordedUnits {
 
   /** The units among this number of neurons, whose table has no rows if nothing is known of them. */
   public static RecordedUnits of(AttributeTable table, int allNeurons) {
-    int rows = Math.min(table.rows(), allNeurons);
+    int rows = table.has(NeuronRole.COLUMN) ? Math.min(table.rows(), allNeurons) : 0;
     return of(allNeurons, (int) IntStream.range(0, rows).filter(neuron -> NeuronRole.isHidden(table, neuron)).count());
   }
 
