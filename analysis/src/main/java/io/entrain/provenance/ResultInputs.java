@@ -29,9 +29,14 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
 
   /** The inputs of a score of the trials in a file of a test or of spikes. */
   public static ResultInputs of(Hdf5File simulated, RecordingFile recording, int fold) {
+    return of(simulated, recording.sha256(), fold);
+  }
+
+  /** The same for a recording whose checksum is known. */
+  public static ResultInputs of(Hdf5File simulated, String recordingSha256, int fold) {
     WeightsId weights = WeightsId.read(simulated);
     int trials = Math.toIntExact(simulated.integer("/", "trials"));
-    return new ResultInputs(weights.loop(), weights.digest(), recording.sha256(), fold, trials);
+    return new ResultInputs(weights.loop(), weights.digest(), recordingSha256, fold, trials);
   }
 
   /** Reads the inputs of the comparison in a folder; empty if there is none, or if an earlier release has written it. */

@@ -35,6 +35,7 @@ import io.entrain.fit.network.Estimates;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.task.ComparisonTasks;
+import io.entrain.job.task.TaskRecording;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedTrials;
@@ -222,7 +223,7 @@ public final class CompareJob {
         .map(part -> new ComparisonTasks.Session(part.name(), part.neurons().length, denoised.flatMap(rates -> rates.baseline(part))))
         .toList();
     ComparisonTasks tasks =
-        new ComparisonTasks(directory.toAbsolutePath(), spikes.toAbsolutePath(), recording.path().toAbsolutePath(), inputs, wanted, each);
+        new ComparisonTasks(directory.toAbsolutePath(), spikes.toAbsolutePath(), TaskRecording.of(recording), inputs, wanted, each);
     return DividedWork.ofEvaluation(directory, tasks, task -> tasks.compare(task, compared), ComparedSessions.PHASE, reporter.context());
   }
 

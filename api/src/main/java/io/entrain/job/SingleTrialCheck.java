@@ -17,6 +17,7 @@ import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.SessionCouplingEstimator;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.job.task.ConnectivityTasks;
+import io.entrain.job.task.TaskRecording;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.provenance.ResultInputs;
@@ -113,6 +114,6 @@ record SingleTrialCheck(
       return new ConnectivityTasks.Session(sample.get(i), part.name(), found.tauMs(), found.incoming(), weights);
     }));
     return new ConnectivityTasks(
-        recording.path().toAbsolutePath(), recording.sha256(), heldOutFold, checked.stream().flatMap(Optional::stream).toList());
+        TaskRecording.of(recording), heldOutFold, checked.stream().flatMap(Optional::stream).toList());
   }
 }

@@ -35,6 +35,11 @@ public final class RecordingFile {
     return path;
   }
 
+  /** The time of the last modification of the file before it was opened. */
+  public long modifiedMs() {
+    return modifiedMs;
+  }
+
   /** Returns this recording, or opens the file again if it has been replaced, as may happen during a long training. */
   public RecordingFile reopenIfModified() {
     return path.toFile().lastModified() == modifiedMs ? this : new RecordingFile(path);

@@ -9,6 +9,7 @@ import io.entrain.fit.network.Estimates;
 import io.entrain.job.DividedWork;
 import io.entrain.job.JobContext;
 import io.entrain.job.task.EstimationTasks;
+import io.entrain.job.task.TaskRecording;
 import io.entrain.recording.SessionPart;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,7 @@ final class EstimatesCache {
         Map<String, Integer> sizes =
             SessionPart.of(training.description()).stream().collect(Collectors.toMap(SessionPart::name, part -> part.neurons().length));
         EstimationTasks<R> tasks = new EstimationTasks<>(
-            recording.path().toAbsolutePath(), recording.sha256(), split.heldOutFold, split.predicted, phase, estimators,
+            TaskRecording.of(recording), split.heldOutFold, split.predicted, phase, estimators,
             estimators.stream().map(each -> each.sessions().stream().mapToInt(sizes::get).sum()).toList());
         return DividedWork
             .ofSessions(directory.resolve(DividedWork.FOLDER), tasks, (task, _) -> estimators.get(task).estimate(training), phase, context);

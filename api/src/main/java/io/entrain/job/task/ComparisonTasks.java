@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param inputs names the tested weights and the recording
  */
 public record ComparisonTasks(
-    Path directory, Path spikes, Path recording, ResultInputs inputs, SessionComparison.Request request, List<Session> sessions)
+    Path directory, Path spikes, TaskRecording recording, ResultInputs inputs, SessionComparison.Request request, List<Session> sessions)
     implements Subtasks<SessionComparison> {
   /** A session of the recording, and its denoised baseline if it has one. */
   public record Session(String name, int neurons, Optional<SessionBaseline> baseline) {}
@@ -45,10 +45,10 @@ public record ComparisonTasks(
 
   @Override
   public SessionComparison run(int task, Worker worker) {
-    RecordingFile opened = worker.recording(recording, inputs.recordingSha256());
+    RecordingFile opened = recording.open(worker);
     return compare(task, worker.shared(ComparedSessions.class, List.of(spikes, inputs), () -> {
       try (Hdf5File file = Hdf5File.open(spikes)) {
-        if (!ResultInputs.of(file, opened, request.fold()).equals(inputs)) {
+        if (!ResultInputs.of(file, recording.checksum(), request.fold()).equals(inputs)) {
           throw new DataFileException(spikes, "has changed while the job was running", "run the command again");
         }
       }

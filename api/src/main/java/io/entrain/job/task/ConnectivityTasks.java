@@ -7,17 +7,15 @@ import io.entrain.coupling.SingleTrialScore;
 import io.entrain.coupling.SynapticWeights;
 import io.entrain.files.SafeText;
 import io.entrain.linalg.SparseMatrix;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Scores the weights of each session by the single trials that were held out.
  *
- * @param checksum that of the recording
  * @param heldOutFold from 1
  */
-public record ConnectivityTasks(Path recording, String checksum, int heldOutFold, List<Session> sessions)
+public record ConnectivityTasks(TaskRecording recording, int heldOutFold, List<Session> sessions)
     implements Subtasks<ConnectivityTasks.Result> {
   /**
    * What is scored in a session.
@@ -49,7 +47,7 @@ public record ConnectivityTasks(Path recording, String checksum, int heldOutFold
 
   @Override
   public Result run(int task, Worker worker) {
-    return score(task, worker.recording(recording, checksum));
+    return score(task, recording.open(worker));
   }
 
   /** Runs a task with a recording that is open already. */

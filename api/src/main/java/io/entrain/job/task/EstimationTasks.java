@@ -3,20 +3,18 @@ package io.entrain.job.task;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.recording.SessionNotes;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
  * Computes an estimate for each session of a recording.
  *
- * @param checksum that of the recording
  * @param heldOutFold from 1; 0: none
  * @param predicted the stimulations that are not learned
  * @param work the name of what is done, such as {@code estimating couplings}
  * @param neurons the number of neurons of each estimator
  */
 public record EstimationTasks<R>(
-    Path recording, String checksum, int heldOutFold, List<String> predicted, String work, List<SessionEstimator<R>> estimators,
+    TaskRecording recording, int heldOutFold, List<String> predicted, String work, List<SessionEstimator<R>> estimators,
     List<Integer> neurons) implements Subtasks<R> {
   @Override
   public List<String> names() {
@@ -35,6 +33,6 @@ public record EstimationTasks<R>(
 
   @Override
   public R run(int task, Worker worker) {
-    return estimators.get(task).estimate(TrainingSet.of(worker.recording(recording, checksum), heldOutFold, predicted));
+    return estimators.get(task).estimate(TrainingSet.of(recording.open(worker), heldOutFold, predicted));
   }
 }

@@ -1,7 +1,6 @@
 package io.entrain.job.task;
 
 import io.entrain.checkpoint.VisibilityTimeout;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.experiment.ProgressListener;
@@ -37,21 +36,6 @@ public interface Worker {
         throw new DataFileException(path, "was removed, or now holds another network", "run the command again");
       }
       return ExperimentDirectory.open(path);
-    });
-  }
-
-  /**
-   * Opens a recording.
-   *
-   * @param checksum its {@link RecordingFile#sha256} when the job has opened it
-   */
-  default RecordingFile recording(Path path, String checksum) {
-    return shared(RecordingFile.class, List.of(path, checksum), () -> {
-      RecordingFile recording = new RecordingFile(path);
-      if (!recording.sha256().equals(checksum)) {
-        throw new DataFileException(path, "has changed while the job was running", "run the command again");
-      }
-      return recording;
     });
   }
 }
