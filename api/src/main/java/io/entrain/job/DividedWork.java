@@ -128,7 +128,7 @@ public final class DividedWork<R> implements JobTasks {
   }
 
   private void distribute(OtherNodes nodes) {
-    nodes.distribute(this);
+    Parallel.executor().await(() -> nodes.distribute(this));
     throwFailure();
     VisibilityTimeout.SHARED.waitUntil(() -> {
       collect();

@@ -126,7 +126,7 @@ final class FitOutput extends TrainOutput {
         printStage("Compared them with the recording");
         drawTest();
         CompareOutput.print(result, this);
-        warmUp.join(); // if this machine cannot draw, only the first attempt says why
+        drawing.finish(warmUp); // if this machine cannot draw, only the first attempt says why
         figures.write(() -> CompareOutput.draw(result, format, this));
       }
       default -> super.report(event);
@@ -189,7 +189,7 @@ final class FitOutput extends TrainOutput {
     if (evaluation.comparison().isEmpty()) {
       drawTest();
     }
-    Optional<Path> drawn = during("drawing figures", () -> drawing.await(typicalNeurons));
+    Optional<Path> drawn = during("drawing figures", () -> drawing.finish(typicalNeurons));
     screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
     FitSummary.print(evaluation, warnings, screen);
     screen.line("");
@@ -226,7 +226,7 @@ final class FitOutput extends TrainOutput {
 
   @Override
   public void close() {
-    CompletableFuture.allOf(warmUp, firstFigures, typicalNeurons).exceptionally(_ -> null).join();
+    drawing.finish(CompletableFuture.allOf(warmUp, firstFigures, typicalNeurons).exceptionally(_ -> null));
     super.close();
   }
 }

@@ -1,11 +1,16 @@
 package io.entrain.parallel;
 
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Limits the number of threads that work for one job at the same time. It has no queue, so no task waits for another. Thread-safe. */
+/**
+ * Limits the number of threads that work for one job at the same time. A task that finds no spare thread is deferred until the job waits
+ * for something, so its result must be taken with {@link #finish}. Thread-safe.
+ */
 public final class JobExecutor implements Executor {
   static final ScopedValue<JobExecutor> CURRENT = ScopedValue.newInstance();
 
@@ -16,6 +21,7 @@ public final class JobExecutor implements Executor {
 
   private final int threads;
   private final AtomicInteger spare;
+  private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
   /** The thread that runs the job is one of the {@code threads}. */
   JobExecutor(int threads) {
@@ -33,11 +39,23 @@ public final class JobExecutor implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    if (reserve()) {
-      start(task, () -> {});
-    } else {
+    deferred.add(task);
+    startDeferred();
+  }
+
+  private void startDeferred() {
+    if (!deferred.isEmpty() && reserve()) {
+      start(this::runDeferred, () -> {});
+    }
+  }
+
+  /** Runs the oldest deferred task on this thread, and returns whether there was one. */
+  private boolean runDeferred() {
+    Runnable task = deferred.poll();
+    if (task != null) {
       ScopedValue.where(CURRENT, this).run(task);
     }
+    return task != null;
   }
 
   /** Takes a spare thread for {@link #start}, and returns whether there was one. */
@@ -57,6 +75,7 @@ public final class JobExecutor implements Executor {
           ScopedValue.where(CURRENT, this).run(task);
         } finally {
           release.run();
+          startDeferred();
         }
       });
     } catch (RuntimeException | Error e) {
@@ -65,13 +84,24 @@ public final class JobExecutor implements Executor {
     }
   }
 
-  /** Waits for a result. Meanwhile, other work may take the place of the calling thread. */
-  public <T> T await(CompletableFuture<T> result) {
+  /** Makes a call that only waits. Meanwhile, other work may take the place of the calling thread. */
+  public void await(Runnable waiting) {
     spare.incrementAndGet();
     try {
-      return result.join();
+      startDeferred();
+      waiting.run();
     } finally {
       spare.decrementAndGet();
     }
+  }
+
+  /** Returns the result of tasks of this executor. The calling thread runs those that are still deferred. */
+  public <T> T finish(CompletableFuture<T> result) {
+    while (!result.isDone()) {
+      if (!runDeferred()) {
+        await(result::join);
+      }
+    }
+    return result.join();
   }
 }

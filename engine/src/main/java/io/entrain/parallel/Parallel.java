@@ -26,7 +26,7 @@ public final class Parallel {
     return JobExecutor.CURRENT.isBound() ? work.get() : ScopedValue.where(JobExecutor.CURRENT, new JobExecutor(threads)).call(work::get);
   }
 
-  /** Runs a task on a spare thread of the current job, or at once on the calling thread if there is none. */
+  /** Runs a task on a spare thread of the current job, or later if there is none. */
   public static JobExecutor executor() {
     return JobExecutor.current();
   }

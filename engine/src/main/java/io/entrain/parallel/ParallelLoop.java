@@ -31,7 +31,7 @@ final class ParallelLoop {
   void run() {
     work();
     if (workers.decrementAndGet() > 0) {
-      executor.await(ended);
+      executor.await(ended::join);
     }
     rethrow();
   }

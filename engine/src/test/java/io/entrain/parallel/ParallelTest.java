@@ -55,7 +55,22 @@ final class ParallelTest {
 
   @Test
   void shouldRunATaskOnTheCallingThreadIfNoneIsSpare() {
-    Thread thread = Parallel.withThreads(1, () -> CompletableFuture.supplyAsync(Thread::currentThread, Parallel.executor()).join());
+    Thread thread = Parallel.withThreads(1, () -> Parallel.executor().finish(threadOfTask()));
     assertThat(thread).isSameAs(Thread.currentThread());
+  }
+
+  @Test
+  void shouldRunADeferredTaskWhileTheJobWaits() {
+    Thread thread = Parallel.withThreads(1, () -> {
+      CompletableFuture<Thread> task = threadOfTask();
+      assertThat(task).isNotDone();
+      Parallel.executor().await(task::join);
+      return task.resultNow();
+    });
+    assertThat(thread).isNotSameAs(Thread.currentThread());
+  }
+
+  private static CompletableFuture<Thread> threadOfTask() {
+    return CompletableFuture.supplyAsync(Thread::currentThread, Parallel.executor());
   }
 }
