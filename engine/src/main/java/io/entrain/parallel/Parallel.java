@@ -2,6 +2,9 @@ package io.entrain.parallel;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -29,6 +32,31 @@ public final class Parallel {
   /** Runs a task on a spare thread of the current job, or later if there is none. */
   public static JobExecutor executor() {
     return JobExecutor.current();
+  }
+
+  /**
+   * Returns the result of some work, and meanwhile runs a step that may wait for other nodes. Without a spare thread, the work is done
+   * during this wait, or else after the step. Both have ended when this method returns or throws.
+   */
+  public static <T> T beside(Runnable step, Supplier<T> work) {
+    JobExecutor executor = JobExecutor.current();
+    CompletableFuture<T> result = CompletableFuture.supplyAsync(work, executor);
+    try {
+      step.run();
+    } finally {
+      executor.finish(result.exceptionally(_ -> null));
+    }
+    return switch (result.isCompletedExceptionally() ? causeOfFailure(result) : null) {
+      case null -> result.join();
+      case RuntimeException exception -> throw exception;
+      case Error error -> throw error;
+      case Throwable other -> throw new CompletionException(other);
+    };
+  }
+
+  /** The exception of the work, which the future has wrapped. */
+  private static Throwable causeOfFailure(CompletableFuture<?> result) {
+    return result.handle((_, thrown) -> Objects.requireNonNullElse(thrown.getCause(), thrown)).join();
   }
 
   /** Runs the body for each index from 0 to {@code count - 1}. If it throws, the exception of the lowest index is passed on. */

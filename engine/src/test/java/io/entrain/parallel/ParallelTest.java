@@ -3,6 +3,7 @@ package io.entrain.parallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
@@ -68,6 +69,16 @@ final class ParallelTest {
       return task.resultNow();
     });
     assertThat(thread).isNotSameAs(Thread.currentThread());
+  }
+
+  @Test
+  void shouldEndTheWorkBesideAStepBeforeEitherFailureIsThrown() {
+    List<String> done = new ArrayList<>();
+    assertThatThrownBy(() -> Parallel.withThreads(1, () -> Parallel.beside(() -> Integer.parseInt("step"), () -> done.add("work"))))
+        .isInstanceOf(NumberFormatException.class).hasMessageContaining("step");
+    assertThatThrownBy(() -> Parallel.withThreads(1, () -> Parallel.beside(() -> done.add("step"), () -> Integer.parseInt("work"))))
+        .isInstanceOf(NumberFormatException.class).hasMessageContaining("work");
+    assertThat(done).containsExactly("work", "step");
   }
 
   private static CompletableFuture<Thread> threadOfTask() {

@@ -30,6 +30,7 @@ import io.entrain.job.OptionNames;
 import io.entrain.job.Reporter;
 import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
+import io.entrain.parallel.Parallel;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -130,7 +131,10 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     Provenance provenance = new Provenance(
         null, null, sources, new Provenance.Recording(recording.path(), plan.recording()), fold, spec,
         new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null, null);
-    return new Draft(calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance), design);
+    // Only this node can write the draft. The others meanwhile measure the variability, which the calibration needs next.
+    Runnable nextStep = design.allowsCalibration() && spec.hasVariability() ? estimates::variability : () -> {};
+    return new Draft(
+        Parallel.beside(nextStep, () -> calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance)), design);
   }
 
   private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings) {
