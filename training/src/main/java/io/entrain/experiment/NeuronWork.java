@@ -15,7 +15,7 @@ public final class NeuronWork {
   private static final int SYNAPSES_PER_NEURON = 250;
 
   /** And so many elements of a covariance P, counted as a square, take as long as one synapse. */
-  private static final int ELEMENTS_PER_SYNAPSE = 5;
+  private static final int ELEMENTS_PER_SYNAPSE = 2;
 
   private NeuronWork() {}
 
