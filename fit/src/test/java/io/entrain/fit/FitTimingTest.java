@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FitTimingTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      TILED  | 10 | sig = 0.65              | 2   | false
+      TILED  | 10 | sig = 0.65              | 5   | false
       TILED  | 11 | sig = 0.65              | 0.5 | true
       TILED  | 10 | synaptic_delay = 1 ms   | 1   | false
-      TILED  | 10 | stimulus.args.sig = 0.1 | 2   | true
+      TILED  | 10 | stimulus.args.sig = 0.1 | 5   | true
       CUES   | 10 | sig = 0.65              | 0.5 | true
       PULSES | 10 | sig = 0.65              | 0.5 | false
       """)
