@@ -31,6 +31,7 @@ import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.initialisation.TargetDivision;
 import io.entrain.job.task.CalibrationTasks;
 import io.entrain.parallel.Lazy;
 import io.entrain.provenance.Provenance;
@@ -141,8 +142,9 @@ public final class CalibrationStage {
     discard();
     Directories.create(directory.resolve(FOLDER));
     AtomicFile.writeText(directory.resolve(FOLDER).resolve(BY_SESSION), "");
+    TargetDivision division = DividedWork.ofTargets(draft().resolveSibling(DividedWork.FOLDER), reporter.context());
     try {
-      return InitJob.initialise(draft(), options.with(copyParameters(draft())), provenance, reporter);
+      return InitJob.initialise(draft(), options.with(copyParameters(draft())).withDivision(division), provenance, reporter);
     } catch (ConfigException e) {
       // The user must mend the original of a copied file.
       throw new ConfigException(String.valueOf(e.getMessage()).replace(draft().toString(), directory.toString()), e);

@@ -3,7 +3,9 @@ package io.entrain.job;
 import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Directories;
+import io.entrain.initialisation.TargetDivision;
 import io.entrain.job.task.Subtasks;
+import io.entrain.job.task.TargetTasks;
 import io.entrain.job.task.TaskFolder;
 import io.entrain.job.task.TaskKind;
 import io.entrain.job.task.TrialTasks;
@@ -63,7 +65,8 @@ public final class DividedWork<R> implements JobTasks {
   }
 
   /**
-   * Runs one stage for each session, and returns the results in order. They are stored, so an interrupted job does not repeat them.
+   * Runs one stage for each session, or range of neurons, and returns the results in order. They are stored, so an interrupted job does
+   * not repeat them.
    *
    * @param parent the folder in which they are stored
    * @param here runs a task in this process, with the result of {@link Subtasks#run}
@@ -104,6 +107,16 @@ public final class DividedWork<R> implements JobTasks {
     return count > 1 && context.otherNodes().isCluster()
         ? ofSessions(directory.resolve(FOLDER), tasks, (task, _) -> here.apply(task), phase, context)
         : SessionPart.map(IntStream.range(0, count).boxed().toList(), here::apply, done -> context.listener().advanced(phase, done, count));
+  }
+
+  /** Divides the conversion of rates to target currents among the nodes of a cluster. {@code parent}: the folder for the results. */
+  static TargetDivision ofTargets(Path parent, JobContext context) {
+    return (targets, conditions, rows) -> {
+      TargetTasks tasks = TargetTasks.of(targets, conditions, rows);
+      return context.otherNodes().isWorthDividing(IntStream.range(0, tasks.ranges().size()).mapToDouble(tasks::seconds).sum())
+          ? TargetTasks.join(ofSessions(parent, tasks, tasks::run, "targets", context))
+          : targets;
+    };
   }
 
   /** Divides batches of trials among the nodes of a cluster. */

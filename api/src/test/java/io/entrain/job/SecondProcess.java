@@ -30,7 +30,7 @@ public record SecondProcess(Consumer<String> log, SubtaskWorker worker) implemen
   }
 
   @Override
-  public void distribute(JobTasks tasks) {
+  public synchronized void distribute(JobTasks tasks) {
     List<Integer> open = tasks.order().stream().filter(task -> !tasks.isComplete(task)).toList();
     for (int i = 0; i < open.size(); i++) {
       log.accept(tasks.names().get(open.get(i)));

@@ -5,26 +5,14 @@ import io.entrain.config.ConfigException;
 /**
  * Targets from firing rates: the mean input at which Ricciardi's formula gives the rate, minus the constant external input if requested.
  * The learning rule compares the target with the synaptic current alone.
+ *
+ * @param rates rates in Hz, NaN for neurons without target
+ * @param transfers transfer function of each neuron
+ * @param subtracted value to subtract from the mean input of each neuron
+ * @param origin files that contain the rates, for messages
  */
-public final class RateTargets implements TargetCurrents {
-  private final TargetCurrents rates;
-  private final RicciardiTransfer[] transfers;
-  private final double[] subtracted;
-  private final String origin;
-
-  /**
-   * @param rates rates in Hz, NaN for neurons without target
-   * @param transfers transfer function of each neuron
-   * @param subtracted value to subtract from the mean input of each neuron
-   * @param origin files that contain the rates, for messages
-   */
-  public RateTargets(TargetCurrents rates, RicciardiTransfer[] transfers, double[] subtracted, String origin) {
-    this.rates = rates;
-    this.transfers = transfers;
-    this.subtracted = subtracted;
-    this.origin = origin;
-  }
-
+public record RateTargets(TargetCurrents rates, RicciardiTransfer[] transfers, double[] subtracted, String origin)
+    implements TargetCurrents {
   @Override
   public void draw(int task, int neuron, double[] rows) {
     rates.draw(task, neuron, rows);

@@ -2,22 +2,13 @@ package io.entrain.input;
 
 import java.util.Arrays;
 
-/** Targets that are given as currents, one column per recorded cell; NaN for neurons without a column. */
-public final class RecordedCurrents implements TargetCurrents {
-  private final double[][] tables;
-  private final int columns;
-  private final int[] columnOfNeuron;
-
-  /**
-   * @param tables one table per task, {@code [row * columns + column]}; not copied
-   * @param columnOfNeuron column of each neuron; -1 if it has none
-   */
-  public RecordedCurrents(double[][] tables, int columns, int[] columnOfNeuron) {
-    this.tables = tables;
-    this.columns = columns;
-    this.columnOfNeuron = columnOfNeuron;
-  }
-
+/**
+ * Targets that are given as currents, one column per recorded cell; NaN for neurons without a column.
+ *
+ * @param tables one table per task, {@code [row * columns + column]}; not copied
+ * @param columnOfNeuron column of each neuron; -1 if it has none
+ */
+public record RecordedCurrents(double[][] tables, int columns, int[] columnOfNeuron) implements TargetCurrents {
   @Override
   public void draw(int task, int neuron, double[] rows) {
     int column = columnOfNeuron[neuron];

@@ -63,6 +63,14 @@ public final class RicciardiTransfer {
   private final double threshold;
   private final double reset;
   private final double refractorySeconds;
+  private final Parameters parameters;
+
+  /** The arguments of the constructor. */
+  public record Parameters(double sigma, double tauMs, double threshold, double reset, double refractoryMs) {
+    public RicciardiTransfer toTransfer() {
+      return new RicciardiTransfer(sigma, tauMs, threshold, reset, refractoryMs);
+    }
+  }
 
   /** Creates the transfer function of a neuron without refractory period, as in TrainSpikingNet.jl. */
   public RicciardiTransfer(double sigma, double tauMs, double threshold, double reset) {
@@ -90,6 +98,11 @@ public final class RicciardiTransfer {
     this.threshold = threshold;
     this.reset = reset;
     this.refractorySeconds = refractoryMs / 1000;
+    this.parameters = new Parameters(sigma, tauMs, threshold, reset, refractoryMs);
+  }
+
+  public Parameters parameters() {
+    return parameters;
   }
 
   /**

@@ -19,6 +19,7 @@ import io.entrain.experiment.TargetPlan;
 import io.entrain.experiment.TargetRowsCheck;
 import io.entrain.experiment.TaskStimulus;
 import io.entrain.input.EventPulses;
+import io.entrain.input.RateTargets;
 import io.entrain.input.TargetCurrents;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.InitialActivity;
@@ -132,7 +133,7 @@ public final class ExperimentInitializer {
     if (config.population().feedForward() > 0) {
       files.writeFeedForwardRates(feedForwardRates);
     }
-    List<NeuronTable> targets = targets(plan, constants, activity, notes);
+    List<NeuronTable> targets = targets(plan, constants, activity, options.division(), notes);
     if (options.refinement() != TargetRefinement.NONE) {
       Experiment draft =
           Experiment.of(
@@ -200,8 +201,12 @@ public final class ExperimentInitializer {
     return activity;
   }
 
-  private List<NeuronTable> targets(TargetPlan plan, NeuronConstants constants, InitialActivity activity, List<String> notes) {
+  private List<NeuronTable> targets(
+      TargetPlan plan, NeuronConstants constants, InitialActivity activity, TargetDivision division, List<String> notes) {
     TargetCurrents currents = plan.currents(config, directory.plugins(), constants, activity, notes);
+    if (currents instanceof RateTargets ofRates) {
+      currents = division.compute(ofRates, plan.tasks(), config.time().targetRows());
+    }
     List<NeuronTable> targets = generator.targets("targets", currents, plan.tasks());
     TargetRowsCheck.requireNumbers(targets, plan, plan.origin(config));
     return targets;

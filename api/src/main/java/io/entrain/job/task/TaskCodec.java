@@ -18,6 +18,11 @@ import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.network.SessionCouplingEstimator;
 import io.entrain.fit.rates.SessionDenoiser;
 import io.entrain.fit.variability.SessionVariabilityEstimator;
+import io.entrain.input.RateTargets;
+import io.entrain.input.RecordedCurrents;
+import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.RicciardiTransfer.Parameters;
+import io.entrain.input.TargetCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.SparseMatrix;
 import java.io.IOException;
@@ -33,12 +38,14 @@ final class TaskCodec {
       .addModule(converting(Path.class, String.class, Path::toString, Path::of, "paths"))
       .addModule(converting(BitSet.class, long[].class, BitSet::toLongArray, BitSet::valueOf, "sets"))
       .addModule(converting(SparseMatrix.class, Rows.class, Rows::of, Rows::toMatrix, "matrices"))
+      .addModule(converting(RicciardiTransfer.class, Parameters.class, RicciardiTransfer::parameters, Parameters::toTransfer, "transfers"))
       .addMixIn(Subtasks.class, Named.class).addMixIn(SessionEstimator.class, Named.class).addMixIn(CouplingEstimate.class, Named.class)
-      .addMixIn(RealArray.class, Named.class)
+      .addMixIn(RealArray.class, Named.class).addMixIn(TargetCurrents.class, Named.class)
       .registerSubtypes(
           TrialTasks.class, EstimationTasks.class, CalibrationTasks.class, ComparisonTasks.class, ConnectivityTasks.class,
           SessionDenoiser.class, SessionCouplingEstimator.class, SessionVariabilityEstimator.class, CouplingEstimate.Determined.class,
-          CouplingEstimate.NotDetermined.class, RealArray.Float32.class, RealArray.Float64.class)
+          CouplingEstimate.NotDetermined.class, RealArray.Float32.class, RealArray.Float64.class, TargetTasks.class, RateTargets.class,
+          RecordedCurrents.class)
       .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
       .build();
 

@@ -6,8 +6,8 @@ public enum TaskKind {
   NETWORKS,
   /** One stage for each session of a fit. The results are kept, so that another attempt does not repeat them. */
   SESSIONS,
-  /** The parts of a batch of trials. Another attempt repeats them all. */
-  TRIALS;
+  /** The parts of a batch of trials, or of the targets of a network. Another attempt repeats them all. */
+  PARTS;
 
   /** Whether the tasks are only one step of the job, so that the process that has asked for them must collect their results. */
   public boolean isStep() {

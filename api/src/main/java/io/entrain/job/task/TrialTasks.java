@@ -13,7 +13,7 @@ public record TrialTasks(DividedBatch batch) implements Subtasks<DividedBatch.Re
 
   @Override
   public TaskKind kind() {
-    return TaskKind.TRIALS;
+    return TaskKind.PARTS;
   }
 
   @Override

@@ -101,7 +101,8 @@ class DividedFitIT {
       assertThatThrownBy(() -> fit("divided", failingBefore(task))).isInstanceOf(CancellationException.class);
     }
     assertLikeLocal("divided", fit("divided", new SecondProcess(begun::add).context()));
-    assertThat(begun).contains("part 2 of the trials").filteredOn(name -> !name.startsWith("part ")).doesNotHaveDuplicates()
+    assertThat(begun).contains("part 2 of the targets", "part 2 of the trials").filteredOn(name -> !name.startsWith("part "))
+        .doesNotHaveDuplicates()
         .contains("estimating couplings between neurons (c)", "calibrating (a)", "comparing (c)", "checking the connectivity (c)");
   }
 

@@ -96,7 +96,7 @@ final class TaskRunner {
       if (!tasks.kind().isStep()) {
         requireUnlocked(tasks.folder().resolve(name));
       }
-      if (tasks.kind() != TaskKind.TRIALS) { // there would be hundreds of such lines in the log
+      if (tasks.kind() != TaskKind.PARTS) { // there would be hundreds of such lines in the log
         supervisor.report(new JobProtocol.TaskStarted(order.attempt(), task, name));
       }
       return Parallel.withThreads(Math.max(1, available / concurrency), () -> {

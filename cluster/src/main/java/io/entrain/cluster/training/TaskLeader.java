@@ -82,7 +82,7 @@ final class TaskLeader {
 
   /** Whether a task that is complete stays so if the attempt fails. */
   boolean keepsResults() {
-    return call.kind() != TaskKind.TRIALS;
+    return call.kind() != TaskKind.PARTS;
   }
 
   void onNodes(NodeProtocol.TaskAnswer answer) {

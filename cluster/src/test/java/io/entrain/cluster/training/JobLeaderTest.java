@@ -446,7 +446,7 @@ class JobLeaderTest {
     runTasks(TaskKind.SESSIONS, 2);
     assertThat(completeTask(2, 1)).containsExactly(new Effect.Resize(1, List.of("n2")));
     assertThat(completeTask(1, 0)).containsExactly(new Effect.Tell(host, new JobProtocol.Done()));
-    assertThat(askForTasks(1, TaskKind.TRIALS, 3)).containsExactly(new Effect.Resize(3, List.of()));
+    assertThat(askForTasks(1, TaskKind.PARTS, 3)).containsExactly(new Effect.Resize(3, List.of()));
     fromNodes(new NodeProtocol.Planned(2));
     assertThat(fromNodes(new NodeProtocol.Granted(OTHER))).containsExactly(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")));
   }
