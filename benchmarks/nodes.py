@@ -21,7 +21,6 @@ import time
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from typing import Optional
 
 ENTRAIN = os.environ.get("ENTRAIN", str(Path(__file__).resolve().parents[1] / "entrain"))
 PORT = int(os.environ.get("FIRST_PORT", "26520"))
@@ -96,39 +95,43 @@ def has_ended(directory: Path) -> bool:
     return bool(ends)
 
 
-def processor_seconds(pid: int) -> float:
-    user, system = Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split()[11:13]
+def processor_seconds(process_or_thread: Path) -> float:
+    user, system = (process_or_thread / "stat").read_text().rpartition(") ")[2].split()[11:13]
     return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
 
 
-def task_thread(pid: int) -> Optional[str]:
-    """The id of the thread that runs a task. A node with one core has at most one."""
-    for name in Path(f"/proc/{pid}/task").glob("*/comm"):
+def threads(process: Path, prefix: str) -> list[Path]:
+    found = []
+    for name in process.glob("task/*/comm"):
         with contextlib.suppress(OSError):  # the thread may have ended
-            if name.read_text().startswith("entrain-task-"):
-                return name.parent.name
-    return None
+            if name.read_text().startswith(prefix):
+                found.append(name.parent)
+    return found
 
 
-def measure_stages(node: int, directory: Path) -> Stages:
+def measure_stages(pid: int, directory: Path) -> Stages:
     """Samples the node and the process of its job, with their compilers and garbage collectors, until the run has ended."""
     stages = Stages()
-    steps: dict[Path, dict[str, float]] = {}
+    steps: dict[Path, dict[Path, float]] = {}
+    node = Path(f"/proc/{pid}")
     before = {node: processor_seconds(node)}
     while not has_ended(directory):
         time.sleep(INTERVAL_S)
         with contextlib.suppress(OSError, ValueError):  # the process of the job, or the folder of a step, has not begun or has ended
-            job = int(" ".join(file.read_text() for file in Path(f"/proc/{node}/task").glob("*/children")))
-            thread = task_thread(job)
+            job = Path("/proc", str(int(" ".join(file.read_text() for file in node.glob("task/*/children")))))
+            # A node with one core runs one task at a time. Beside it, workers write the network or draw figures, which no other node can.
+            task, workers = next(iter(threads(job, "entrain-task-")), None), threads(job, "entrain-worker-")
             folders = [folder for pattern in STEP_FOLDERS for folder in directory.glob(pattern)]
-            step = max(folders, key=lambda folder: folder.stat().st_mtime) if thread else directory
-            now = {pid: processor_seconds(pid) for pid in (node, job)}
-            of_node, of_job = (now[pid] - before.get(pid, 0) for pid in (node, job))
+            step = max(folders, key=lambda folder: folder.stat().st_mtime) if task else directory
+            now = {path: processor_seconds(path) for path in (node, job, *workers)}
+            of_node, of_job, *of_workers = (now[path] - before.get(path, 0) for path in now)
             before = now
-            if thread and step.parent.name == ".trials":
+            stages.serial += sum(of_workers)
+            of_job -= sum(of_workers)
+            if task and step.parent.name == ".trials":
                 stages.trials += of_node + of_job
-            elif thread:
-                steps.setdefault(step, {})[thread] = steps.get(step, {}).get(thread, 0) + of_node + of_job
+            elif task:
+                steps.setdefault(step, {})[task] = steps.get(step, {}).get(task, 0) + of_node + of_job
             elif of_node > of_job:
                 stages.training += of_node + of_job
             else:
