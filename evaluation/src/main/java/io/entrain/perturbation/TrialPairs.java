@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** The trials of a task without and with a perturbation, in pairs. Pairs with a population event are kept apart. */
@@ -66,7 +67,7 @@ final class TrialPairs {
 
   /** Mean change of the rate of some neurons in the pairs with an event, over the training period. */
   Estimate eventChangeHz(int[] chosen) {
-    return rateHz(eventful, chosen, 0, bins.count(), TrialPairs::difference);
+    return changeHz(eventful, chosen, 0, bins.count());
   }
 
   /** Rate of each neuron without the perturbation, [bin][neuron]. */
@@ -91,22 +92,21 @@ final class TrialPairs {
 
   /** Mean rate of some neurons in the trials without the perturbation. */
   Estimate aloneHz(int[] chosen, int from, int to) {
-    return rateHz(quiet, chosen, from, to, (pair, first, end) -> pair.alone.spikes(first, end));
+    return rateHz(quiet, chosen, from, to, pair -> pair.alone.total(chosen, from, to));
   }
 
   /** The same with the perturbation. */
   Estimate changedHz(int[] chosen, int from, int to) {
-    return rateHz(quiet, chosen, from, to, (pair, first, end) -> pair.changed.spikes(first, end));
+    return rateHz(quiet, chosen, from, to, pair -> pair.changed.total(chosen, from, to));
   }
 
   /** Mean change of the rate of some neurons. */
   Estimate changeHz(int[] chosen, int from, int to) {
-    return rateHz(quiet, chosen, from, to, TrialPairs::difference);
+    return changeHz(quiet, chosen, from, to);
   }
 
-  @FunctionalInterface
-  private interface Count {
-    int[] of(Pair pair, int from, int to);
+  private Estimate changeHz(List<Pair> pairs, int[] chosen, int from, int to) {
+    return rateHz(pairs, chosen, from, to, pair -> pair.changed.total(chosen, from, to) - pair.alone.total(chosen, from, to));
   }
 
   private static int[] difference(Pair pair, int from, int to) {
@@ -116,12 +116,9 @@ final class TrialPairs {
     return changed;
   }
 
-  private Estimate rateHz(List<Pair> pairs, int[] chosen, int from, int to, Count count) {
+  private Estimate rateHz(List<Pair> pairs, int[] chosen, int from, int to, ToLongFunction<Pair> spikes) {
     double seconds = bins.seconds(from, to);
-    return Estimate.of(pairs.stream().mapToDouble(pair -> {
-      int[] spikes = count.of(pair, from, to);
-      return Arrays.stream(chosen).mapToLong(neuron -> spikes[neuron]).sum() / seconds / chosen.length;
-    }).toArray());
+    return Estimate.of(pairs.stream().mapToDouble(pair -> spikes.applyAsLong(pair) / seconds / chosen.length).toArray());
   }
 
   /** Mean correlation of some neurons with their targets without the perturbation. Neurons count in which both trials have one. */

@@ -26,6 +26,17 @@ record TrialResponse(short[][] counts, Map<Period, double[]> correlations) {
     return spikes;
   }
 
+  /** Number of spikes of some neurons together in the same bins. */
+  long total(int[] neurons, int from, int to) {
+    long total = 0;
+    for (int bin = from; bin < to; bin++) {
+      for (int neuron : neurons) {
+        total += counts[bin][neuron];
+      }
+    }
+    return total;
+  }
+
   /** Number of spikes of all neurons. */
   long total() {
     long total = 0;
