@@ -144,7 +144,7 @@ public final class CalibrationStage {
     AtomicFile.writeText(directory.resolve(FOLDER).resolve(BY_SESSION), "");
     TargetDivision division = DividedWork.ofTargets(draft().resolveSibling(DividedWork.FOLDER), reporter.context());
     try {
-      return InitJob.initialise(draft(), options.with(copyParameters(draft())).withDivision(division), provenance, reporter);
+      return InitJob.initialise(draft(), options.with(copyParameters(draft())), division, provenance, reporter);
     } catch (ConfigException e) {
       // The user must mend the original of a copied file.
       throw new ConfigException(String.valueOf(e.getMessage()).replace(draft().toString(), directory.toString()), e);

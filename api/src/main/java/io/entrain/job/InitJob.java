@@ -32,6 +32,7 @@ import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.initialisation.TargetDivision;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -227,8 +228,12 @@ public final class InitJob {
 
   /** The last step of every initialisation, also in fits and sweeps. */
   public static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
+    return initialise(directory, options, TargetDivision.NONE, provenance, reporter);
+  }
+
+  static Result initialise(Path directory, InitOptions options, TargetDivision division, Provenance provenance, Reporter reporter) {
     Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
-    InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, reporter, writer));
+    InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, division, reporter, writer));
     report.problems().forEach((problem, note) -> reporter.warn(switch (problem) {
       case SYNCHRONY -> Warning.Kind.SYNCHRONY;
       case SILENCE -> Warning.Kind.SILENT_NETWORK;

@@ -11,6 +11,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.initialisation.TargetDivision;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.sweep.SweepJob;
@@ -57,7 +58,7 @@ class SweepIT {
   private record LocalSteps() implements SweepSteps {
     @Override
     public void initialise(Path network, GivenSettings settings) {
-      LocalExperiment.init(network, new InitOptions(0, null, 1).with(settings), ProgressListener.NONE, _ -> {});
+      LocalExperiment.init(network, new InitOptions(0, null, 1).with(settings), TargetDivision.NONE, ProgressListener.NONE, _ -> {});
     }
 
     @Override

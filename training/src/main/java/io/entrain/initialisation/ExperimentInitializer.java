@@ -43,16 +43,19 @@ import org.jspecify.annotations.Nullable;
 public final class ExperimentInitializer {
   private final ExperimentDirectory directory;
   private final ExperimentConfig config;
+  private final TargetDivision division;
   private final ProgressListener progress;
   private final ExperimentGenerator generator;
 
-  public ExperimentInitializer(ExperimentDirectory directory, ProgressListener progress) {
-    this(directory, directory.loaded().experiment(), progress);
+  public ExperimentInitializer(ExperimentDirectory directory, TargetDivision division, ProgressListener progress) {
+    this(directory, directory.loaded().experiment(), division, progress);
   }
 
-  private ExperimentInitializer(ExperimentDirectory directory, ExperimentConfig config, ProgressListener progress) {
+  private ExperimentInitializer(
+      ExperimentDirectory directory, ExperimentConfig config, TargetDivision division, ProgressListener progress) {
     this.directory = directory;
     this.config = config;
+    this.division = division;
     this.progress = progress;
     NeuronRange all = new NeuronRange(0, config.population().neurons());
     generator = new ExperimentGenerator(config, all, directory.plugins(), progress);
@@ -77,7 +80,7 @@ public final class ExperimentInitializer {
         ? HiddenNeurons.appendTo(known, RecordedUnits.of(config).hiddenCount())
         : NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
     ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
-    return new ExperimentInitializer(directory, chosen, progress)
+    return new ExperimentInitializer(directory, chosen, division, progress)
         .run(options, all.restrictedTo(neurons), inputs, neurons, notes, otherFiles);
   }
 
@@ -133,7 +136,7 @@ public final class ExperimentInitializer {
     if (config.population().feedForward() > 0) {
       files.writeFeedForwardRates(feedForwardRates);
     }
-    List<NeuronTable> targets = targets(plan, constants, activity, options.division(), notes);
+    List<NeuronTable> targets = targets(plan, constants, activity, notes);
     if (options.refinement() != TargetRefinement.NONE) {
       Experiment draft =
           Experiment.of(
@@ -201,8 +204,7 @@ public final class ExperimentInitializer {
     return activity;
   }
 
-  private List<NeuronTable> targets(
-      TargetPlan plan, NeuronConstants constants, InitialActivity activity, TargetDivision division, List<String> notes) {
+  private List<NeuronTable> targets(TargetPlan plan, NeuronConstants constants, InitialActivity activity, List<String> notes) {
     TargetCurrents currents = plan.currents(config, directory.plugins(), constants, activity, notes);
     if (currents instanceof RateTargets ofRates) {
       currents = division.compute(ofRates, plan.tasks(), config.time().targetRows());

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param wiring what the user says of the wiring besides the parameters
  * @param settings parameters that the user gives besides {@code entrain.conf}
  * @param refinement how the targets are changed at the end
- * @param division where recorded rates are converted to currents
  */
 public record InitOptions(
     int tasks,
@@ -30,8 +29,7 @@ public record InitOptions(
     NeuronChoice neurons,
     WiringOptions wiring,
     GivenSettings settings,
-    TargetRefinement refinement,
-    TargetDivision division) {
+    TargetRefinement refinement) {
   /** Options for an initialisation that does not refine the targets. */
   public InitOptions(
       int tasks,
@@ -42,7 +40,7 @@ public record InitOptions(
       NeuronChoice neurons,
       WiringOptions wiring,
       GivenSettings settings) {
-    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE, TargetDivision.NONE);
+    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE);
   }
 
   /** Options for an initialisation with the parameters in {@code entrain.conf}. */
@@ -81,26 +79,21 @@ public record InitOptions(
 
   /** The same options with parameters that the user gives besides {@code entrain.conf}. */
   public InitOptions with(GivenSettings given) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement, division);
+    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement);
   }
 
   /** The same options with another refinement of the targets. */
   public InitOptions with(TargetRefinement other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, other, division);
-  }
-
-  /** The same options with another division of the targets. */
-  public InitOptions withDivision(TargetDivision other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, refinement, other);
+    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, other);
   }
 
   /** The same options with another wiring. */
   public InitOptions with(WiringOptions other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement, division);
+    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement);
   }
 
   /** The same options with another number of threads. */
   public InitOptions with(int number) {
-    return new InitOptions(tasks, targets, feedForwardRates, number, largestStimulus, neurons, wiring, settings, refinement, division);
+    return new InitOptions(tasks, targets, feedForwardRates, number, largestStimulus, neurons, wiring, settings, refinement);
   }
 }

@@ -12,6 +12,7 @@ import io.entrain.initialisation.ExperimentInitializer;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
+import io.entrain.initialisation.TargetDivision;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.simulation.Backend;
@@ -60,7 +61,7 @@ public record LocalExperiment(
    * @throws ConfigException if an option is invalid, or if the directory is in use by another command or program
    */
   public InitReport init(InitOptions options, ProgressListener progress) {
-    return init(directory.path(), options, progress, _ -> {});
+    return init(directory.path(), options, TargetDivision.NONE, progress, _ -> {});
   }
 
   /**
@@ -70,13 +71,13 @@ public record LocalExperiment(
    * @param otherFiles writes files that become valid together with the initialisation
    */
   public static InitReport init(
-      Path directory, InitOptions options, ProgressListener progress, Consumer<ExperimentFiles> otherFiles) {
+      Path directory, InitOptions options, TargetDivision division, ProgressListener progress, Consumer<ExperimentFiles> otherFiles) {
     ConfigException.requireAtLeast(1, "threads", options.threads());
     try (RunLock _ = RunLock.forCommand(directory, progress::warn)) {
       ExperimentDirectory renewed = ExperimentDirectory.openForInitialisation(directory, options.settings());
       ExperimentConfig config = renewed.loaded().experiment();
       SharedInitialisation.requireNoCheckpoints(directory, config);
-      InitReport report = new ExperimentInitializer(renewed, progress).run(options, otherFiles);
+      InitReport report = new ExperimentInitializer(renewed, division, progress).run(options, otherFiles);
       new CheckpointStore(directory, config.digest()).deleteOrphanedFiles();
       return report;
     }

@@ -469,7 +469,7 @@ class JobLeaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"SESSIONS, RECOVERING", "TRIALS, FAILED"})
+  @CsvSource({"SESSIONS, RECOVERING", "PARTS, FAILED"})
   void shouldRepeatTheAttemptWithoutItsFirstProcessAndCountOnlyStoredTasksAsProgress(TaskKind kind, RunState expected) {
     for (int outage = 0; outage <= RetryPolicy.DEFAULT.maxFailures(); outage++) {
       runTasks(kind, 3);
