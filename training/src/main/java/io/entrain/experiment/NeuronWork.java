@@ -45,7 +45,7 @@ public final class NeuronWork {
     Map<Integer, Long> members = Arrays.stream(groups).boxed().collect(Collectors.groupingBy(group -> group, Collectors.counting()));
     long[] work = new long[groups.length + 1];
     for (int neuron = 0; neuron < groups.length; neuron++) {
-      long inputs = offsets[neuron + 1] - offsets[neuron];
+      long inputs = (long) offsets[neuron + 1] - offsets[neuron];
       long covariance = inputs * inputs / (ELEMENTS_PER_SYNAPSE * members.getOrDefault(groups[neuron], 1L));
       work[neuron + 1] = work[neuron] + SYNAPSES_PER_NEURON + inputs + covariance;
     }
