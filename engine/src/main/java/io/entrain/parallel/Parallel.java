@@ -2,7 +2,6 @@ package io.entrain.parallel;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -46,17 +45,12 @@ public final class Parallel {
     } finally {
       executor.finish(result.exceptionally(_ -> null));
     }
-    return switch (result.isCompletedExceptionally() ? causeOfFailure(result) : null) {
+    return switch (result.isCompletedExceptionally() ? result.exceptionNow() : null) {
       case null -> result.join();
       case RuntimeException exception -> throw exception;
       case Error error -> throw error;
       case Throwable other -> throw new CompletionException(other);
     };
-  }
-
-  /** The exception of the work, which the future has wrapped. */
-  private static Throwable causeOfFailure(CompletableFuture<?> result) {
-    return result.handle((_, thrown) -> Objects.requireNonNullElse(thrown.getCause(), thrown)).join();
   }
 
   /** Runs the body for each index from 0 to {@code count - 1}. If it throws, the exception of the lowest index is passed on. */

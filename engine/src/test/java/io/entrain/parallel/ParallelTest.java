@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.stream.IntStream;
@@ -79,6 +80,14 @@ final class ParallelTest {
     assertThatThrownBy(() -> Parallel.withThreads(1, () -> Parallel.beside(() -> done.add("step"), () -> Integer.parseInt("work"))))
         .isInstanceOf(NumberFormatException.class).hasMessageContaining("work");
     assertThat(done).containsExactly("work", "step");
+  }
+
+  @Test
+  void shouldPassOnTheCancellationOfTheWorkBesideAStep() {
+    CancellationException cancelled = new CancellationException();
+    assertThatThrownBy(() -> Parallel.beside(() -> {}, () -> {
+      throw cancelled;
+    })).isSameAs(cancelled);
   }
 
   private static CompletableFuture<Thread> threadOfTask() {
