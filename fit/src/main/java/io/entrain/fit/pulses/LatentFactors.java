@@ -15,6 +15,9 @@ final class LatentFactors {
   /** Added before the square root, so that changes between very low rates do not count. */
   private static final double OFFSET_HZ = 1;
 
+  /** A component with less power is a rounding error, such as the mean leaves of constant rates. */
+  private static final double MIN_POWER = 1e-18;
+
   private LatentFactors() {}
 
   static double root(double rateHz) {
@@ -42,7 +45,7 @@ final class LatentFactors {
     TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(controlRoots), maxFactors);
     double[] powers = components.powers();
     double[] whitening = new double[powers.length];
-    Arrays.setAll(whitening, factor -> powers[factor] > 0 ? 1 / Math.sqrt(Math.sqrt(powers[factor])) : 0);
+    Arrays.setAll(whitening, factor -> powers[factor] > MIN_POWER ? 1 / Math.sqrt(Math.sqrt(powers[factor])) : 0);
     DMatrixRMaj projections = CommonOps_DDRM.multTransB(new DMatrixRMaj(roots), components.loadings(), null);
     CommonOps_DDRM.multCols(projections, whitening);
     double[][] samples = projections.get2DData();
