@@ -114,7 +114,10 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** A CSV file that says in which trials which units were stimulated. */
+  /**
+   * A CSV file that says in which trials which units were stimulated. Its columns are {@code name}, {@code trials}, {@code units},
+   * {@code from} and {@code to}, and perhaps {@code direction} ({@code excite} or {@code inhibit}) and {@code intensity}.
+   */
   public ConvertOptions stimulations(Path file) {
     stimulations = file;
     return this;

@@ -114,7 +114,8 @@ final class ConvertCommand extends BaseCommand {
         names = "--stimulations",
         paramLabel = "FILE",
         description = "Trials in which units were stimulated: a CSV file with the columns name, trials (such as 'stim == \"A\"'), units "
-            + "(such as 'type == \"inh\"', or ids), from and to (such as cue+500ms). Networks learn what this did to the others.")
+            + "(such as 'type == \"inh\"', or ids), from and to (such as cue+500ms), and perhaps direction (excite or inhibit) and "
+            + "intensity (such as 0.5 mW). Networks learn what this did to the others.")
     private @Nullable Path stimulations;
 
     @Option(

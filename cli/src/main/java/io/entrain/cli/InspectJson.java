@@ -32,9 +32,11 @@ final class InspectJson {
       case InspectJob.EntrainFile(FileContent content, Optional<Session> session) -> {
         ObjectNode file = datasets("file of Entrain", content);
         for (Stimulation each : session.map(Session::stimulations).orElse(List.of())) {
-          file.withArrayProperty("stimulations").addObject().put("name", each.name()).put("task", each.task() + 1)
+          ObjectNode row = file.withArrayProperty("stimulations").addObject().put("name", each.name()).put("task", each.task() + 1)
               .put("undisturbed_task", each.undisturbed() + 1).put("neurons", each.neurons().cardinality()).put("from_ms", each.fromMs())
               .put("to_ms", each.toMs());
+          each.dose().direction().ifPresent(direction -> row.put("direction", direction.text()));
+          each.dose().intensity().ifPresent(intensity -> row.put("intensity", intensity));
         }
         yield file;
       }

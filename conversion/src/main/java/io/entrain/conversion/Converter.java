@@ -273,7 +273,8 @@ final class Converter {
       if (!pooled) {
         task.trials().requireSome(neurons.cardinality(), units.rows());
       }
-      return new Stimulation(task.task(), task.undisturbed(), task.trials().name(), task.fromMs(), task.toMs(), neurons, true);
+      return new Stimulation(task.task(), task.undisturbed(), task.trials().name(), task.fromMs(), task.toMs(), neurons, true)
+          .with(task.trials().dose());
     }).toList();
   }
 

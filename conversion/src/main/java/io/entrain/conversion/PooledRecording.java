@@ -218,7 +218,8 @@ final class PooledRecording {
       });
     }
     StimulatedTrials described = settings.stimulations().get(key.stimulation());
-    return new Stimulation(task(key), task(key.undisturbed()), described.name(), timesMs.getMin(), timesMs.getMax(), stimulated, true);
+    return new Stimulation(task(key), task(key.undisturbed()), described.name(), timesMs.getMin(), timesMs.getMax(), stimulated, true)
+        .with(described.dose());
   }
 
   /** Whether a session has the trials of a task, perhaps with other times of its stimulation. */

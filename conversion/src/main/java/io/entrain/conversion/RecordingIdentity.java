@@ -41,7 +41,9 @@ public final class RecordingIdentity {
     List<String> groups = result.folds().isEmpty() ? List.of(ConvertedRecording.TASK) : List.of(ConvertedRecording.TASK, "fold");
     Timing timing = result.timing();
     Stream<String> stimulations = result.stimulations().stream()
-        .map(each -> each.name() + each.neurons() + Math.round(1e3 * each.fromMs()) + " " + Math.round(1e3 * each.toMs()));
+        .map(
+            each -> each.name() + each.neurons() + Math.round(1e3 * each.fromMs()) + " " + Math.round(1e3 * each.toMs())
+                + each.dose().suffix());
     List<Object> content = List.of(
         conversion.activityChecksum(), Math.round(1e6 * timing.startS()), Math.round(1e6 * timing.binWidthS()), timing.rows(),
         used.keys(groups), stimulations.toList());

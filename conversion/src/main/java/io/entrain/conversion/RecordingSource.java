@@ -192,9 +192,12 @@ public record RecordingSource(
       json.withObject("/settings").put("drop_silence", true);
     }
     ArrayNode stimulations = settings.stimulations().isEmpty() ? mapper.createArrayNode() : json.withArray("/settings/stimulations");
-    settings.stimulations().forEach(
-        each -> stimulations.addObject().put("name", each.name()).put("trials", each.trials()).put("units", each.units())
-            .put("from", each.from()).put("to", each.to()));
+    for (StimulatedTrials each : settings.stimulations()) {
+      ObjectNode row = stimulations.addObject().put("name", each.name()).put("trials", each.trials()).put("units", each.units())
+          .put("from", each.from()).put("to", each.to());
+      each.dose().direction().ifPresent(direction -> row.put("direction", direction.text()));
+      each.dose().intensity().ifPresent(intensity -> row.put("intensity", intensity));
+    }
     return json;
   }
 

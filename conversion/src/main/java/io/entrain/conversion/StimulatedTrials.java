@@ -4,12 +4,14 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.BitSets;
+import io.entrain.recording.Dose;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -20,15 +22,21 @@ import java.util.stream.IntStream;
  * @param from when the stimulation begins, such as {@code cue+500ms}; times without an event count from the one that trials are aligned to
  * @param to when it ends
  */
-public record StimulatedTrials(String name, String trials, String units, String from, String to) {
+public record StimulatedTrials(String name, String trials, String units, String from, String to, Dose dose) {
   private static final List<String> COLUMNS = List.of("name", "trials", "units", "from", "to");
+
+  /** A stimulation of unknown dose. */
+  public StimulatedTrials(String name, String trials, String units, String from, String to) {
+    this(name, trials, units, from, to, Dose.UNKNOWN);
+  }
 
   /**
    * Reads a table with a row for each stimulation.
    *
+   * @param warnings is told of an optional column that cannot be used
    * @throws ConfigException if a column, a cell or all rows are missing, or if a name is there twice
    */
-  public static List<StimulatedTrials> read(Path file) {
+  public static List<StimulatedTrials> read(Path file, Consumer<String> warnings) {
     AttributeTable table = AttributeCsv.readTexts(file);
     for (String column : COLUMNS) {
       if (!table.has(column)) {
@@ -38,6 +46,7 @@ public record StimulatedTrials(String name, String trials, String units, String 
     if (table.rows() == 0) {
       throw new ConfigException(file + ": must have a row for each stimulation, but has none");
     }
+    List<Dose> doses = DoseColumns.read(table, problem -> warnings.accept(file + ": " + problem));
     List<StimulatedTrials> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (int row = 0; row < table.rows(); row++) {
@@ -52,7 +61,7 @@ public record StimulatedTrials(String name, String trials, String units, String 
       all.add(
           new StimulatedTrials(
               table.text("name", row).strip(), table.text("trials", row), table.text("units", row), table.text("from", row),
-              table.text("to", row)));
+              table.text("to", row), doses.get(row)));
     }
     return all;
   }

@@ -9,6 +9,7 @@ import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.Dose;
 import io.entrain.recording.Stimulation;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
@@ -16,10 +17,12 @@ import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StimulatedTrialsTest {
   private static final StimulatedTrials LIGHT = new StimulatedTrials("light", "laser == 1", "type == 'inh'", "cue+100ms", "cue+300ms");
+
+  private final List<String> warnings = new ArrayList<>();
 
   @TempDir
   Path directory;
@@ -111,14 +116,14 @@ class StimulatedTrialsTest {
   @Test
   void shouldNotReadAListOfUnitsAsANumberWithADecimalComma() throws IOException {
     Path file = Files.writeString(directory.resolve("s.csv"), "name,trials,units,from,to\nlight,laser == 1,\"0,1\",cue,800ms\n");
-    assertThat(StimulatedTrials.read(file).getFirst().units()).isEqualTo("0,1");
+    assertThat(StimulatedTrials.read(file, warnings::add).getFirst().units()).isEqualTo("0,1");
   }
 
   @Test
   void shouldReadATable() throws IOException {
     Path file =
         Files.writeString(directory.resolve("s.csv"), "name,trials,units,from,to\nlight,laser == 1,type == 'inh',cue+100ms,cue+300ms\n");
-    assertThat(StimulatedTrials.read(file)).containsExactly(LIGHT);
+    assertThat(StimulatedTrials.read(file, warnings::add)).containsExactly(LIGHT);
   }
 
   @ParameterizedTest
@@ -128,6 +133,48 @@ class StimulatedTrialsTest {
         "name,trials,units,from,to;a,x,y,1,|row 1: to is missing", "name,trials,units,from,to;a,x,y,1,2;a,x,y,1,2|there are two"})
   void shouldRefuseATableWithoutAllCells(String lines, String reason) throws IOException {
     Path file = Files.writeString(directory.resolve("s.csv"), lines.replace(';', '\n') + "\n");
-    assertThatThrownBy(() -> StimulatedTrials.read(file)).isInstanceOf(ConfigException.class).hasMessageContaining(reason);
+    assertThatThrownBy(() -> StimulatedTrials.read(file, warnings::add)).isInstanceOf(ConfigException.class).hasMessageContaining(reason);
+  }
+
+  /** Reads a table with two rows, and one further column. */
+  private List<Dose> doses(String column, String first, String second) throws IOException {
+    String text = "name;trials;units;from;to;%s\na;x;y;1;2;%s\nb;x;y;1;2;%s\n".formatted(column, first, second);
+    return StimulatedTrials.read(Files.writeString(directory.resolve("s.csv"), text), warnings::add).stream().map(StimulatedTrials::dose)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"excite,inhibit,1,-1", "Activation,' Silencing',1,-1", "inhibiting,'',-1,0", "NaN,excites,0,1"})
+  void shouldReadDirections(String first, String second, int firstSign, int secondSign) throws IOException {
+    assertThat(doses("Direction", first, second)).extracting(Dose::sign).containsExactly(firstSign, secondSign);
+    assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"0.5|2", "0.5 mW|2mW", "0,5|2,0", "0,500|2e0", ".5 mW/mm^2|+2 mW/mm^2", "0.5 %|2%"})
+  void shouldReadIntensities(String first, String second) throws IOException {
+    assertThat(doses("intensity", first, second)).extracting(dose -> dose.intensity().orElseThrow()).containsExactly(0.5, 2.0);
+    assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"direction|excite|left|must be excite or inhibit", "direction|excite|inhibitory|must be excite or inhibit",
+        "intensity|1|high|must be a number above 0", "intensity|1|0|must be a number above 0", "intensity|1|-2|must be a number above 0",
+        "intensity|1|1,500|must be a number above 0", "intensity|1|1e999|must be a number above 0",
+        "intensity|500 uW|1 mW|must have the same unit"})
+  void shouldWarnOfAColumnWithOtherContentsAndLeaveItOut(String column, String first, String second, String rule) throws IOException {
+    assertThat(doses(column, first, second)).containsOnly(Dose.UNKNOWN);
+    assertThat(warnings).singleElement().asString().contains("s.csv: row 2: " + column + " " + second + ": " + rule, "is not used");
+  }
+
+  @Test
+  void shouldGiveEachConditionTheDoseOfItsStimulation() {
+    Dose dose = new Dose(Optional.of(Dose.Direction.EXCITE), OptionalDouble.of(0.5));
+    StimulatedTrials light = new StimulatedTrials(LIGHT.name(), LIGHT.trials(), LIGHT.units(), LIGHT.from(), LIGHT.to(), dose);
+    Path file = directory.resolve("light.h5");
+    convert(List.of("side"), light).write(file);
+    assertThat(ConvertedRecording.stimulations(file)).extracting(Stimulation::dose).containsExactly(dose, dose);
   }
 }

@@ -100,10 +100,7 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
     }
     AttributeTable rows = recording.trials().select(trials);
     double[] task = Arrays.stream(rows.numbers(ConvertedRecording.TASK)).map(old -> old > 0 ? ownTask((int) old - 1) + 1 : old).toArray();
-    List<Stimulation> own = stimulations(recording.stimulations()).stream().map(
-        each -> new Stimulation(
-            ownTask(each.task()), ownTask(each.undisturbed()), each.name(), each.fromMs(), each.toMs(), each.neurons(), each.learned()))
-        .toList();
+    List<Stimulation> own = stimulations(recording.stimulations()).stream().map(each -> each.renumbered(this::ownTask)).toList();
     List<String> names = Arrays.stream(tasks).filter(each -> each < recording.tasks().size()).mapToObj(recording.tasks()::get).toList();
     return new Session(
         recording.neurons().select(neurons), rows.with(ConvertedRecording.TASK, task), names, recording.timing(), own,

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -23,8 +25,12 @@ import java.util.stream.IntStream;
  * @param fromMs beginning of the stimulation, ms after the beginning of the targets
  * @param toMs its end
  * @param learned whether networks learn these trials; otherwise they are only predicted
+ * @param current what a network adds to the input of the stimulated neurons, in units of the threshold; empty: it holds them at their
+ *     recorded rates
  */
-public record Stimulation(int task, int undisturbed, String name, double fromMs, double toMs, BitSet neurons, boolean learned) {
+public record Stimulation(
+    int task, int undisturbed, String name, double fromMs, double toMs, BitSet neurons, boolean learned, Dose dose,
+    OptionalDouble current) {
   private static final String GROUP = "stimulation/";
   private static final String TASK = GROUP + "task";
   private static final String UNDISTURBED = GROUP + "undisturbed_task";
@@ -32,9 +38,17 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
   private static final String WINDOW = GROUP + "window_ms";
   private static final String NEURONS = GROUP + "neurons";
   private static final String LEARNED = GROUP + "learned";
+  private static final String DIRECTION = GROUP + "direction";
+  private static final String INTENSITY = GROUP + "intensity";
+  private static final String CURRENT = GROUP + "current";
 
   public Stimulation {
     neurons = (BitSet) neurons.clone();
+  }
+
+  /** A stimulation of unknown dose. */
+  public Stimulation(int task, int undisturbed, String name, double fromMs, double toMs, BitSet neurons, boolean learned) {
+    this(task, undisturbed, name, fromMs, toMs, neurons, learned, Dose.UNKNOWN, OptionalDouble.empty());
   }
 
   @Override
@@ -58,12 +72,26 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
 
   /** The same stimulation of other neurons. */
   public Stimulation withNeurons(BitSet others) {
-    return new Stimulation(task, undisturbed, name, fromMs, toMs, others, learned);
+    return new Stimulation(task, undisturbed, name, fromMs, toMs, others, learned, dose, current);
   }
 
   /** The same for a network that learns, or does not learn, these trials. */
   public Stimulation with(boolean learns) {
-    return new Stimulation(task, undisturbed, name, fromMs, toMs, neurons, learns);
+    return new Stimulation(task, undisturbed, name, fromMs, toMs, neurons, learns, dose, current);
+  }
+
+  public Stimulation with(Dose stated) {
+    return new Stimulation(task, undisturbed, name, fromMs, toMs, neurons, learned, stated, current);
+  }
+
+  /** The same for a network that simulates it as a current. */
+  public Stimulation withCurrent(double input) {
+    return new Stimulation(task, undisturbed, name, fromMs, toMs, neurons, learned, dose, OptionalDouble.of(input));
+  }
+
+  /** The same with other numbers of its tasks. */
+  Stimulation renumbered(IntUnaryOperator number) {
+    return new Stimulation(number.applyAsInt(task), number.applyAsInt(undisturbed), name, fromMs, toMs, neurons, learned, dose, current);
   }
 
   /**
@@ -86,8 +114,8 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
   public static List<String> describe(List<Stimulation> all, double startS) {
     return all.stream()
         .map(
-            each -> "stimulation %s: %d neurons, from %s s to %s s".formatted(
-                each.name, each.neurons.cardinality(), seconds(each.fromMs, startS), seconds(each.toMs, startS)))
+            each -> "stimulation %s: %d neurons, from %s s to %s s%s".formatted(
+                each.name, each.neurons.cardinality(), seconds(each.fromMs, startS), seconds(each.toMs, startS), each.dose.suffix()))
         .distinct().toList();
   }
 
@@ -121,6 +149,24 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
               all.size(), neurons)
           .ints(LEARNED, all.stream().mapToInt(each -> each.learned ? 1 : 0).toArray());
     }
+    if (all.stream().anyMatch(each -> each.dose.direction().isPresent())) {
+      writer.ints(DIRECTION, all.stream().mapToInt(each -> each.dose.sign()).toArray());
+    }
+    addIfAny(writer, INTENSITY, all.stream().map(each -> each.dose.intensity()).toList());
+    addIfAny(writer, CURRENT, all.stream().map(Stimulation::current).toList());
+  }
+
+  private static void addIfAny(Hdf5Writer writer, String dataset, List<OptionalDouble> values) {
+    if (values.stream().anyMatch(OptionalDouble::isPresent)) {
+      writer.doubles(dataset, values.stream().mapToDouble(value -> value.orElse(Double.NaN)).toArray());
+    }
+  }
+
+  private static List<OptionalDouble> readIfAny(Hdf5File file, String dataset, int count) {
+    return file.exists(dataset)
+        ? Arrays.stream(file.array(double[].class, dataset, count))
+            .mapToObj(value -> Double.isNaN(value) ? OptionalDouble.empty() : OptionalDouble.of(value)).toList()
+        : Collections.nCopies(count, OptionalDouble.empty());
   }
 
   /** Reads the stimulations in a file that has some. */
@@ -150,12 +196,18 @@ public record Stimulation(int task, int undisturbed, String name, double fromMs,
       throw new DataFileException(
           file.path(), "group stimulation", "must describe the last tasks, with an undisturbed task and a value of each neuron for each");
     }
+    int[] directions = file.exists(DIRECTION) ? file.array(int[].class, DIRECTION, task.length) : new int[task.length];
+    List<OptionalDouble> intensities = readIfAny(file, INTENSITY, task.length);
+    List<OptionalDouble> currents = readIfAny(file, CURRENT, task.length);
     List<Stimulation> all = new ArrayList<>();
     for (int i = 0; i < task.length; i++) {
       int[] ofTask = stimulated[i];
       BitSet own = new BitSet();
       IntStream.range(0, neurons).filter(neuron -> ofTask[neuron] != 0).forEach(own::set);
-      all.add(new Stimulation(task[i] - 1, undisturbed[i] - 1, names.get(i), windows[i][0], windows[i][1], own, learned[i] != 0));
+      Dose dose = new Dose(Dose.Direction.of(directions[i]), intensities.get(i));
+      all.add(
+          new Stimulation(
+              task[i] - 1, undisturbed[i] - 1, names.get(i), windows[i][0], windows[i][1], own, learned[i] != 0, dose, currents.get(i)));
     }
     return List.copyOf(all);
   }

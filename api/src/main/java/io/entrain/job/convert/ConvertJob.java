@@ -89,10 +89,13 @@ public final class ConvertJob {
   }
 
   private static Result run(Request request, Reporter reporter) {
+    List<StimulatedTrials> stimulations = request.stimulations() == null
+        ? List.of()
+        : StimulatedTrials.read(request.stimulations(), message -> reporter.warn(Warning.Kind.RECORDING, message));
     ConversionSettings settings = new ConversionSettings(
         request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
-        request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations()), request.reading().keepSilence(),
+        stimulations, request.reading().keepSilence(),
         request.reading().dropSilence());
     StudyReader study = new StudyReader(request, settings);
     study.notes().forEach(note -> reporter.warn(warning(note)));
