@@ -16,6 +16,7 @@ import io.entrain.metrics.TestResults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The comparison of a network with a recording as CSV files. */
@@ -106,13 +107,15 @@ public final class ComparisonTables {
     CsvTable table =
         new CsvTable(
             "trials", "network_hz", "recorded_hz", "correlation", "ceiling", "chance", "learned", "stimulation", "recorded_error_hz",
-            "size_error", "explained", "common_factor_hz", "common_factor_explained");
+            "size_error", "explained", "common_factor_hz", "common_factor_explained", "direction", "intensity", "extrapolated",
+            "paradoxical", "current");
     for (StimulationEffect effect : effects) {
       StimulationScore score = effect.score();
       table.add(
           effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(), effect.ceiling(), effect.chance(),
           effect.learned() ? "yes" : "no", effect.name(), score.recordedErrorHz(), score.sizeError(), score.explained(),
-          score.commonFactorHz(), score.commonFactorExplained());
+          score.commonFactorHz(), score.commonFactorExplained(), Objects.requireNonNullElse(score.direction(), ""), score.intensity(),
+          score.extrapolated() ? "yes" : "no", score.paradoxical() ? "yes" : "no", score.current());
     }
     return table;
   }

@@ -14,10 +14,12 @@ const Stimulations = () => {
   }), [changes]);
   return html`<section id="stimulations"><h2>Stimulations</h2>
     <p class="soft">Change of the firing rate of each neuron that was not stimulated, during the stimulation: in trials that the network has
-      not learned, and in the network, whose stimulated neurons fire as they were recorded. Judge R² by that of the common
-      factor, which multiplies all rates alike. The correlation ignores the size, and resting rates alone can make it high.</p>
+      not learned, and in the network, whose stimulated neurons fire as they were recorded, unless they get a current. Judge R² by
+      that of the common factor, which multiplies all rates alike, and is raised to the relative dose. The correlation
+      ignores the size, and resting rates alone can make it high.</p>
     <div class="charts">${panels.map((lines, row) => html`<${Chart} title=${stimulations.stimulation[row]
-      + (stimulations.learned[row] === "no" ? ", not learned" : "")} lines=${lines} x="recorded change (Hz)" y="network (Hz)" />`)}</div>
+      + (stimulations.extrapolated?.[row] === "yes" ? ", extrapolated" : stimulations.learned[row] === "no" ? ", not learned" : "")}
+      lines=${lines} x="recorded change (Hz)" y="network (Hz)" />`)}</div>
     <${Table} columns=${[{ name: "stimulation", wide: true }, ...["trials", "mean change (Hz)", "recorded (Hz)", "R²",
       "R² of the common factor", "correlation", "noise ceiling", "shuffle control"].map(name => ({ name, number: true }))]}
       rows=${stimulations.stimulation.map((name, row) => [name, stimulations.trials[row],

@@ -1,11 +1,10 @@
 package io.entrain.comparison;
 
+import io.entrain.recording.DoseResponse;
 import io.entrain.recording.Stimulation;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The baseline for stimulations: all neurons of a session that are not stimulated change their rates by the same factor. */
 final class CommonFactor {
@@ -35,17 +34,25 @@ final class CommonFactor {
     return new WindowRates(training, stimulation.undisturbed(), stimulation, _ -> true);
   }
 
-  /**
-   * The predicted change of each neuron; NaN if no stimulation was learned. The factor is that of the same stimulation if it was learned,
-   * or else that of those of the same neurons, or else that of all.
-   */
+  /** The predicted change of each neuron; NaN if no stimulation was learned. The logarithm of the factor follows the dose. */
   double[] changesHz(Stimulation stimulation) {
-    List<Totals> nearest = Stream
-        .<Predicate<Stimulation>>of(each -> each.name().equals(stimulation.name()), each -> each.neurons().equals(stimulation.neurons()))
-        .map(similar -> learned.stream().filter(each -> similar.test(each.stimulation)).toList()).filter(found -> !found.isEmpty())
-        .findFirst().orElse(learned);
-    double factor = nearest.stream().mapToDouble(Totals::with).sum() / nearest.stream().mapToDouble(Totals::without).sum();
+    double factor = learned.isEmpty() ? Double.NaN : factor(doseResponse(stimulation));
     return IntStream.range(0, training.neurons()).mapToDouble(undisturbed(stimulation)::meanHz)
         .map(hz -> (factor - 1) * (Double.isNaN(hz) ? 0 : hz)).toArray();
+  }
+
+  DoseResponse doseResponse(Stimulation stimulation) {
+    return DoseResponse.of(stimulation, learned.stream().map(Totals::stimulation).toList());
+  }
+
+  /** NaN if it is infinite, as for the opposite of a stimulation that has silenced all neurons. */
+  private double factor(DoseResponse response) {
+    double factor = 1;
+    for (DoseResponse.Term term : response.terms()) {
+      List<Totals> own = learned.stream().filter(each -> term.stimulations().contains(each.stimulation)).toList();
+      double measured = own.stream().mapToDouble(Totals::with).sum() / own.stream().mapToDouble(Totals::without).sum();
+      factor *= StrictMath.pow(measured, term.weight());
+    }
+    return Double.isInfinite(factor) ? Double.NaN : factor;
   }
 }

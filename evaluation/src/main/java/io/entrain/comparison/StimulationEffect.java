@@ -6,6 +6,7 @@ import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
+import io.entrain.recording.Dose;
 import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,10 +26,11 @@ import java.util.stream.IntStream;
  * @param ceiling the highest correlation to be expected, because recorded changes contain noise; NaN if there are too few trials to know it
  * @param chance correlation that one of 20 predictions exceeds in which neurons are exchanged at random
  * @param errorOfSumHz standard error of the sum of the recorded changes
+ * @param delivery how the stimulation was given
  */
 public record StimulationEffect(
     String name, boolean learned, int trials, List<Change> changes, double correlation, double ceiling, double chance,
-    double errorOfSumHz) {
+    double errorOfSumHz, StimulationDelivery delivery) {
   private static final int EXCHANGES = 400;
   private static final double CHANCE = 0.95;
 
@@ -62,7 +64,9 @@ public record StimulationEffect(
   public StimulationScore score() {
     return new StimulationScore(
         name, learned, networkHz(), recordedHz(), errorOfSumHz / changes.size(), explained(Change::networkHz),
-        changes.stream().mapToDouble(Change::commonFactorHz).average().orElse(Double.NaN), explained(Change::commonFactorHz));
+        changes.stream().mapToDouble(Change::commonFactorHz).average().orElse(Double.NaN), explained(Change::commonFactorHz),
+        delivery.dose().direction().map(Dose.Direction::text).orElse(null), delivery.dose().intensity().orElse(Double.NaN),
+        delivery.extrapolated(), delivery.isParadoxical(), delivery.current().orElse(Double.NaN));
   }
 
   private double explained(ToDoubleFunction<Change> predictedHz) {
@@ -74,7 +78,7 @@ public record StimulationEffect(
   /**
    * Compares all stimulations. Conditions without recorded trials are left out.
    *
-   * @param model trials of the network, with the stimulated neurons held at their recorded rates
+   * @param model trials of the network, with its stimulations
    * @param heldOutFold fold that the network has not learned, from 1; 0: all trials are compared
    * @param stimulations those of the network
    */
@@ -100,7 +104,9 @@ public record StimulationEffect(
         }
       }
       if (!changes.isEmpty()) {
-        effects.add(of(name, conditions.getFirst().learned(), trials, changes, errorHz));
+        StimulationDelivery delivery =
+            StimulationDelivery.of(conditions, baseline.doseResponse(conditions.getFirst()).extrapolated(), recorded);
+        effects.add(of(name, conditions.getFirst().learned(), trials, changes, errorHz, delivery));
       }
     });
     return effects;
@@ -117,7 +123,8 @@ public record StimulationEffect(
         same -> of(
             same.getFirst().name, same.getFirst().learned, same.stream().mapToInt(StimulationEffect::trials).sum(),
             same.stream().flatMap(effect -> effect.changes.stream()).toList(),
-            same.stream().mapToDouble(StimulationEffect::errorOfSumHz).reduce(0, StrictMath::hypot)))
+            same.stream().mapToDouble(StimulationEffect::errorOfSumHz).reduce(0, StrictMath::hypot),
+            StimulationDelivery.join(same.stream().map(StimulationEffect::delivery).toList())))
         .toList();
   }
 
@@ -127,7 +134,7 @@ public record StimulationEffect(
             one -> new Change(
                 one.task, numbers[one.neuron], one.networkHz, one.recordedHz, one.networkErrorHz, one.recordedErrorHz, one.commonFactorHz))
         .toList();
-    return new StimulationEffect(name, learned, trials, renumbered, correlation, ceiling, chance, errorOfSumHz);
+    return new StimulationEffect(name, learned, trials, renumbered, correlation, ceiling, chance, errorOfSumHz, delivery);
   }
 
   private static List<Change> changes(
@@ -148,7 +155,8 @@ public record StimulationEffect(
         .toList();
   }
 
-  private static StimulationEffect of(String name, boolean learned, int trials, List<Change> changes, double errorOfSumHz) {
+  private static StimulationEffect of(
+      String name, boolean learned, int trials, List<Change> changes, double errorOfSumHz, StimulationDelivery delivery) {
     double[] network = changes.stream().mapToDouble(Change::networkHz).toArray();
     double[] recording = changes.stream().mapToDouble(Change::recordedHz).toArray();
     double noise = changes.stream().mapToDouble(Change::recordedErrorHz).map(error -> error * error).average().orElse(Double.NaN);
@@ -158,7 +166,7 @@ public record StimulationEffect(
         IntStream.range(0, EXCHANGES).mapToDouble(number -> BinnedSpikes.correlation(exchanged(network, number), recording)).toArray();
     return new StimulationEffect(
         name, learned, trials, changes, BinnedSpikes.correlation(network, recording), ceiling, Quantiles.of(exchanged).at(CHANCE),
-        errorOfSumHz);
+        errorOfSumHz, delivery);
   }
 
   /** The values in random order, always the same for a number. */

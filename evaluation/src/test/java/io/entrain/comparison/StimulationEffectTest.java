@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
+import io.entrain.recording.Dose;
 import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -110,6 +113,21 @@ class StimulationEffectTest {
     assertThat(score.explained()).isCloseTo(-3, within(0.4));
     assertThat(score.commonFactorHz()).isNaN();
     assertThat(score.text()).contains("light (predicted)", "the sign is wrong").doesNotContain("factor");
+  }
+
+  @Test
+  void shouldRaiseTheCommonFactorToTheRelativeDoseAndMarkAnExtrapolation() {
+    Stimulation weak = stimulation(true).getFirst().with(new Dose(Optional.empty(), OptionalDouble.of(1)));
+    Stimulation strong =
+        new Stimulation(2, 0, "strong", 500, 1000, weak.neurons(), false).with(new Dose(Optional.empty(), OptionalDouble.of(3)));
+    List<Trial> all = new ArrayList<>(trials(100, 2, 1).trials());
+    all.addAll(trials(20, 3, 1).select(trial -> trial.task() == 1).withTasks(_ -> 2).trials());
+    SpikeTrains recorded = new SpikeTrains(NEURONS, PERIOD_MS, all);
+    List<StimulationScore> scores =
+        StimulationEffect.of(recorded, recorded, 0, List.of(weak, strong)).stream().map(StimulationEffect::score).toList();
+    assertThat(scores.getLast().commonFactorHz()).isCloseTo(20 * (Math.pow(27.5 / 20, 3) - 1), within(2.5));
+    assertThat(scores).extracting(StimulationScore::extrapolated).containsExactly(false, true);
+    assertThat(scores.getLast().text()).contains("strong (predicted, outside of the learned doses)");
   }
 
   @Test
