@@ -40,6 +40,11 @@ public record EffectVerdict(
         reason.verdict(), reason, reason.text());
   }
 
+  /** The same effect with another reason. */
+  EffectVerdict with(Reason other) {
+    return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, other.verdict(), other, other.text());
+  }
+
   /** The same effect, doubted because the limit on the loop gain has changed its size. */
   EffectVerdict withWeakenedLoops() {
     Reason doubt = Reason.UNKNOWN_FEEDBACK;

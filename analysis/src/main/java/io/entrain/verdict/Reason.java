@@ -42,7 +42,11 @@ public enum Reason {
   /** The network has learned no recording, so its effects are no predictions. */
   NO_RECORDING(Verdict.UNCHECKED, "no recording was learned"),
   /** The network has learned several sessions, and the checks are validated for one. */
-  POOLED_SESSIONS(Verdict.UNCHECKED, "the checks need a fit of one session");
+  POOLED_SESSIONS(Verdict.UNCHECKED, "the checks need a fit of one session"),
+  /** Recorded trials would decide, but their stimulation has no stated direction, and their rates could be a paradoxical response. */
+  UNKNOWN_DIRECTION(Verdict.DOUBTED, "the direction of the recorded stimulation is not known"),
+  /** Recorded trials show another effect, and in them the stimulated neurons respond against the direction of the stimulation. */
+  PARADOXICAL_RESPONSE(Verdict.DOUBTED, "the recorded response is paradoxical");
 
   private final Verdict verdict;
   private final String text;

@@ -20,6 +20,7 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.recording.CellTypes;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
@@ -43,6 +44,8 @@ final class EffectReview {
   /** Time constant of the linear model for networks that do not begin with couplings. */
   private static final double DEFAULT_TAU_MS = 40;
   private static final int MAX_NAMED = 15;
+  private static final Set<Reason> BY_PERTURBATION_TRIALS =
+      Set.of(Reason.CONTRADICTED, Reason.UNKNOWN_DIRECTION, Reason.PARADOXICAL_RESPONSE);
 
   private final StoredNetwork network;
   private final AttributeTable neurons;
@@ -92,7 +95,11 @@ final class EffectReview {
         .filter(
             file -> !stimulations.isEmpty() && file.hasTrials()
                 && file.session().neurons().rows() == RecordedUnits.of(network.config()).count())
-        .stream().flatMap(file -> file.trials().stream()).map(session -> new PerturbationTrials(session, stimulations)).toList();
+        .map(file -> {
+          AttributeTable units = file.session().neurons();
+          CellTypes types = CellTypes.of(units, Objects.requireNonNullElse(network.provenance().fit(), FitSpec.DEFAULT).excitatory());
+          return file.trials().stream().map(session -> new PerturbationTrials(session, stimulations, units, types)).toList();
+        }).orElse(List.of());
   }
 
   private List<EffectVerdict> withoutPerturbationTrials(PerturbationResults results, List<GroupEffect> groups) {
@@ -148,7 +155,7 @@ final class EffectReview {
       return Optional.empty();
     }
     Optional<Warning> undetermined = Identifiability.warning(network, results.checkpointLoop());
-    if (undetermined.isPresent() && doubted.getFirst().reason() != Reason.CONTRADICTED) {
+    if (undetermined.isPresent() && !BY_PERTURBATION_TRIALS.contains(doubted.getFirst().reason())) {
       return undetermined;
     }
     String groups = SafeText.list(doubted, MAX_NAMED, each -> SafeText.printableWords(each.group()));
@@ -169,6 +176,10 @@ final class EffectReview {
       case POOR_FIT -> "The network explains too little of the held-out responses; the fit has said what limits it.";
       case NOT_RECORDED_TOGETHER -> "To settle it, fit a session in which the perturbed neurons and these were recorded together.";
       case CONTRADICTED -> "Believe the recorded trials with this perturbation. A fit without `predict` learns them.";
+      case UNKNOWN_DIRECTION -> "Light that excites interneurons can lower their rates, so the recorded rates do not show its direction. "
+          + "State it in the column direction of the table of `stimulations`, convert, and fit again.";
+      case PARADOXICAL_RESPONSE ->
+          "Believe the recorded trials. Feedback that the network lacks has reversed the response of the stimulated neurons.";
       case OUTSIDE_RECORDING -> "Only recorded trials with this perturbation can settle it.";
       default -> "To settle it, " + experiment;
     };

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
@@ -90,6 +91,14 @@ public final class StimulationResponse {
     Estimate mean = Estimate
         .of(trials.stream().mapToDouble(trial -> 1000 * Arrays.stream(neurons).mapToDouble(i -> trial[i]).average().orElse(0)).toArray());
     return new Estimate(mean.mean(), mean.error() * Math.sqrt(1 + (double) trials.size() / controlTrials));
+  }
+
+  /** The same as a fraction of their undisturbed rate at that time. */
+  Estimate relativeChange(int[] neurons) {
+    double totalHz = Arrays.stream(neurons).mapToDouble(neuron -> 1000 * baselineSums[neuron] / trials.size()).sum();
+    double rateHz = Math.max(RicciardiTransfer.ZERO_RATE_FLOOR_HZ, totalHz / Math.max(1, neurons.length));
+    Estimate changeHz = changeHz(neurons);
+    return new Estimate(changeHz.mean() / rateHz, changeHz.error() / rateHz);
   }
 
   /** Number of bins in which neurons were stimulated, in all trials. */

@@ -15,6 +15,7 @@ import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.linalg.BitSets;
 import io.entrain.metrics.TestResults;
+import io.entrain.recording.CellTypes;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
@@ -72,11 +73,7 @@ public final class RecordedCouplings {
     tasks = session.undisturbedTasks();
     neurons = session.neurons();
     simultaneous = SessionPart.of(session).stream().mapToInt(part -> part.neurons().length).max().orElseThrow();
-    signs = new int[neurons.rows()];
-    if (excitatory != null) {
-      boolean[] matches = neurons.matching("`excitatory`", excitatory);
-      Arrays.setAll(signs, neuron -> matches[neuron] ? 1 : -1);
-    }
+    signs = CellTypes.of(neurons, excitatory).signs();
   }
 
   /** The number of neurons that the user has called excitatory; empty if the recording decides. */
