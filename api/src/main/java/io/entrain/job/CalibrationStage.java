@@ -22,6 +22,7 @@ import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
 import io.entrain.fit.calibration.SessionGroup;
 import io.entrain.fit.calibration.SharedSteps;
+import io.entrain.fit.calibration.StimulationWeights;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
@@ -37,6 +38,7 @@ import io.entrain.parallel.Lazy;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.recording.CellTypes;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
 import io.entrain.training.PilotRun;
@@ -212,15 +214,21 @@ public final class CalibrationStage {
   private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
     double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
     double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-    List<LearnedStimulation> stimulations = design.start().stimulations() ? learnedStimulations() : List.of();
-    SharedSteps shared = new SharedSteps(Draft.of(draft, sigmas, afterMs), design, variability, stimulations);
+    Draft uncalibrated = Draft.of(draft, sigmas, afterMs);
+    SharedSteps shared = design.start().stimulations()
+        ? withStimulations(uncalibrated, design, variability)
+        : new SharedSteps(uncalibrated, design, variability, Optional.empty());
     return FitMethod.of(draft.config()).calibration(shared, NeuronAttributes.read(draft(), draft.model().neurons()), overrides);
   }
 
-  private List<LearnedStimulation> learnedStimulations() {
+  private SharedSteps withStimulations(Draft draft, FitDesign design, Optional<RecordedVariability> variability) {
     Provenance provenance = storedDraft.provenance();
     RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
-    return LearnedStimulation.of(TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of()));
+    TrainingSet training = TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of());
+    CellTypes types =
+        CellTypes.of(training.description().neurons(), Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT).excitatory());
+    StimulationWeights weights = new StimulationWeights(draft, LearnedStimulation.of(training), types);
+    return new SharedSteps(draft, design, variability, Optional.of(weights));
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {

@@ -57,7 +57,9 @@ public record Warning(Kind kind, String message, @JsonIgnore List<String> paragr
     /** The network was not trained for a shifted event or a mixed condition, or its fit has failed to follow such a shift. */
     UNTRAINED_INPUT,
     /** A recovery may be due to the synapses alone, or the trials go on at another time. */
-    DOUBTED_RECOVERY
+    DOUBTED_RECOVERY,
+    /** A learned stimulation has an effect that the given type of its neurons cannot have. */
+    CELL_TYPES
   }
 
   public Warning {

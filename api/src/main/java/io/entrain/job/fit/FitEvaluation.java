@@ -14,8 +14,10 @@ import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.ScoringTrials;
+import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.network.TypeContradictions;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.AblationStep;
 import io.entrain.job.Checkpoints;
@@ -64,6 +66,7 @@ record FitEvaluation(
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
     warnIfLearned(prepared.plan().spec().predict());
+    warnOfContradictedTypes(prepared);
     FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
@@ -81,6 +84,15 @@ record FitEvaluation(
             name -> reporter.warn(
                 "`predict` " + SafeText.printableWords(name) + ": an earlier release has let this network learn the stimulation all the "
                     + "same, so its effect is no prediction; fit again in a new directory"));
+  }
+
+  private void warnOfContradictedTypes(FitPreparation.Prepared prepared) {
+    FitSpec spec = prepared.plan().spec();
+    if (spec.excitatory() != null && design.start().stimulations()) {
+      TrainingSet training = TrainingSet.of(recording, prepared.heldOutFold().orElse(0), spec.predict());
+      TypeContradictions.of(training, spec.excitatory(), ExperimentFiles.stimulations(directory.path()))
+          .forEach(message -> reporter.warn(Warning.Kind.CELL_TYPES, message));
+    }
   }
 
   private List<String> trialChecksums() {

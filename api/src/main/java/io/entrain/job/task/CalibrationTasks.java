@@ -103,7 +103,7 @@ public record CalibrationTasks(
 
   private Calibration calibration(Experiment network, NeuronRange range, Neurons all) {
     Draft own = Draft.of(network, Arrays.copyOfRange(all.sigmas, range.from(), range.to()), afterMs);
-    SharedSteps steps = new SharedSteps(own, design, variability.map(recorded -> recorded.select(range)), List.of());
+    SharedSteps steps = new SharedSteps(own, design, variability.map(recorded -> recorded.select(range)), Optional.empty());
     return FitMethod.of(network.config())
         .calibration(steps, all.attributes.select(IntStream.range(range.from(), range.to()).toArray()), overrides);
   }

@@ -19,16 +19,20 @@ public final class SharedSteps {
   private final FitDesign design;
   private final Optional<RecordedVariability> variability;
   private final Lazy<RegressionStart> regression;
-  private final Lazy<StimulationWeights> stimulationWeights;
+  private final Optional<StimulationWeights> stimulationWeights;
   private final IdentityHashMap<PilotErrors, TargetCorrection> corrections = new IdentityHashMap<>();
 
-  /** {@code variability}: what trial currents are to reproduce; empty if the network gets none. */
-  public SharedSteps(Draft draft, FitDesign design, Optional<RecordedVariability> variability, List<LearnedStimulation> stimulations) {
+  /**
+   * @param variability what trial currents are to reproduce; empty if the network gets none
+   * @param stimulationWeights empty unless the design begins with them
+   */
+  public SharedSteps(
+      Draft draft, FitDesign design, Optional<RecordedVariability> variability, Optional<StimulationWeights> stimulationWeights) {
     this.draft = draft;
     this.design = design;
     this.variability = variability;
     regression = new Lazy<>(() -> new RegressionStart(draft.network(), draft.controlRates(), draft.afterMs()));
-    stimulationWeights = new Lazy<>(() -> new StimulationWeights(draft, stimulations));
+    this.stimulationWeights = stimulationWeights;
   }
 
   public Draft draft() {
@@ -45,13 +49,14 @@ public final class SharedSteps {
 
   /** Sets the recurrent weights to the couplings that are kept, with the {@link StimulationWeights}. */
   public Step recurrentWeights() {
-    return (network, feedback) -> network.withPlasticSynapses(recurrentSynapses(feedback));
+    return (network, feedback) -> stimulationWeights.map(weights -> weights.keepSigns(network)).orElse(network)
+        .withPlasticSynapses(recurrentSynapses(feedback));
   }
 
   private SynapseTable recurrentSynapses(Step.Feedback feedback) {
     SynapseTable couplings = feedback.removal().applyTo(draft.network().model().plasticSynapses());
     List<PilotErrors> ofFrozenRuns = hasFrozenPilots() ? feedback.errors() : List.of();
-    return design.start().stimulations() ? stimulationWeights.get().addTo(couplings, ofFrozenRuns) : couplings;
+    return stimulationWeights.map(weights -> weights.addTo(couplings, ofFrozenRuns)).orElse(couplings);
   }
 
   private boolean hasFrozenPilots() {

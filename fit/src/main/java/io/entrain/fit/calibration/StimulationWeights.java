@@ -1,12 +1,18 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.experiment.Experiment;
 import io.entrain.fit.data.RateTable;
+import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
+import io.entrain.recording.CellTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Corrects the weights from stimulated neurons, so that all others fire at their recorded rates during each learned stimulation. This
@@ -15,9 +21,10 @@ import java.util.List;
  *
  * <pre>w_ij += sum_s c_is p_sj</pre>
  *
- * <p>p_s is the pattern of stimulation s, and {@link StimulatedNeuron} fits the coefficients c_i of neuron i.
+ * <p>p_s is the pattern of stimulation s, and {@link StimulatedNeuron} fits the coefficients c_i of neuron i. A weight
+ * that would get the opposite sign of a given cell type is fixed at 0, and the coefficients are fitted again (active-set method).
  */
-final class StimulationWeights {
+public final class StimulationWeights {
   /** Added to mean rates, so that nearly silent neurons get no large weights, 1/ms. */
   private static final double MIN_RATE = 0.002;
 
@@ -27,7 +34,19 @@ final class StimulationWeights {
   /** Pilot runs lower a rate to this fraction at most. Suppressing the last spikes would take weights that disturb all other trials. */
   private static final double MIN_FRACTION = 0.4;
 
+  /** Each refit fixes more weights, and few are left after the first. */
+  private static final int MAX_REFITS = 3;
+
+  /**
+   * Training is to keep the signs that cell types give these weights. So its penalty on their changes is multiplied by this factor, and
+   * they have at least this size, in units of the threshold times ms. A usual weight is some hundred times as large.
+   */
+  private static final double TYPED_PENALTY_FACTOR = 10_000;
+  private static final double MIN_TYPED_WEIGHT = 0.001;
+
   private final Draft draft;
+  /** The given types of the neurons of the learned stimulations. All others count as unknown. */
+  private final CellTypes types;
   private final int neurons;
   private final RecurrentCurrents recurrent;
   private final List<LearnedStimulation> stimulations;
@@ -36,10 +55,12 @@ final class StimulationWeights {
   /** For each neuron, the indices of the stimulations that were applied to others of its session. */
   private final List<List<Integer>> observed = new ArrayList<>();
 
-  StimulationWeights(Draft draft, List<LearnedStimulation> stimulations) {
+  public StimulationWeights(Draft draft, List<LearnedStimulation> stimulations, CellTypes given) {
     this.draft = draft;
     this.stimulations = stimulations;
     neurons = draft.rates().neurons();
+    types = new CellTypes(new int[neurons]);
+    stimulations.forEach(each -> each.sources().stream().forEach(source -> types.signs()[source] = given.signs()[source]));
     recurrent = new RecurrentCurrents(draft.network().model(), draft.rates(), draft.afterMs());
     patterns = new double[stimulations.size()][];
     for (int neuron = 0; neuron < neurons; neuron++) {
@@ -78,36 +99,70 @@ final class StimulationWeights {
 
   /** Corrects the weights. {@code pilots}: the errors of the pilot runs with frozen weights so far. */
   SynapseTable addTo(SynapseTable plastic, List<PilotErrors> pilots) {
-    List<StimulatedNeuron> models = Parallel.map(neurons, neuron -> model(neuron, plastic));
+    List<StimulatedNeuron> models = Parallel.map(neurons, neuron -> model(neuron, plastic, new BitSet()));
     List<double[]> goalsHz = Parallel.map(stimulations.size(), index -> goalsHz(index, models, pilots));
     double[] weights = plastic.copyOfWeights();
-    for (int neuron = 0; neuron < neurons; neuron++) {
-      List<Integer> indices = observed.get(neuron);
-      if (indices.isEmpty()) {
-        continue;
-      }
-      double[] roots = new double[indices.size()];
-      for (int i = 0; i < roots.length; i++) {
-        roots[i] = Math.sqrt(goalsHz.get(indices.get(i))[neuron]);
-      }
-      double[] coefficients = models.get(neuron).fit(roots);
-      double[] ofSource = new double[coefficients.length];
-      for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
-        int source = plastic.partners()[synapse];
-        if (source < neurons) {
-          Arrays.setAll(ofSource, i -> patterns[indices.get(i)][source]);
-          weights[synapse] += Vectors.dot(coefficients, ofSource);
+    Parallel.forEach(neurons, neuron -> {
+      double[] roots = observed.get(neuron).stream().mapToDouble(index -> Math.sqrt(goalsHz.get(index)[neuron])).toArray();
+      if (roots.length > 0) {
+        BitSet fixed = new BitSet();
+        boolean fixedMore = correct(neuron, models.get(neuron).fit(roots), plastic, fixed, weights);
+        for (int round = 0; fixedMore && round < MAX_REFITS; round++) {
+          fixedMore = correct(neuron, model(neuron, plastic, fixed).fit(roots), plastic, fixed, weights);
         }
+      }
+    });
+    for (int synapse = 0; synapse < weights.length; synapse++) {
+      int sign = plastic.partners()[synapse] < neurons ? types.signs()[plastic.partners()[synapse]] : 0;
+      if (sign != 0) {
+        weights[synapse] = sign * Math.max(MIN_TYPED_WEIGHT, sign * weights[synapse]);
       }
     }
     return plastic.withWeights(weights);
   }
 
-  private StimulatedNeuron model(int neuron, SynapseTable plastic) {
-    double[][] throughCouplings = recurrent.onto(neuron, plastic);
+  /** Returns a network in which training keeps the weights of stimulated neurons with a given type. */
+  Experiment keepSigns(Experiment network) {
+    ChangePenalty penalty = network.model().changePenalty();
+    if (penalty == null || Arrays.stream(types.signs()).allMatch(sign -> sign == 0)) {
+      return network;
+    }
+    SparseMatrix elements = penalty.elements()
+        .map((row, column, value) -> row == column && types.signs()[row] != 0 ? TYPED_PENALTY_FACTOR * value : value);
+    return network.with(new ChangePenalty(elements, penalty.feedForwardFactor()));
+  }
+
+  /**
+   * Sets the weights onto a neuron for its coefficients, and returns whether a cell type has fixed more of them at 0.
+   *
+   * @param fixed the presynaptic neurons whose weights are 0; is extended
+   */
+  private boolean correct(int neuron, double[] coefficients, SynapseTable plastic, BitSet fixed, double[] weights) {
+    List<Integer> indices = observed.get(neuron);
+    int before = fixed.cardinality();
+    double[] ofSource = new double[coefficients.length];
+    for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
+      int source = plastic.partners()[synapse];
+      if (source < neurons) {
+        Arrays.setAll(ofSource, i -> patterns[indices.get(i)][source]);
+        double weight = plastic.weights().get(synapse) + Vectors.dot(coefficients, ofSource);
+        if (types.forbid(source, weight)) {
+          fixed.set(source);
+        }
+        weights[synapse] = fixed.get(source) ? 0 : weight;
+      }
+    }
+    return fixed.cardinality() > before;
+  }
+
+  /** {@code fixed}: the presynaptic neurons whose weights are 0. */
+  private StimulatedNeuron model(int neuron, SynapseTable plastic, BitSet fixed) {
+    IntPredicate free = synapse -> !fixed.get(plastic.partners()[synapse]);
+    double[][] throughCouplings = recurrent.onto(neuron, plastic, synapse -> free.test(synapse) ? plastic.weights().get(synapse) : 0);
     List<double[][]> throughPatterns = new ArrayList<>();
     for (int index : observed.get(neuron)) {
-      throughPatterns.add(recurrent.onto(neuron, plastic, synapse -> patterns[index][plastic.partners()[synapse]]));
+      throughPatterns
+          .add(recurrent.onto(neuron, plastic, synapse -> free.test(synapse) ? patterns[index][plastic.partners()[synapse]] : 0));
     }
     List<StimulatedNeuron.Response> responses = new ArrayList<>();
     for (int index : observed.get(neuron)) {

@@ -1,0 +1,72 @@
+package io.entrain.fit.network;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.coupling.ResponseDirection;
+import io.entrain.coupling.StimulationResponse;
+import io.entrain.files.SafeText;
+import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.data.TrainingTrials;
+import io.entrain.linalg.Vectors;
+import io.entrain.metrics.TestResults;
+import io.entrain.perturbation.Estimate;
+import io.entrain.recording.CellTypes;
+import io.entrain.recording.Dose.Direction;
+import io.entrain.recording.LocalCircuit;
+import io.entrain.recording.Stimulation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Finds the learned effects of stimulations that weights with the signs of the given cell types cannot cause. */
+public final class TypeContradictions {
+  private TypeContradictions() {}
+
+  /**
+   * Returns a warning for each such stimulation.
+   *
+   * @param excitatory the condition on the excitatory neurons
+   * @param ofNetwork its stimulations, which say how it simulates them
+   */
+  public static List<String> of(TrainingSet training, String excitatory, List<Stimulation> ofNetwork) {
+    AttributeTable all = training.description().neurons();
+    CellTypes types = CellTypes.of(all, excitatory);
+    List<String> warnings = new ArrayList<>();
+    for (TrainingTrials session : training.sessions()) {
+      int[] neurons = session.part().neurons();
+      List<Stimulation> learned = session.part().stimulations(ofNetwork).stream().filter(Stimulation::learned).toList();
+      for (StimulationResponse response : StimulationResponse.of(session.read(), learned)) {
+        contradiction(response, all.select(neurons), types.select(neurons)).ifPresent(warnings::add);
+      }
+    }
+    return warnings.stream().distinct().toList();
+  }
+
+  private static Optional<String> contradiction(StimulationResponse response, AttributeTable neurons, CellTypes types) {
+    Stimulation stimulation = response.stimulation();
+    LocalCircuit circuit = LocalCircuit.of(stimulation, neurons, types);
+    Optional<Direction> inNetwork =
+        stimulation.current().isPresent() ? stimulation.dose().direction() : ResponseDirection.of(response, circuit).ofRates();
+    int possibleSign = circuit.cellType() * inNetwork.map(Direction::sign).orElse(0);
+    int[] others = IntStream.range(0, neurons.rows()).filter(neuron -> !stimulation.stimulates(neuron)).toArray();
+    for (Map.Entry<String, int[]> area : neurons.select(others).groups(TestResults.AREA).entrySet()) {
+      Estimate changeHz = response.changeHz(Vectors.select(others, area.getValue()));
+      if (changeHz.isBeyondErrors() && possibleSign * changeHz.mean() < 0) {
+        return Optional.of(text(stimulation, circuit.cellType(), inNetwork.orElseThrow(), area.getKey(), changeHz.mean()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String text(Stimulation stimulation, int cellType, Direction direction, String area, double changeHz) {
+    String remedy = cellType < 0 && stimulation.dose().direction().isEmpty()
+        ? "This may be the paradoxical effect: state the direction of the light in the table of `stimulations`, convert, and fit again."
+        : "It may pass through neurons that were not recorded. Check the types, or fit without `excitatory`.";
+    return ("Stimulation %s contradicts `excitatory`: its %s neurons fire %s, and the rate of the other neurons%s %s. Weights of that "
+        + "type cannot cause this, so the network misses the effect. %s").formatted(
+            SafeText.printableWords(stimulation.name()), cellType < 0 ? "inhibitory" : "excitatory",
+            direction == Direction.EXCITE ? "more" : "less", area.isEmpty() ? "" : " of " + SafeText.printableWords(area),
+            changeHz > 0 ? "rises" : "falls", remedy);
+  }
+}
