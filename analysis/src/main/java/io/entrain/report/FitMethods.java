@@ -87,6 +87,7 @@ final class FitMethods {
     Optional<String> imaging = NeuronAttributes.imaging(directory);
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
+    List<String> driven = stimulations.stream().filter(each -> each.current().isPresent()).map(Stimulation::name).distinct().toList();
     String cell = parameter("cell_model");
     return List.of(
         "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
@@ -115,6 +116,10 @@ final class FitMethods {
         when(
             stored.design().start().stimulations(),
             "the weights from the stimulated neurons were adjusted to reproduce the recorded changes of the mean rates of the others"),
+        when(
+            !driven.isEmpty(),
+            "these stimulations were simulated as currents in the stated direction, so the stimulated neurons did not have their "
+                + "recorded rates: " + String.join(", ", driven)),
         when(!predicted.isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", predicted)),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)"
             + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),

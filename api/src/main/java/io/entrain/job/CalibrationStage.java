@@ -22,6 +22,7 @@ import io.entrain.fit.calibration.LearnedStimulation;
 import io.entrain.fit.calibration.PilotErrors;
 import io.entrain.fit.calibration.SessionGroup;
 import io.entrain.fit.calibration.SharedSteps;
+import io.entrain.fit.calibration.StimulationCurrents;
 import io.entrain.fit.calibration.StimulationWeights;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
@@ -221,14 +222,16 @@ public final class CalibrationStage {
     return FitMethod.of(draft.config()).calibration(shared, NeuronAttributes.read(draft(), draft.model().neurons()), overrides);
   }
 
+  /** Only a network that is not trained in its stimulated tasks can simulate them as currents. */
   private SharedSteps withStimulations(Draft draft, FitDesign design, Optional<RecordedVariability> variability) {
     Provenance provenance = storedDraft.provenance();
     RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
     TrainingSet training = TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of());
     CellTypes types =
         CellTypes.of(training.description().neurons(), Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT).excitatory());
-    StimulationWeights weights = new StimulationWeights(draft, LearnedStimulation.of(training), types);
-    return new SharedSteps(draft, design, variability, Optional.of(weights));
+    Draft simulated = draft.trainsStimulations() ? draft : StimulationCurrents.addTo(draft, training.description(), types);
+    StimulationWeights weights = new StimulationWeights(simulated, LearnedStimulation.of(training), types);
+    return new SharedSteps(simulated, design, variability, Optional.of(weights));
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {

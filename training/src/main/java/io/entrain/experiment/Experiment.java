@@ -11,6 +11,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.input.TargetCurrents;
 import io.entrain.input.TrialCurrents;
 import io.entrain.learning.ChangePenalty;
+import io.entrain.linalg.RealArray;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,6 +277,19 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return traces;
   }
 
+  /** The stimulations as a table with rows for the beginning, the end and any current of each; 0 for neurons that are not stimulated. */
+  private static NeuronTable table(List<Stimulation> stimulations, int neurons) {
+    List<RealArray> rows = new ArrayList<>();
+    for (Stimulation each : stimulations) {
+      for (double value : DoubleStream.concat(DoubleStream.of(each.fromMs() + 1, each.toMs() + 1), each.current().stream()).toArray()) {
+        double[] row = new double[neurons];
+        Arrays.setAll(row, neuron -> each.stimulates(neuron) ? value : 0);
+        rows.add(new RealArray.Float64(row));
+      }
+    }
+    return new NeuronTable(new NeuronRange(0, neurons), rows.toArray(RealArray[]::new));
+  }
+
   /** Whether a neuron has plastic synapses. It must be in the range that was read. */
   public boolean isTrained(int neuron) {
     SynapseTable plasticSynapses = model.plasticSynapses();
@@ -296,7 +312,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
       }
       List<Stimulation> stimulations = stimulations();
       if (!stimulations.isEmpty()) {
-        inputs.add(row -> ExperimentDigest.of(row, ExperimentFiles.table(stimulations, config.population().neurons())));
+        inputs.add(row -> ExperimentDigest.of(row, table(stimulations, config.population().neurons())));
       }
       trialCurrents().ifPresent(currents -> inputs.add(row -> ExperimentDigest.of(row, currents)));
     }

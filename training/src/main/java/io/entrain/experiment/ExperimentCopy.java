@@ -16,14 +16,14 @@ public final class ExperimentCopy {
   private static final Set<String> REPLACED = Set.of(
       ExperimentFiles.PLASTIC_INDEX, ExperimentFiles.PLASTIC_WEIGHTS, ExperimentFiles.TARGETS, ExperimentFiles.PARAMETERS,
       GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE, ExperimentFiles.TRIAL_CURRENTS,
-      ExperimentFiles.CHANGE_PENALTY);
+      ExperimentFiles.CHANGE_PENALTY, ExperimentFiles.STIMULATIONS);
 
   private ExperimentCopy() {}
 
   /**
    * Writes the copy, all or nothing. The caller must hold the lock of the target.
    *
-   * @param changed the experiment of the original, with other targets, plastic weights, penalty and trial currents
+   * @param changed the experiment of the original, with other targets, plastic weights, penalty, trial currents and stimulations
    * @param otherFiles writes files that become valid together with the copy
    * @throws ConfigException if the parameters of the two directories differ
    */
@@ -39,6 +39,9 @@ public final class ExperimentCopy {
       files.writeRows(ExperimentFiles.TARGETS, "utarg", changed.tasks().stream().map(TaskTables::targets).toList(), "");
       changed.trialCurrents().ifPresent(currents -> TrialCurrentsFile.write(files, currents));
       Optional.ofNullable(changed.model().changePenalty()).ifPresent(files::writeChangePenalty);
+      if (changed.hasStimulations()) {
+        files.writeStimulations(changed.stimulations());
+      }
       files.writeParameters(target.loaded());
       otherFiles.accept(files);
       return target;

@@ -269,19 +269,6 @@ public final class ExperimentFiles {
     return IntStream.range(0, ofTasks.size()).filter(task -> !others.contains(task)).mapToObj(ofTasks::get).toList();
   }
 
-  /** The stimulations as a table with two rows for each: the beginning and the end for each neuron, 0 for those that are not stimulated. */
-  static NeuronTable table(List<Stimulation> stimulations, int neurons) {
-    List<RealArray> rows = new ArrayList<>();
-    for (Stimulation each : stimulations) {
-      for (double timeMs : new double[] {each.fromMs() + 1, each.toMs() + 1}) {
-        double[] row = new double[neurons];
-        Arrays.setAll(row, neuron -> each.stimulates(neuron) ? timeMs : 0);
-        rows.add(new RealArray.Float64(row));
-      }
-    }
-    return new NeuronTable(new NeuronRange(0, neurons), rows.toArray(RealArray[]::new));
-  }
-
   /** Writes the rates of the feed-forward neurons, with {@code feedForwardRows} rows: a table for each task, or one for all. */
   public void writeFeedForwardRates(List<NeuronTable> rates) {
     writeTables(FEED_FORWARD_RATES, "rateX", rates, "Hz", _ -> {});

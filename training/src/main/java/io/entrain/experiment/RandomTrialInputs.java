@@ -23,12 +23,13 @@ import io.entrain.simulation.TrialInputs;
 import io.entrain.synapse.NeuronBlock;
 import io.entrain.synapse.SpikeList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Generates random initial potentials and noise for a trial. They depend only on the seed, the kind of trial and its number. Neurons that
- * were stimulated in the trials of the task are held at their targets.
+ * were stimulated in the trials of the task are held at their targets, or get the current of the stimulation.
  */
 public final class RandomTrialInputs implements TrialInputs {
   private static final int[] NO_SPIKES = {};
@@ -80,7 +81,7 @@ public final class RandomTrialInputs implements TrialInputs {
   /** As above, for a loop in which neurons see a part of their target; see {@link TrialInputs#guidance}. */
   public RandomTrialInputs(
       ExperimentConfig config, NeuronConstants constants, String kind, int trial, TaskTables tables, double guidance) {
-    this(config, constants, kind, trial, tables, guidance, tables.stimulation().map(stimulation -> holding(config, stimulation)));
+    this(config, constants, kind, trial, tables, guidance, tables.stimulation().map(stimulation -> stimulating(config, stimulation)));
   }
 
   private RandomTrialInputs(
@@ -117,11 +118,16 @@ public final class RandomTrialInputs implements TrialInputs {
     return new RegularSpikes(time, tables.activeInputs().get(), phases);
   }
 
-  private static NeuronPerturbation holding(ExperimentConfig config, Stimulation stimulation) {
+  private static NeuronPerturbation stimulating(ExperimentConfig config, Stimulation stimulation) {
     TimeConfig time = config.time();
     int first = time.stimOffStep() + time.steps(stimulation.fromMs()) + 1;
     int last = time.stimOffStep() + time.steps(stimulation.toMs());
-    return NeuronPerturbation.holding(first, last, stimulation.neurons(), config.population().neurons());
+    if (stimulation.current().isEmpty()) {
+      return NeuronPerturbation.holding(first, last, stimulation.neurons(), config.population().neurons());
+    }
+    double[] drive = new double[config.population().neurons()];
+    Arrays.setAll(drive, neuron -> stimulation.stimulates(neuron) ? stimulation.current().getAsDouble() : 0);
+    return new NeuronPerturbation(first, last, drive, new BitSet());
   }
 
   @Override

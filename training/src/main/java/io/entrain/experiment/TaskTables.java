@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param targets target currents, one row for each weight update
  * @param feedForwardRates rates of the feed-forward neurons in Hz, with the rows of {@link io.entrain.config.TimeConfig#feedForwardRow}
- * @param stimulation neurons that were stimulated in the recording, and are held at their targets; empty: none
+ * @param stimulation neurons that were stimulated in the recording, and are held at their targets or get a current; empty: none
  * @param trialCurrents the currents that vary between trials, of all neurons and in double precision; empty: none
  * @param activeInputs the rates above 0 in each row of the feed-forward rates. Most neurons are silent in a row
  */
@@ -46,12 +46,17 @@ public record TaskTables(
     return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents), activeInputs);
   }
 
+  /** The same task with another description of its stimulation. */
+  public TaskTables with(Stimulation other) {
+    return new TaskTables(stimulus, targets, feedForwardRates, Optional.of(other), trialCurrents, activeInputs);
+  }
+
   /** The same task with other targets. */
   public TaskTables withTargets(NeuronTable others) {
     return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents, activeInputs);
   }
 
-  /** Whether a neuron is held at its target for a part of the trial, so that its own synaptic current need not follow it. */
+  /** Whether a neuron is held at its target or driven for a part of the trial, so that its own synaptic current need not follow it. */
   public boolean isHeld(int neuron) {
     return stimulation.filter(held -> held.stimulates(neuron)).isPresent();
   }

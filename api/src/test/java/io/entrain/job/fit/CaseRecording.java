@@ -54,8 +54,8 @@ record CaseRecording(FitCase fitCase, Path folder, boolean changed) {
       options.values("deconvolved").dataset("traces").axes("time,unit").samplingRate(1000.0 / FRAME_MS).meanRate(10);
     }
     if (!lights().isEmpty()) {
-      List<String> rows = lights().stream().map("%1$s,light == '%1$s',type == '%1$s',cue+60ms,cue+240ms"::formatted).toList();
-      options.stimulations(tables.table("lights", "name,trials,units,from,to", rows));
+      String row = "%1$s,light == '%1$s',type == '%1$s',cue+60ms,cue+240ms," + (fitCase.paradoxical() ? "excite" : "");
+      options.stimulations(tables.table("lights", "name,trials,units,from,to,direction", lights().stream().map(row::formatted).toList()));
     }
     Path file = folder.resolve("recording.h5");
     if (fitCase.has(Feature.POOLED)) {
@@ -140,13 +140,14 @@ record CaseRecording(FitCase fitCase, Path folder, boolean changed) {
     return Arrays.stream(spikesMs).filter(ms -> fitCase.has(Feature.IMAGING) || ms % 2 == 0).map(ms -> TRIAL_MS - 1 - ms).toArray();
   }
 
-  private static double rateHz(Trial trial, int unit, int ms) {
+  private double rateHz(Trial trial, int unit, int ms) {
     double preference = trial.side().equals(RARE) ? 0.5 : trial.side().equals("left") == (unit % 2 == 0) ? 1 : 0.2;
     double rateHz = 8 + 40 * preference * Math.exp(-Math.pow((ms - 220 - 10 * unit) / 70.0, 2));
     if (trial.light().equals("none") || ms < 160 || ms >= 340) {
       return rateHz;
     }
-    return TYPES.get(unit).equals(trial.light()) ? rateHz + 40 : rateHz * (trial.light().equals(LEARNED) ? 0.4 : 1.8);
+    boolean rises = TYPES.get(unit).equals(trial.light()) && !(fitCase.paradoxical() && trial.light().equals(LEARNED));
+    return rises ? rateHz + 40 : rateHz * (trial.light().equals(LEARNED) ? 0.4 : 1.8);
   }
 
   private Path writeTraces(String name, double[] traces) throws IOException {

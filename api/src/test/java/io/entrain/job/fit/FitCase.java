@@ -9,15 +9,33 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
-/** A combination of the features of a recording and of the options of its fit. */
-record FitCase(Inputs inputs, Set<Feature> features, long seed) {
+/**
+ * A combination of the features of a recording and of the options of its fit.
+ *
+ * @param paradoxical whether the learned light lowers the rates of the cells that it excites, and the table states its direction
+ */
+record FitCase(Inputs inputs, Set<Feature> features, long seed, boolean paradoxical) {
   enum Feature {
     POOLED, LEARNED_STIMULATION, PREDICTED_STIMULATION, RARE_CONDITION, NO_FOLDS, GIVEN_TYPES, IMAGING, MEAN_RATES_ONLY, COUPLED_UNITS
   }
 
   static final int HIDDEN = 96;
   static final String EXCITATORY = "type == 'pyr'";
+
+  FitCase(Inputs inputs, Set<Feature> features, long seed) {
+    this(inputs, features, seed, false);
+  }
+
+  /** Paradoxical light with each feature, and with each kind of input. */
+  static List<FitCase> withParadoxicalLight(RandomGenerator random) {
+    Stream<FitCase> features = Arrays.stream(Feature.values())
+        .map(feature -> new FitCase(Inputs.TILED, EnumSet.of(Feature.LEARNED_STIMULATION, feature), random.nextInt(1000), true));
+    Stream<FitCase> inputs = Stream.of(Inputs.CUES, Inputs.PULSES, Inputs.NONE)
+        .map(kind -> new FitCase(kind, EnumSet.of(Feature.LEARNED_STIMULATION), random.nextInt(1000), true));
+    return Stream.concat(features, inputs).toList();
+  }
 
   /** Each kind of input with each feature, and each pair of features with tiled inputs. No third feature can mask a fault. */
   static List<FitCase> allPairs(RandomGenerator random) {

@@ -161,8 +161,7 @@ public final class Calibration {
       PilotErrors left = pilot.apply(new Round(2, "none", 1, () -> once));
       return new Result(TargetCorrection.ofMeanRates(draft, left).applyTo(once), 2);
     }
-    boolean trainsStimulations = draft.network().trainedTasks().size() > draft.controlRates().conditions();
-    int minRuns = trainsStimulations ? MIN_RUNS_WITH_STIMULATIONS : beginsWithRegression ? 2 : 1;
+    int minRuns = draft.trainsStimulations() ? MIN_RUNS_WITH_STIMULATIONS : beginsWithRegression ? 2 : 1;
     CouplingFallback.Pilot calibrate = removal -> corrections(minRuns, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, calibrate)

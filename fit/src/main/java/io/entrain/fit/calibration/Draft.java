@@ -15,7 +15,10 @@ import io.entrain.input.RicciardiTransfer;
 public record Draft(Experiment network, RicciardiTransfer[] cells, RateTable rates, double afterMs) {
   /** {@code sigmas}: the strengths of the noise with which the formula has given the targets. */
   public static Draft of(Experiment network, double[] sigmas, double afterMs) {
-    RicciardiTransfer[] cells = TargetPlan.transfers(network.config(), sigmas);
+    return of(network, TargetPlan.transfers(network.config(), sigmas), afterMs);
+  }
+
+  static Draft of(Experiment network, RicciardiTransfer[] cells, double afterMs) {
     double[] external = network.model().constants().synapses().externalInput();
     RateTable rates = RateTable.of(network.tasks().size(), network.config().time().targetRows(), cells.length, (condition, bin, neuron) -> {
       double target = network.tasks().get(condition).targets().get(bin, neuron);
@@ -27,6 +30,11 @@ public record Draft(Experiment network, RicciardiTransfer[] cells, RateTable rat
   /** The rates to be learned in the conditions without a stimulation. */
   public RateTable controlRates() {
     return rates.firstConditions(network.undisturbed().tasks().size());
+  }
+
+  /** Whether the network is trained in tasks with a stimulation. */
+  public boolean trainsStimulations() {
+    return network.trainedTasks().stream().anyMatch(task -> task.stimulation().isPresent());
   }
 
   public double binMs() {
