@@ -1,44 +1,109 @@
-"""Fits a recording in which light drives PV interneurons, and compares the effects of the light with the committed table.
+"""Fits recordings in which light excites interneurons, and compares the effects of the light with the committed table.
 
 Needs NumPy. Results stay in the folder, so that the same call continues. docs/explanation/validation.md describes the data.
 """
 
 import argparse
 import csv
+import shlex
 import shutil
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
 from pathlib import Path
 
+import numpy as np
+
+import dose
 from catalog import Recording
 from fits import Fit
 
 COMMITTED = Path(__file__).with_name("light.csv")
-OPTIONS = """--window 0s:1s --keep-trials "light == 'none' || light == 'cosine'" --stimulations light/pv-stimulations.csv"""
-LIGHTS = ("weak", "medium", "strong")
+PV_OPTIONS = """--window 0s:1s --keep-trials "light == 'none' || light == 'cosine'" """
+PV_LEVELS = {"weak": "1.3", "medium": "1.7", "strong": "2"}
 AREAS = ("VISal", "VISam", "VISl", "VISp", "VISrl")
 SCORES = ("recorded_hz", "recorded_error_hz", "network_hz", "common_factor_hz", "explained", "common_factor_explained")
+COLUMNS = ("case", "light", *SCORES, "spikes", "current", "drive_hz", "drive_verdict", "unit_factor_explained")
+DRIVE = 0.2
 
-# Each case has its units, the lights that it learns, and its inputs.
-CASES = {"-".join(case): case for case in [
-    *(("all", learned, "tiled") for learned in ("none", *LIGHTS, "weak+strong")), ("all", "medium", "pulses"),
-    *((area, "medium", "tiled") for area in AREAS)]}
+
+@dataclass(frozen=True)
+class Case:
+    """`given`: the fit is told nothing, the cell `types`, or these and the `dose`: the direction and intensity of each light."""
+
+    recording: Recording
+    learned: tuple[str, ...]
+    inputs: str = "tiled"
+    given: str = ""
+
+    @property
+    def is_poisson(self) -> bool:
+        return self.recording.selection is dose.poisson_trials
+
+    def stimulations(self, data: Path) -> list[dict[str, str]]:
+        if self.is_poisson:
+            return dose.STIMULATIONS
+        rows = list(csv.DictReader((data / "light/pv-stimulations.csv").read_text().splitlines()))
+        return [row | {"direction": "excite", "intensity": PV_LEVELS[row["name"]]} for row in rows] if self.given == "dose" else rows
+
+
+def pv_case(units: str, learned: str, inputs: str = "tiled", given: str = "") -> tuple[str, Case]:
+    """Cases that differ only in what is given have the same fold and seed."""
+    name = f"{units}-{learned}-{inputs}"
+    selection = "" if units == "all" else f"""--keep-units "area == '{units}'" """
+    case = Case(Recording(f"pv-{name}", "light/pv.npz", PV_OPTIONS + selection), tuple(learned.split("+")), inputs, given)
+    return f"{name}-{given}" if given else name, case
+
+
+def poisson_case(experiment: str) -> tuple[str, Case]:
+    recording = Recording(f"poisson-{experiment}", f"dose/{experiment}_data.npz", "--window 0s:1s", dose.poisson_trials)
+    return recording.name, Case(recording, (dose.STIMULATIONS[0]["name"],), given="dose")
+
+
+CASES = dict([
+    *(pv_case("all", learned) for learned in ("none", *PV_LEVELS, "weak+strong")), pv_case("all", "medium", "pulses"),
+    *(pv_case(area, "medium") for area in AREAS), pv_case("all", "none", given="types"), pv_case("all", "weak", given="types"),
+    pv_case("all", "weak", given="dose"), pv_case("VISal", "weak", given="dose"), pv_case("VISal", "medium", given="dose"),
+    pv_case("VISl", "medium", given="dose"), *map(poisson_case, dose.EXPERIMENTS)])
 
 
 def measure(name: str, options: argparse.Namespace) -> list[dict[str, str]]:
-    units, learned, inputs = CASES[name]
-    selection = "" if units == "all" else f""" --keep-units "area == '{units}'" """
-    predicted = ",".join(light for light in LIGHTS if light not in learned.split("+"))
-    recording = Recording(f"pv-{name}", "light/pv.npz", OPTIONS + selection, fit_options=("--predict", predicted))
-    entrain, data, folder = (path.resolve() for path in (options.entrain, options.data, options.folder))
-    fit = Fit(recording, recording.fold, recording.seed, entrain, data, folder, True, ",".join(options.design), inputs)
+    case = CASES[name]
+    entrain, data, folder = options.entrain.resolve(), options.data.resolve(), options.folder.resolve() / case.given
+    lights = case.stimulations(data)
+    table = folder / case.recording.name / "stimulations.csv"
+    table.parent.mkdir(parents=True, exist_ok=True)
+    with table.open("w", newline="") as file:
+        writer = csv.DictWriter(file, list(lights[0]))
+        writer.writeheader()
+        writer.writerows(lights)
+    predicted = ",".join(light["name"] for light in lights if light["name"] not in case.learned)
+    recording = replace(
+        case.recording, options=f"{case.recording.options} --stimulations {shlex.quote(str(table))}",
+        fit_options=("--predict", predicted, *(("--excitatory", f"!({lights[0]['units']})") if case.given else ())))
+    fit = Fit(recording, recording.fold, recording.seed, entrain, data, folder, True, ",".join(options.design), case.inputs)
+    scores = fit.run()["result"]["stimulations"]
+    if case.is_poisson:
+        trials = dose.poisson_trials(dict(np.load(data / recording.file)))
+        for score, explained in zip(scores, dose.unit_factor_scores(trials, recording.fold)):
+            score["unit_factor_explained"] = explained
+    drive = effect_of_current(fit, lights[0]) if case.given == "dose" else {}
     return [
-        {"case": name, "light": score["stimulation"]} | {key: "" if score[key] is None else f"{score[key]:.2f}" for key in SCORES}
-        for score in fit.run()["result"]["stimulations"]]
+        {"case": name, "light": score["stimulation"], "spikes": "drawn as Poisson counts" if case.is_poisson else "recorded"} | drive
+        | {key: "" if score.get(key) is None else f"{score[key]:.2f}" for key in (*SCORES, "current", "unit_factor_explained")}
+        for score in scores]
+
+
+def effect_of_current(fit: Fit, light: dict[str, str]) -> dict[str, str]:
+    """What an exciting current in the stimulated units does to all others, and the reason of the verdict on their largest group."""
+    words = ("--drive", f"{light['units']}: {DRIVE}", "--from", light["from"], "--to", light["to"], "-n", 60, "--threads", 1, "--no-plot")
+    others = [group for group in fit.command("perturb", fit.network, *words)["result"]["effects"] if group["group"] != "driven"]
+    change_hz = sum(group["neurons"] * group["change_hz"] for group in others) / sum(group["neurons"] for group in others)
+    return {"drive_hz": f"{change_hz:.2f}", "drive_verdict": max(others, key=lambda group: group["neurons"])["reason"]}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("data", type=Path, help="has the folder light; it is only read")
+    parser.add_argument("data", type=Path, help="has the folders light and dose; it is only read")
     parser.add_argument("folder", type=Path, help="for converted recordings, networks and the table")
     parser.add_argument("--only", nargs="+", choices=CASES, default=list(CASES), metavar="NAME", help="of: " + ", ".join(CASES))
     parser.add_argument("--design", nargs="+", default=[], metavar="NAME=VALUE", help="an ablation, such as stimulation_weights=false")
@@ -51,13 +116,13 @@ def main() -> None:
     earlier = {(row["case"], row["light"]): row["explained"] for row in csv.DictReader(COMMITTED.read_text().splitlines())}
     options.folder.mkdir(parents=True, exist_ok=True)
     with ThreadPoolExecutor(options.processes) as pool, (options.folder / COMMITTED.name).open("w", newline="") as file:
-        table = csv.DictWriter(file, ["case", "light", *SCORES], lineterminator="\n")
+        table = csv.DictWriter(file, COLUMNS, lineterminator="\n")
         table.writeheader()
         for rows in pool.map(lambda name: measure(name, options), options.only):
             table.writerows(rows)
             for row in rows:
                 print(
-                    "{case:22} {light:7} {network_hz:>6} of {recorded_hz:>6} Hz, R² {explained:>5}".format_map(row),
+                    "{case:24} {light:8} {network_hz:>6} of {recorded_hz:>6} Hz, R² {explained:>5}".format_map(row),
                     f"(committed {earlier.get((row['case'], row['light']), '-')}, common factor {row['common_factor_explained'] or '-'})",
                     flush=True)
     if options.update:
