@@ -17,7 +17,7 @@ from .prediction import Prediction
 from .record import Record
 from .recorded_counts import read_counts
 from .results import long_table
-from .sessions import Session, Trials, session_file, trials_file
+from .sessions import Session, Trials, session_file, stimulations_file, trials_file
 from .tables import Tables, read_column, read_table
 
 _COMPARED_RATES = "comparison-rates.h5"
@@ -121,8 +121,9 @@ class Comparison(Tables):
     ``variability``: the ``fano_factor``, ``noise_correlation_match`` and ``shared_variance`` of the simulated, the training and the
     held-out ``trials``; None if they were not measured. Like the warnings, it is left out of loops.
     ``stimulations``: for each ``stimulation``, the mean change of the other neurons (``network_hz``, ``recorded_hz``), its relative
-    ``size_error``, and the R² of the network (``explained``) and of the baseline (``common_factor_explained``), as fractions. It is None
-    without stimulations, and is left out of loops, too.
+    ``size_error``, and the R² of the network (``explained``) and of the baseline (``common_factor_explained``), as fractions; its
+    ``direction`` and ``intensity``, and whether it is ``extrapolated`` or ``paradoxical``. It is None without stimulations, and is left out
+    of loops, too.
     ``warnings``: each with a ``kind`` and a ``message``.
     """
 
@@ -318,7 +319,7 @@ def convert(
     fold_column: Optional[str] = None,
     keep_units: Optional[str] = None,
     keep_trials: Optional[str] = None,
-    stimulations: Union[str, "os.PathLike[str]", None] = None,
+    stimulations: Optional[Trials] = None,
     bin: Optional[Time] = None,  # noqa: A002
     smooth: Optional[Time] = None,
     source_bin: Optional[Time] = None,
@@ -347,9 +348,12 @@ def convert(
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
     condition. ``folds``: number of interleaved folds for cross-validation. ``contiguous``: makes each fold a block of consecutive trials.
     ``fold_column``: a column with your own folds, in place of ``folds``. ``keep_units``, ``keep_trials``: filter expressions such as
-    ``"quality == 'good' and rate > 1"``. ``stimulations``: a CSV file that describes optogenetic trials. ``bin``: width of the bins of the
+    ``"quality == 'good' and rate > 1"``. ``bin``: width of the bins of the
     PSTHs. ``smooth``: standard deviation of their Gaussian kernel, or a text such as ``"box:50ms"``. ``clock_offset``: what is added to
     spike times. Other options are those of :func:`inspect` and ``entrain convert``.
+
+    ``stimulations``: a file, a DataFrame or a mapping of columns that describes optogenetic trials, with ``name``, ``trials``, ``units``,
+    ``from`` and ``to``, and perhaps ``direction`` (``"excite"`` or ``"inhibit"``) and ``intensity``.
 
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
@@ -368,7 +372,8 @@ def convert(
             "by": by, "folds": folds, "contiguous": contiguous, "fold_column": fold_column,
             "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
             "clock_offset": arguments.time(clock_offset), "keep_units": keep_units, "keep_trials": keep_trials,
-            "stimulations": stimulations, "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
+            "stimulations": None if stimulations is None else stimulations_file(stimulations, Path(folder)),
+            "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
         }  # fmt: skip
         files = [session_file(session, Path(folder), binned=source_bin is not None, units=cast(Any, units))] if sessions is None else []
         (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))

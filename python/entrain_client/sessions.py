@@ -9,6 +9,7 @@ from typing import Any, Iterable, Mapping, Optional, Sequence, Union, cast
 import h5py
 import numpy as np
 
+from . import arguments
 from .command import EntrainError, warn
 from .units import joined
 
@@ -131,6 +132,18 @@ def trials_file(trials: Trials, folder: Path) -> str:
     table = trials.as_dataframe() if hasattr(trials, "as_dataframe") else trials
     renamed = {name: other for name, other in _PYNAPPLE_NAMES.items() if other not in table.keys()}
     return str(_save_columns({renamed.get(name, name): table[name] for name in table.keys()}, folder / "trials.csv"))
+
+
+def stimulations_file(stimulations: Trials, folder: Path) -> str:
+    """The file of a table of stimulations, which is saved in ``folder`` if it is in memory. There, times may be numbers of seconds."""
+    if isinstance(stimulations, (str, os.PathLike)):
+        return os.fspath(stimulations)
+    columns = {name: list(stimulations[name]) for name in stimulations.keys()}
+    for name in {"from", "to"} & set(columns):
+        columns[name] = [arguments.time(cell) for cell in columns[name]]
+    if "units" in columns:
+        columns["units"] = [", ".join(map(str, cell)) if np.ndim(cell) else cell for cell in columns["units"]]
+    return str(_save_columns(columns, folder / "stimulations.csv"))
 
 
 def _save_columns(table: Mapping[str, Any], file: Path) -> Path:

@@ -38,6 +38,20 @@ class StimulationsTest(unittest.TestCase):
             effects = network.perturb(10, drive=("id_in_session < 4", 0.8), during_s=(0.1, 0.4)).sessions
             self.assertEqual([(row.group, row.learned) for row in effects], [("driven", True)] * 2 + [("others", True)] * 2)
 
+    def test_takes_a_table_in_memory_with_a_direction_and_an_intensity(self) -> None:
+        lights = {
+            "name": ["blue"], "trials": ["light == 1"], "units": [[4, 5]], "from": [0.1], "to": ["400ms"], "direction": ["excite"],
+            "intensity": [1.5]}
+        with tempfile.TemporaryDirectory() as name:
+            units = {unit: spikes for unit, spikes in {**session(1), 8: session(2)[4]}.items() if unit >= 4}
+            recording = entrain.convert(units, Path(name) / "session.h5", TABLE, folds=2, stimulations=lights)
+            comparison = entrain.fit(Path(name) / "network", recording, seed=1).comparison
+            assert comparison and comparison.stimulations
+            scores = comparison.stimulations
+            self.assertEqual((scores.direction[0], scores.intensity[0], scores.paradoxical[0]), ("excite", 1.5, "yes"))
+            self.assertGreater(scores.current[0], 0)
+            self.assertAlmostEqual(scores.size_error[0], 0, delta=0.2)
+
 
 if __name__ == "__main__":
     unittest.main()
