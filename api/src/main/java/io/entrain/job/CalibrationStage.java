@@ -215,23 +215,26 @@ public final class CalibrationStage {
   private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
     double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
     double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-    Draft uncalibrated = Draft.of(draft, sigmas, afterMs);
-    SharedSteps shared = design.start().stimulations()
-        ? withStimulations(uncalibrated, design, variability)
-        : new SharedSteps(uncalibrated, design, variability, Optional.empty());
+    SharedSteps shared = sharedSteps(Draft.of(draft, sigmas, afterMs), design, variability);
     return FitMethod.of(draft.config()).calibration(shared, NeuronAttributes.read(draft(), draft.model().neurons()), overrides);
   }
 
-  /** Only a network that is not trained in its stimulated tasks can simulate them as currents. */
-  private SharedSteps withStimulations(Draft draft, FitDesign design, Optional<RecordedVariability> variability) {
+  /** Only a fit simulates stimulations as currents, since {@code init} may choose other neurons than those of the recording. */
+  private SharedSteps sharedSteps(Draft draft, FitDesign design, Optional<RecordedVariability> variability) {
     Provenance provenance = storedDraft.provenance();
+    FitSpec fit = provenance.fit();
+    boolean currents = fit != null && draft.network().stimulations().stream().anyMatch(each -> each.dose().direction().isPresent());
+    if (!currents && !design.start().stimulations()) {
+      return new SharedSteps(draft, design, variability, Optional.empty());
+    }
     RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
     TrainingSet training = TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of());
-    CellTypes types =
-        CellTypes.of(training.description().neurons(), Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT).excitatory());
-    Draft simulated = draft.trainsStimulations() ? draft : StimulationCurrents.addTo(draft, training.description(), types);
-    StimulationWeights weights = new StimulationWeights(simulated, LearnedStimulation.of(training), types);
-    return new SharedSteps(simulated, design, variability, Optional.of(weights));
+    CellTypes types = CellTypes.of(training.description().neurons(), fit == null ? null : fit.excitatory());
+    Draft simulated = currents ? StimulationCurrents.addTo(draft, training.description(), types) : draft;
+    Optional<StimulationWeights> weights = design.start().stimulations()
+        ? Optional.of(new StimulationWeights(simulated, LearnedStimulation.of(training), types))
+        : Optional.empty();
+    return new SharedSteps(simulated, design, variability, weights);
   }
 
   private PilotErrors errors(Calibration.Round round, Calibration calibration, ExperimentConfig config) {

@@ -69,7 +69,7 @@ public final class RandomTrialInputs implements TrialInputs {
    * @param trial number of the trial within its kind
    */
   public RandomTrialInputs(ExperimentConfig config, NeuronConstants constants, String kind, int trial, TaskTables tables) {
-    this(config, constants, kind, trial, tables, 0);
+    this(config, constants, kind, trial, tables, 0, tables.stimulation().map(stimulation -> stimulating(config, stimulation, false)));
   }
 
   /** As above, with a change to some neurons. Feed-forward neurons have the numbers after those of the others. */
@@ -78,10 +78,13 @@ public final class RandomTrialInputs implements TrialInputs {
     this(config, constants, kind, trial, tables, 0, Optional.of(perturbation));
   }
 
-  /** As above, for a loop in which neurons see a part of their target; see {@link TrialInputs#guidance}. */
+  /**
+   * As above, for a loop of training, in which neurons see a part of their target; see {@link TrialInputs#guidance}. It holds stimulated
+   * neurons even if they get a current in tests, because their targets include this current, which their synapses must not learn.
+   */
   public RandomTrialInputs(
       ExperimentConfig config, NeuronConstants constants, String kind, int trial, TaskTables tables, double guidance) {
-    this(config, constants, kind, trial, tables, guidance, tables.stimulation().map(stimulation -> stimulating(config, stimulation)));
+    this(config, constants, kind, trial, tables, guidance, tables.stimulation().map(stimulation -> stimulating(config, stimulation, true)));
   }
 
   private RandomTrialInputs(
@@ -118,11 +121,11 @@ public final class RandomTrialInputs implements TrialInputs {
     return new RegularSpikes(time, tables.activeInputs().get(), phases);
   }
 
-  private static NeuronPerturbation stimulating(ExperimentConfig config, Stimulation stimulation) {
+  private static NeuronPerturbation stimulating(ExperimentConfig config, Stimulation stimulation, boolean training) {
     TimeConfig time = config.time();
     int first = time.stimOffStep() + time.steps(stimulation.fromMs()) + 1;
     int last = time.stimOffStep() + time.steps(stimulation.toMs());
-    if (stimulation.current().isEmpty()) {
+    if (training || stimulation.current().isEmpty()) {
       return NeuronPerturbation.holding(first, last, stimulation.neurons(), config.population().neurons());
     }
     double[] drive = new double[config.population().neurons()];

@@ -252,7 +252,7 @@ class FeaturePairsIT {
     says.accept("fired in sequence", fitCase.inputs() == Inputs.TILED);
     says.accept("began to fire at each event", fitCase.inputs() == Inputs.CUES);
     says.accept("with a stimulation entered the fit", fitCase.has(Feature.LEARNED_STIMULATION));
-    says.accept("were simulated as currents", fitCase.paradoxical() && fitCase.inputs() == Inputs.TILED);
+    says.accept("were simulated as currents", fitCase.paradoxical());
     says.accept("were not learned: som.", fitCase.has(Feature.PREDICTED_STIMULATION));
     says.accept("were pooled", fitCase.has(Feature.POOLED));
     says.accept("No trials were held out", fitCase.has(Feature.NO_FOLDS));

@@ -9,6 +9,7 @@ import io.entrain.Perturbation;
 import io.entrain.Weights;
 import io.entrain.comparison.StimulationScore;
 import io.entrain.fit.FitSpec;
+import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.job.JobContext;
@@ -43,7 +44,7 @@ class ParadoxicalLightIT {
   Path folder;
 
   /** {@code factor}: what each mW multiplies all rates by, from 100 to 400 ms. {@code direction}: empty if it is not stated. */
-  private FitJob.Result fit(double factor, String direction, @Nullable String excitatory) {
+  private FitJob.Result fit(double factor, String direction, FitSpec spec) {
     List<String> spikes = new ArrayList<>();
     List<String> trials = new ArrayList<>();
     SplittableRandom random = new SplittableRandom(1);
@@ -67,8 +68,11 @@ class ParadoxicalLightIT {
         ConvertOptions.defaults().trials(tables.table("trials", "start_time,stop_time,light", trials)).window(0, 0.5).folds(3)
             .stimulations(lights);
     Path recording = Entrain.convert(tables.table("spikes", "unit,time,type", spikes), folder.resolve("session.h5"), options).file();
-    FitSpec spec = new FitSpec(null, null, List.of(), List.of("strong"), excitatory, false, null, 1L, List.of());
     return FitJob.run(new FitJob.Request(network(), recording, spec, FEW_TRIALS), JobContext.local(1, JobListener.NONE));
+  }
+
+  private static FitSpec spec(@Nullable String excitatory) {
+    return new FitSpec(null, null, List.of(), List.of("strong"), excitatory, false, null, 1L, List.of());
   }
 
   private Path network() {
@@ -90,7 +94,7 @@ class ParadoxicalLightIT {
 
   @Test
   void shouldSupportNothingIfTheDirectionIsNotStated() {
-    fit(0.3, "", null);
+    fit(0.3, "", spec(null));
     List<EffectVerdict> opposite = drive(-0.3);
     assertThat(opposite.getLast().changeHz()).as("the wrong effect that held neurons teach").isNegative();
     assertThat(opposite).extracting(EffectVerdict::reason).containsOnly(Reason.UNKNOWN_DIRECTION);
@@ -100,7 +104,7 @@ class ParadoxicalLightIT {
 
   @Test
   void shouldKeepGivenTypesAndSayThatTheEffectContradictsThem() {
-    FitJob.Result result = fit(0.6, "", TYPES);
+    FitJob.Result result = fit(0.6, "", spec(TYPES));
     assertThat(result.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.CELL_TYPES).singleElement()
         .extracting(Warning::message).asString().contains("weak contradicts `excitatory`", "paradoxical effect", "state the direction");
     assertThat(weightsFromInterneurons()).hasSizeGreaterThan(INHIBITORY * (UNITS - INHIBITORY)).allMatch(weight -> weight < 0);
@@ -109,7 +113,7 @@ class ParadoxicalLightIT {
 
   @Test
   void shouldLearnExcitingLightAsACurrent() {
-    FitJob.Result result = fit(0.6, "excite", TYPES);
+    FitJob.Result result = fit(0.6, "excite", spec(TYPES));
     assertThat(result.warnings()).noneMatch(warning -> warning.kind() == Warning.Kind.CELL_TYPES);
     assertThat(weightsFromInterneurons()).allMatch(weight -> weight < 0);
     assertLearnedAsACurrent(result, 0.6, 1);
@@ -120,7 +124,14 @@ class ParadoxicalLightIT {
 
   @Test
   void shouldLearnInhibitingLightAsACurrentWithoutTypes() {
-    assertLearnedAsACurrent(fit(1.3, "inhibit", null), 1.3, -1);
+    assertLearnedAsACurrent(fit(1.3, "inhibit", spec(null)), 1.3, -1);
+  }
+
+  @Test
+  void shouldGiveAnExcitingCurrentTheRecordedSignWithPulses() {
+    StimulationScore weak = scores(fit(0.6, "excite", spec(null).withInputs(Inputs.PULSES).withHidden(64))).getFirst();
+    assertThat(weak.networkHz()).isLessThan(RATE_HZ * (0.6 - 1) / 2);
+    assertThat(drive(weak.current())).extracting(EffectVerdict::reason).containsExactly(Reason.PARADOXICAL_RESPONSE, Reason.SIGN_ONLY);
   }
 
   private void assertLearnedAsACurrent(FitJob.Result result, double factor, int sign) {

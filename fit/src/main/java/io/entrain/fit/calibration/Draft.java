@@ -33,7 +33,7 @@ public record Draft(Experiment network, RicciardiTransfer[] cells, RateTable rat
   }
 
   /** Whether the network is trained in tasks with a stimulation. */
-  public boolean trainsStimulations() {
+  boolean trainsStimulations() {
     return network.trainedTasks().stream().anyMatch(task -> task.stimulation().isPresent());
   }
 
