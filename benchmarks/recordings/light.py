@@ -54,16 +54,16 @@ def pv_case(units: str, learned: str, inputs: str = "tiled", given: str = "") ->
     return f"{name}-{given}" if given else name, case
 
 
-def poisson_case(experiment: str) -> tuple[str, Case]:
+def poisson_case(experiment: str, inputs: str = "tiled") -> tuple[str, Case]:
     recording = Recording(f"poisson-{experiment}", f"dose/{experiment}_data.npz", "--window 0s:1s", dose.poisson_trials)
-    return recording.name, Case(recording, (dose.STIMULATIONS[0]["name"],), given="dose")
+    return f"{recording.name}-{inputs}", Case(recording, (dose.STIMULATIONS[0]["name"],), inputs, "dose")
 
 
 CASES = dict([
     *(pv_case("all", learned) for learned in ("none", *PV_LEVELS, "weak+strong")), pv_case("all", "medium", "pulses"),
     *(pv_case(area, "medium") for area in AREAS), pv_case("all", "none", given="types"), pv_case("all", "weak", given="types"),
     pv_case("all", "weak", given="dose"), pv_case("VISal", "weak", given="dose"), pv_case("VISal", "medium", given="dose"),
-    pv_case("VISl", "medium", given="dose"), *map(poisson_case, dose.EXPERIMENTS)])
+    pv_case("VISl", "medium", given="dose"), *map(poisson_case, dose.EXPERIMENTS), poisson_case("V1", "pulses")])
 
 
 def measure(name: str, options: argparse.Namespace) -> list[dict[str, str]]:
@@ -77,9 +77,10 @@ def measure(name: str, options: argparse.Namespace) -> list[dict[str, str]]:
         writer.writeheader()
         writer.writerows(lights)
     predicted = ",".join(light["name"] for light in lights if light["name"] not in case.learned)
+    types = ("--excitatory", f"!({lights[0]['units']})") if case.given and case.inputs != "pulses" else ()  # pulses have no cell types
     recording = replace(
         case.recording, options=f"{case.recording.options} --stimulations {shlex.quote(str(table))}",
-        fit_options=("--predict", predicted, *(("--excitatory", f"!({lights[0]['units']})") if case.given else ())))
+        fit_options=("--predict", predicted, *types))
     fit = Fit(recording, recording.fold, recording.seed, entrain, data, folder, True, ",".join(options.design), case.inputs)
     scores = fit.run()["result"]["stimulations"]
     if case.is_poisson:
