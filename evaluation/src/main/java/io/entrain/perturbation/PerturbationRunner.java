@@ -32,8 +32,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -47,6 +49,9 @@ public final class PerturbationRunner {
   /** The recovery from a percentage of the neurons is repeated for this number of random sets, each with a fraction of the trials. */
   private static final int DRAWS = 8;
   private static final double DRAW_TRIAL_FRACTION = 0.2;
+
+  /** The trials without a perturbation may take this fraction of the heap, unless those of a single period need more. */
+  private static final double REFERENCE_HEAP_FRACTION = 0.125;
 
   private final TestedNetwork intact;
   private final Path directory;
@@ -94,12 +99,7 @@ public final class PerturbationRunner {
    * @param other the same with other noise
    * @param variable whether the network has trial currents
    */
-  private record Reference(
-      boolean variable, int first, int last, TimeBins bins, List<List<TrialResponse>> trials, List<List<TrialResponse>> other) {
-    boolean fits(PlannedPerturbation perturbation) {
-      return first == perturbation.first() && last == perturbation.last();
-    }
-
+  private record Reference(boolean variable, TimeBins bins, List<List<TrialResponse>> trials, List<List<TrialResponse>> other) {
     /** Pairs of these trials with others, for each task. */
     List<TrialPairs> pairs(List<List<TrialResponse>> changed) {
       return IntStream.range(0, trials.size()).mapToObj(task -> new TrialPairs(bins, trials.get(task), changed.get(task), variable))
@@ -118,6 +118,13 @@ public final class PerturbationRunner {
     }
   }
 
+  /** The first and the last step of a perturbation, which determine its bins. */
+  private record Steps(int first, int last) {
+    static Steps of(PlannedPerturbation perturbation) {
+      return new Steps(perturbation.first(), perturbation.last());
+    }
+  }
+
   private void run(List<PerturbationChoice> choices, Consumer<PerturbationResults> results) {
     AttributeTable attributes = NeuronAttributes.read(directory, neurons);
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
@@ -125,23 +132,20 @@ public final class PerturbationRunner {
         choices.stream().map(choice -> PlannedPerturbation.of(choice, experiment, attributes, recorded, options.controls() > 0)).toList();
     List<Integer> cutSynapses = planned.stream().map(perturbation -> perturbation.cut().map(this::count).orElse(0)).toList();
     int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
-    total = trials * (2 * references(planned) + planned.size() * (1 + options.controls()));
+    List<List<PlannedPerturbation>> groups = sharingReferences(planned, trials);
+    total = trials * (2 * groups.size() + planned.size() * (1 + options.controls()));
     total += DRAWS * drawTrials() * experiment.tasks().size() * (int) planned.stream().filter(each -> each.needsDraws(experiment)).count();
-    Change alone = new Change(List.of(), null);
-    Reference reference = null;
-    for (int index = 0; index < planned.size(); index++) {
-      PlannedPerturbation perturbation = planned.get(index);
-      if (reference == null || !reference.fits(perturbation)) {
-        TimeBins bins = TimeBins.of(config.time(), perturbation.first(), perturbation.last());
-        reference = new Reference(
-            experiment.trialCurrents().isPresent(),
-            perturbation.first(), perturbation.last(), bins, respond(intact, bins, 0, alone, null),
-            respond(intact, bins, options.trials(), alone, null));
+    int index = 0;
+    for (List<PlannedPerturbation> group : groups) {
+      List<Steps> periods = group.stream().map(Steps::of).distinct().toList();
+      List<Reference> references = references(periods);
+      for (PlannedPerturbation perturbation : group) {
+        Reference reference = references.get(periods.indexOf(Steps.of(perturbation)));
+        TestedNetwork changed = perturbation.cut().map(intact::without).orElse(intact);
+        PerturbationResults tested = test(perturbation, reference, changed, attributes, cutSynapses.get(index++));
+        PerturbationResultsFile.write(directory, tested);
+        results.accept(tested);
       }
-      TestedNetwork changed = perturbation.cut().map(intact::without).orElse(intact);
-      PerturbationResults tested = test(perturbation, reference, changed, attributes, cutSynapses.get(index));
-      PerturbationResultsFile.write(directory, tested);
-      results.accept(tested);
     }
   }
 
@@ -153,12 +157,36 @@ public final class PerturbationRunner {
     return synapses;
   }
 
-  /** How often trials without a perturbation are needed with other bins than before. */
-  private static int references(List<PlannedPerturbation> planned) {
-    return (int) IntStream.range(0, planned.size())
-        .filter(
-            i -> i == 0 || planned.get(i).first() != planned.get(i - 1).first() || planned.get(i).last() != planned.get(i - 1).last())
-        .count();
+  /**
+   * Divides perturbations, in their order, into groups for which the trials without a perturbation are simulated once. Their spikes are
+   * counted in other bins for each period, so a group has as many periods as fit into the memory.
+   */
+  private List<List<PlannedPerturbation>> sharingReferences(List<PlannedPerturbation> planned, int trials) {
+    int bins = TimeBins.of(config.time(), planned.getFirst().first(), planned.getFirst().last()).count();
+    double bytesPerPeriod = 2.0 * trials * neurons * (Short.BYTES * bins + Double.BYTES * TimeBins.Period.values().length);
+    double maxPeriods = Math.max(1, REFERENCE_HEAP_FRACTION * Runtime.getRuntime().maxMemory() / bytesPerPeriod);
+    List<List<PlannedPerturbation>> groups = new ArrayList<>();
+    Set<Steps> periods = new HashSet<>();
+    for (PlannedPerturbation perturbation : planned) {
+      periods.add(Steps.of(perturbation));
+      if (groups.isEmpty() || periods.size() > maxPeriods) {
+        groups.add(new ArrayList<>());
+        periods.retainAll(Set.of(Steps.of(perturbation)));
+      }
+      groups.getLast().add(perturbation);
+    }
+    return groups;
+  }
+
+  /** Simulates the trials without a perturbation, and returns them in the bins of each period. */
+  private List<Reference> references(List<Steps> periods) {
+    List<TimeBins> bins = periods.stream().map(period -> TimeBins.of(config.time(), period.first(), period.last())).toList();
+    Change alone = new Change(List.of(), null);
+    List<List<TrialResponse>> trials = simulate(intact, bins, 0, options.trials(), alone, null);
+    List<List<TrialResponse>> other = simulate(intact, bins, options.trials(), options.trials(), alone, null);
+    boolean variable = experiment.trialCurrents().isPresent();
+    return IntStream.range(0, bins.size()).mapToObj(i -> new Reference(variable, bins.get(i), byTask(trials, i), byTask(other, i)))
+        .toList();
   }
 
   private PerturbationResults test(
@@ -174,7 +202,7 @@ public final class PerturbationRunner {
       BitSet set = sets.draw(control);
       controls.add(NeuronSet.of(set, ratesHz, units));
       List<TrialPairs> responses =
-          reference.pairs(respond(network, bins, 0, new Change(List.of(), perturbation.of(set, neurons)), null));
+          reference.pairs(respond(network, bins, options.trials(), new Change(List.of(), perturbation.of(set, neurons)), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
     }
     List<Members> groups = perturbation.groups(attributes, units);
@@ -214,7 +242,7 @@ public final class PerturbationRunner {
     List<Double> recoveries = new ArrayList<>();
     for (int draw = 0; draw < DRAWS; draw++) {
       Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), neurons));
-      List<List<TrialResponse>> changed = respond(intact, reference.bins(), 0, drawTrials(), change, null);
+      List<List<TrialResponse>> changed = respond(intact, reference.bins(), drawTrials(), change, null);
       recoveries.add(Recovery.meanAtEnd(reference.bins(), reference.other(), reference.trials(), changed, units.count()));
     }
     return recoveries;
@@ -233,7 +261,7 @@ public final class PerturbationRunner {
     Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), neurons));
     SpikeFormat format = options.spikes();
     if (format == null) {
-      return respond(network, bins, 0, change, null);
+      return respond(network, bins, options.trials(), change, null);
     }
     Path folder = PerturbationResultsFile.folder(directory, perturbation.choice());
     Directories.create(folder);
@@ -243,7 +271,7 @@ public final class PerturbationRunner {
     TimeConfig time = config.time();
     try (SpikeLog log = new SpikeLog(file, options.trials() * experiment.tasks().size(), all, time.steps(), time.dtMs())) {
       Spikes spikes = new Spikes(log, experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList());
-      List<List<TrialResponse>> responses = respond(network, bins, 0, change, spikes);
+      List<List<TrialResponse>> responses = respond(network, bins, options.trials(), change, spikes);
       List<InputBalance> balances = network.balances(spikes.totals());
       SpikeFile.Origin origin =
           new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances, units, false);
@@ -255,14 +283,22 @@ public final class PerturbationRunner {
   /** Where the spikes of trials go. */
   private record Spikes(SpikeLog log, List<SpikeTotals> totals) {}
 
-  /** Simulates trials of all tasks. Returns the responses, [task][trial]. */
-  private List<List<TrialResponse>> respond(
-      TestedNetwork network, TimeBins bins, int firstTrial, Change change, @Nullable Spikes spikes) {
-    return respond(network, bins, firstTrial, options.trials(), change, spikes);
+  /** Simulates the first {@code count} trials of each task. Returns the responses, [task][trial]. */
+  private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, int count, Change change, @Nullable Spikes spikes) {
+    return byTask(simulate(network, List.of(bins), 0, count, change, spikes), 0);
   }
 
-  private List<List<TrialResponse>> respond(
-      TestedNetwork network, TimeBins bins, int firstTrial, int count, Change change, @Nullable Spikes spikes) {
+  /** The responses in one set of bins, [task][trial], from the result of {@link #simulate}. */
+  private List<List<TrialResponse>> byTask(List<List<TrialResponse>> trials, int binning) {
+    int tasks = experiment.tasks().size();
+    return IntStream.range(0, tasks)
+        .mapToObj(task -> IntStream.range(0, trials.size() / tasks).mapToObj(i -> trials.get(i * tasks + task).get(binning)).toList())
+        .toList();
+  }
+
+  /** Simulates trials, in which the tasks take turns. Returns the response of each trial in each set of bins. */
+  private List<List<TrialResponse>> simulate(
+      TestedNetwork network, List<TimeBins> bins, int firstTrial, int count, Change change, @Nullable Spikes spikes) {
     int tasks = experiment.tasks().size();
     List<TrialBatch.Trial> trials = IntStream.range(0, count * tasks) // numbered as in a test without perturbation
         .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks))
@@ -270,7 +306,7 @@ public final class PerturbationRunner {
     // The standard errors of effects need independent trials.
     TrialBatch batch = new TrialBatch(TestRunner.STREAM, false, trials, change.neurons(), change.feedForwardRates());
     CurrentMeter meter = network.meter(ResponseRecorder.currents(config.time(), bins));
-    List<TrialResponse> responses = network.run(batch, meter, (index, inputs, simulation) -> {
+    return network.run(batch, meter, (index, inputs, simulation) -> {
       int task = index % tasks;
       ResponseRecorder recorder = new ResponseRecorder(config.time(), neurons, bins);
       TrialObserver observer = spikes == null
@@ -279,9 +315,7 @@ public final class PerturbationRunner {
               .and(spikes.totals().get(task).trial(inputs).observe(range));
       TestedNetwork.Outcome outcome = simulation.apply(observer);
       progress.advanced("trials", done.incrementAndGet(), total);
-      return recorder.response(outcome.currents());
+      return recorder.responses(outcome.currents());
     }, _ -> {});
-    return IntStream.range(0, tasks)
-        .mapToObj(task -> IntStream.range(0, count).mapToObj(trial -> responses.get(trial * tasks + task)).toList()).toList();
   }
 }

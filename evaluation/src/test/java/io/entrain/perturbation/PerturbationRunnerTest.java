@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
@@ -140,6 +141,25 @@ class PerturbationRunnerTest {
     assertThat(Files.readAllBytes(PerturbationResultsFile.file(directory, one.choice()))).isEqualTo(file);
     assertThat(one.tasks().getFirst().perturbation().in(Period.BEFORE).changeHz()).isEqualTo(new Estimate(0, 0));
     assertThat(one.tasks().getFirst().perturbation().in(Period.DURING).changeHz().mean()).isNotZero();
+  }
+
+  @Test
+  void shouldSimulateTheTrialsWithoutAPerturbationOnceForSeveralPeriods() throws IOException {
+    new SmallExperiment(directory, "sig = 0.3").init();
+    Change half = new Change.Silence("50%");
+    List<PerturbationChoice> choices = List.of(
+        new PerturbationChoice("", half, 20.0, 90.0), new PerturbationChoice("", half, 75.0, null),
+        new PerturbationChoice("", new Change.Drive("50%", 0.2), 20.0, 90.0));
+    AtomicInteger simulated = new AtomicInteger();
+
+    PerturbationRunner.run(LocalExperiment.open(directory), choices, pairs(3, 2), (_, _, _) -> simulated.incrementAndGet(), _ -> {});
+
+    assertThat(simulated).hasValue(3 * (2 + choices.size()));
+    for (PerturbationChoice choice : choices) {
+      byte[] together = Files.readAllBytes(PerturbationResultsFile.file(directory, choice));
+      test(choice.change(), choice.fromMs(), choice.toMs(), pairs(3, 1));
+      assertThat(PerturbationResultsFile.file(directory, choice)).hasBinaryContent(together);
+    }
   }
 
   @Test
