@@ -29,6 +29,7 @@ import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ public final class PerturbJob {
    * @param checkpoint as in {@link TestJob.Request}
    * @param spikes format of a file with the spikes in the perturbed trials; null: none
    * @param recording the converted recording that the network has learned; null: where the directory has recorded it
+   * @param seed as in {@link TestJob.Request}
+   * @param folder gets the files, so that the stored perturbations stay as they are; null: the data directory gets them
    */
   public record Request(
       Path directory,
@@ -59,7 +62,17 @@ public final class PerturbJob {
       int controls,
       @Nullable RestorePoint checkpoint,
       @Nullable SpikeFormat spikes,
-      @Nullable Path recording) {}
+      @Nullable Path recording,
+      @Nullable Long seed,
+      @Nullable Path folder) {
+
+    /** A request for the usual trials, whose results are stored in the data directory. */
+    public Request(
+        Path directory, @Nullable Change change, @Nullable String from, @Nullable String to, TimeOrigin origin, @Nullable Path file,
+        int trials, int controls, @Nullable RestorePoint checkpoint, @Nullable SpikeFormat spikes, @Nullable Path recording) {
+      this(directory, change, from, to, origin, file, trials, controls, checkpoint, spikes, recording, null, null);
+    }
+  }
 
   /**
    * The effect of one perturbation, which is reported as soon as it is known.
@@ -117,7 +130,8 @@ public final class PerturbJob {
     PerturbationOptions options = new PerturbationOptions(
         request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null),
         reporter.context().parallelism(),
-        spikes);
+        spikes, request.seed(), request.folder());
+    Path folder = Objects.requireNonNullElse(request.folder(), path);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     EffectReview review = new EffectReview(StoredNetwork.in(directory), neurons, recording, reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
@@ -125,14 +139,14 @@ public final class PerturbJob {
       PerturbationRunner.run(reporter.context().experiment(directory, hardware), choices, options, reporter, results -> {
         List<EffectVerdict> verdicts = review.verdicts(results, results.groups());
         List<Path> files = new ArrayList<>();
-        files.add(PerturbationResultsFile.file(path, results.choice()));
-        files.add(VerdictTable.write(results, verdicts, path, recorded, review.recordingSha256()));
+        files.add(PerturbationResultsFile.file(folder, results.choice()));
+        files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
         if (spikes != null) {
-          files.add(PerturbationResultsFile.folder(path, results.choice()).resolve(spikes.fileName()));
+          files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));
         }
         List<SessionEffect> sessions = review.bySession(results);
         if (!sessions.isEmpty()) {
-          files.add(VerdictTable.writeSessions(results, sessions, path));
+          files.add(VerdictTable.writeSessions(results, sessions, folder));
         }
         List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
         measured.add(new Effect(results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts), limits));

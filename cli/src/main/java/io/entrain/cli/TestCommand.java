@@ -116,28 +116,15 @@ final class TestCommand extends BaseCommand {
     RestorePoint checkpoint = OptionConverters.Checkpoint.point(restore);
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
     boolean submitted = submission.given(spec());
-    if ((seed != null || folder != null || independent) && (submitted || perturbation.given())) {
+    if ((seed != null || folder != null || independent) && submitted) {
       throw new ConfigException(
-          (seed != null ? "--seed" : independent ? "--independent" : "--save-in")
-              + ": applies only to a test on this machine without a perturbation");
+          (seed != null ? "--seed" : independent ? "--independent" : "--save-in") + ": applies only to a test on this machine");
     }
     if (perturbation.given()) {
       if (submitted) {
         throw new ConfigException("--submit: submit a perturbation with 'entrain perturb', whose times count from the alignment event");
       }
-      if (neurons != null || spikes != null && OptionConverters.Neurons.indices(spikes) != null) {
-        throw new ConfigException(
-            "--neurons: cannot be combined with a perturbation, whose results contain all neurons; --spikes must be all");
-      }
-      PerturbJob.Request request = new PerturbJob.Request(
-          directory, PerturbationOutput.change(perturbation), from, to, TimeOrigin.STIMULUS_END, perturbation.file,
-          trials == null ? PerturbationOptions.TRIALS : trials, perturbation.controls, checkpoint, spikes == null ? null : spikeFormat,
-          perturbation.recording);
-      try (PerturbationOutput console = new PerturbationOutput(screen, directory, noPlot ? null : format)) {
-        PerturbJob.run(request, console.context(threads.given(), gpu.count(), 1));
-        console.printLegend();
-      }
-      return ExitCode.OK;
+      return perturb(screen);
     }
     if (from != null || to != null || perturbation.controls > 0 || perturbation.recording != null) {
       throw new ConfigException("--recording, --from, --to, --controls: need --silence, --drive, --cut or --perturbations");
@@ -151,6 +138,29 @@ final class TestCommand extends BaseCommand {
       return submission.submit(this, directory, job, outputFormat.json());
     }
     TestOutput.run(request, screen, noPlot || folder != null ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
+    return ExitCode.OK;
+  }
+
+  private int perturb(Screen screen) {
+    if (neurons != null || spikes != null && OptionConverters.Neurons.indices(spikes) != null) {
+      throw new ConfigException(
+          "--neurons: cannot be combined with a perturbation, whose results contain all neurons; --spikes must be all");
+    }
+    if (independent) {
+      throw new ConfigException("--independent: applies only to a test without a perturbation; perturbed trials are always independent");
+    }
+    if (seed != null && folder == null) {
+      throw new ConfigException("--seed " + seed + ": needs --save-in with a perturbation, because all stored ones have the same trials");
+    }
+    PerturbJob.Request request = new PerturbJob.Request(
+        directory, PerturbationOutput.change(perturbation), from, to, TimeOrigin.STIMULUS_END, perturbation.file,
+        trials == null ? PerturbationOptions.TRIALS : trials, perturbation.controls, OptionConverters.Checkpoint.point(restore),
+        spikes == null ? null : SpikeFormat.parse(spikesFormat), perturbation.recording, seed, folder);
+    Format format = noPlot || folder != null ? null : Format.parse(figures.name());
+    try (PerturbationOutput console = new PerturbationOutput(screen, directory, format)) {
+      PerturbJob.run(request, console.context(threads.given(), gpu.count(), 1));
+      console.printLegend();
+    }
     return ExitCode.OK;
   }
 

@@ -3,6 +3,7 @@ package io.entrain.perturbation;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.metrics.SpikeFormat;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param restorePoint checkpoint to test; null: the newest, or the untrained network if there is none
  * @param threads number of trials that run in parallel
  * @param spikes format of a file with the spikes of all neurons in the trials with the perturbation; null: none
+ * @param seed chooses other random numbers for the trials, as in a test; null: the usual ones of the network
+ * @param folder takes the place of the data directory for the files that are written; null: there is no such folder
  */
 public record PerturbationOptions(
-    int trials, int controls, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeFormat spikes) {
+    int trials, int controls, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeFormat spikes, @Nullable Long seed,
+    @Nullable Path folder) {
   /** Number of pairs if the user does not say how many. */
   public static final int TRIALS = 20;
 
@@ -27,8 +31,8 @@ public record PerturbationOptions(
     ConfigException.requireAtLeast(1, "threads", threads);
   }
 
-  /** Options of a test that writes no spikes. */
+  /** Options of a test with the usual trials that writes no spikes. */
   public PerturbationOptions(int trials, int controls, @Nullable RestorePoint restorePoint, int threads) {
-    this(trials, controls, restorePoint, threads, null);
+    this(trials, controls, restorePoint, threads, null, null, null);
   }
 }

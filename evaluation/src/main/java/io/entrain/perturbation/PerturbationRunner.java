@@ -34,6 +34,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,6 +56,9 @@ public final class PerturbationRunner {
 
   private final TestedNetwork intact;
   private final Path directory;
+
+  /** Gets the files; usually the data directory. */
+  private final Path destination;
   /** Without the tasks in which neurons were stimulated. */
   private final Experiment experiment;
   private final Experiment complete;
@@ -69,6 +73,7 @@ public final class PerturbationRunner {
   private PerturbationRunner(LocalExperiment opened, PerturbationOptions options, ProgressListener progress) {
     intact = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
     directory = opened.directory().path();
+    destination = Objects.requireNonNullElse(options.folder(), directory);
     complete = intact.experiment();
     experiment = complete.undisturbed();
     config = experiment.config();
@@ -143,7 +148,7 @@ public final class PerturbationRunner {
         Reference reference = references.get(periods.indexOf(Steps.of(perturbation)));
         TestedNetwork changed = perturbation.cut().map(intact::without).orElse(intact);
         PerturbationResults tested = test(perturbation, reference, changed, attributes, cutSynapses.get(index++));
-        PerturbationResultsFile.write(directory, tested);
+        PerturbationResultsFile.write(destination, tested);
         results.accept(tested);
       }
     }
@@ -263,7 +268,7 @@ public final class PerturbationRunner {
     if (format == null) {
       return respond(network, bins, options.trials(), change, null);
     }
-    Path folder = PerturbationResultsFile.folder(directory, perturbation.choice());
+    Path folder = PerturbationResultsFile.folder(destination, perturbation.choice());
     Directories.create(folder);
     Path file = folder.resolve(format.fileName());
     boolean[] all = new boolean[neurons];
@@ -304,7 +309,7 @@ public final class PerturbationRunner {
         .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks))
         .toList();
     // The standard errors of effects need independent trials.
-    TrialBatch batch = new TrialBatch(TestRunner.STREAM, false, trials, change.neurons(), change.feedForwardRates());
+    TrialBatch batch = new TrialBatch(TestRunner.stream(options.seed()), false, trials, change.neurons(), change.feedForwardRates());
     CurrentMeter meter = network.meter(ResponseRecorder.currents(config.time(), bins));
     return network.run(batch, meter, (index, inputs, simulation) -> {
       int task = index % tasks;

@@ -112,8 +112,9 @@ public final class TestRunner {
     };
   }
 
-  private String stream() {
-    return options.seed() == null ? STREAM : STREAM + " with seed " + options.seed();
+  /** The random numbers of trials with a seed; null: the usual ones. */
+  public static String stream(@Nullable Long seed) {
+    return seed == null ? STREAM : STREAM + " with seed " + seed;
   }
 
   private boolean[] recorded(int @Nullable [] neurons) {
@@ -174,7 +175,7 @@ public final class TestRunner {
     }
     CurrentMeter meter = network.meter(CurrentMeter.Request.ofTest(new int[0]));
     AtomicInteger finished = new AtomicInteger();
-    network.run(TrialBatch.of(stream(), isAntithetic(), CHOICE_TRIALS, tasks), meter, (trial, _, simulation) -> {
+    network.run(TrialBatch.of(stream(options.seed()), isAntithetic(), CHOICE_TRIALS, tasks), meter, (trial, _, simulation) -> {
       TestedNetwork.Outcome _ = simulation.apply(TrialObserver.NONE);
       progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
       return trial;
@@ -238,7 +239,7 @@ public final class TestRunner {
   /** Runs all trials of all tasks. Returns them in order of trial, then task. */
   private List<TimedTrial> runAll(CurrentMeter meter, TrainingListener listener) {
     int tasks = experiment.tasks().size();
-    TrialBatch batch = TrialBatch.of(stream(), isAntithetic(), options.trials(), tasks);
+    TrialBatch batch = TrialBatch.of(stream(options.seed()), isAntithetic(), options.trials(), tasks);
     AtomicInteger next = new AtomicInteger();
     return network.run(batch, meter, (trial, inputs, simulation) -> {
       TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);
