@@ -9,6 +9,8 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
@@ -83,6 +85,7 @@ public final class PerturbJob {
    * @param recorded what is known of the trials that the network has learned
    * @param doubt the warning, if an effect is doubted
    * @param limits the warnings about what the network was not made for, and about its recovery
+   * @param caveats the warnings that are about the network, and hold for other perturbations too
    */
   public record Effect(
       PerturbationResults results,
@@ -93,7 +96,8 @@ public final class PerturbJob {
       AttributeTable neurons,
       Optional<RecordedTrials> recorded,
       Optional<Warning> doubt,
-      List<Warning> limits) implements JobEvent {
+      List<Warning> limits,
+      List<Warning> caveats) implements JobEvent {
     /** All warnings about this perturbation. */
     public List<Warning> warnings() {
       return Stream.concat(doubt.stream(), limits.stream()).toList();
@@ -133,7 +137,8 @@ public final class PerturbJob {
         spikes, request.seed(), request.folder());
     Path folder = Objects.requireNonNullElse(request.folder(), path);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
-    EffectReview review = new EffectReview(StoredNetwork.in(directory), neurons, recording, reporter);
+    StoredNetwork network = StoredNetwork.in(directory);
+    EffectReview review = new EffectReview(network, neurons, recording, reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();
       PerturbationRunner.run(reporter.context().experiment(directory, hardware), choices, options, reporter, results -> {
@@ -149,23 +154,46 @@ public final class PerturbJob {
           files.add(VerdictTable.writeSessions(results, sessions, folder));
         }
         List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
-        measured.add(new Effect(results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts), limits));
-        reporter.report(measured.getLast());
+        List<Warning> caveats = caveats(results, network, neurons, recorded);
+        Effect effect = new Effect(
+            results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts), limits, caveats);
+        saveReview(effect, folder);
+        measured.add(effect);
+        reporter.report(effect);
       });
       return measured;
     }, reporter.context());
-    if (recorded.isPresent() && effects.getLast().results().tasks().size() > 1 && FitMethod.of(config).signalsCondition()) {
-      reporter.warn(
-          Warning.Kind.BUILT_IN_RECOVERY,
-          "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "
-              + "perturbation. "
-              + "For a network that has to remember the condition, fit with `inputs` pulses.");
+    if (request.file() != null) {
+      PerturbationResultsFile.writeScan(folder, request.file(), choices);
     }
-    if (choices.stream().anyMatch(choice -> InferredSigns.areUsedBy(choice.change().condition(), neurons))) {
-      InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
-    }
+    effects.stream().flatMap(effect -> effect.caveats().stream()).distinct().forEach(reporter::warn);
     effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);
     return new Result(effects, reporter.warnings());
+  }
+
+  private static List<Warning> caveats(
+      PerturbationResults results, StoredNetwork network, AttributeTable neurons, Optional<RecordedTrials> recorded) {
+    List<Warning> caveats = new ArrayList<>();
+    if (recorded.isPresent() && results.tasks().size() > 1 && FitMethod.of(network.config()).signalsCondition()) {
+      caveats.add(
+          new Warning(
+              Warning.Kind.BUILT_IN_RECOVERY,
+              "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "
+                  + "perturbation. For a network that has to remember the condition, fit with `inputs` pulses."));
+    }
+    if (InferredSigns.areUsedBy(results.choice().change().condition(), neurons)) {
+      InferredSigns.warning(network).ifPresent(caveats::add);
+    }
+    return caveats;
+  }
+
+  /** What is stored beside the numbers of a perturbation, so that it can be opened again with its verdicts and warnings. */
+  private record Review(
+      int formatVersion, List<EffectVerdict> effects, List<SessionEffect> sessions, List<Warning> warnings, List<Warning> caveats) {}
+
+  private static void saveReview(Effect effect, Path folder) {
+    Review review = new Review(1, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats());
+    AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, effect.results().choice()), Json.pretty(Json.of(review)) + "\n");
   }
 
   private static List<PerturbationChoice> choices(Request request, Optional<RecordedTrials> recorded) {

@@ -276,6 +276,7 @@ final class PerturbationOutput extends JobConsole {
     fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
     fields.put("effects", effect.verdicts());
     fields.put("sessions", effect.sessions());
+    fields.put("caveats", effect.caveats());
     return fields;
   }
 }

@@ -50,7 +50,8 @@ final class VerdictOutput extends JobConsole {
       List<Double> recoveryDraws,
       @Nullable TimeJump timeJump,
       List<Path> files,
-      List<Warning> warnings) {}
+      List<Warning> warnings,
+      List<Warning> caveats) {}
 
   private final Path directory;
   private final @Nullable Format figures;
@@ -109,7 +110,7 @@ final class VerdictOutput extends JobConsole {
         new Fields(
             results.choice().change().text(), fromS, toS, results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
             effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
-            results.recoveryDraws(), results.timeJump().orElse(null), files, effect.warnings()));
+            results.recoveryDraws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
   }
 
   static TextTable table(List<EffectVerdict> verdicts) {

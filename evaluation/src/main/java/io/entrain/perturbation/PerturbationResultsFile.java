@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
+import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.hdf5.FileHeader;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -69,6 +71,18 @@ public final class PerturbationResultsFile {
 
   public static Path file(Path directory, PerturbationChoice choice) {
     return directory.resolve(FOLDER).resolve(choice.fileName() + ENDING);
+  }
+
+  /** The file with the verdicts and warnings of a perturbation. */
+  public static Path reviewFile(Path directory, PerturbationChoice choice) {
+    return directory.resolve(FOLDER).resolve(choice.fileName() + ".json");
+  }
+
+  /** Lists the names of the perturbations that were read from a table, in a file that is named after this table. */
+  public static void writeScan(Path directory, Path table, List<PerturbationChoice> choices) {
+    String name = String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "");
+    String lines = choices.stream().map(choice -> choice.fileName() + "\n").collect(Collectors.joining());
+    AtomicFile.writeText(directory.resolve(FOLDER).resolve(name + "-scan.txt"), lines);
   }
 
   /**
