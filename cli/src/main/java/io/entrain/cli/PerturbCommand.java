@@ -3,6 +3,7 @@ package io.entrain.cli;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
 import io.entrain.job.PerturbJob;
+import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.plot.Format;
@@ -35,7 +36,7 @@ final class PerturbCommand extends BaseCommand {
   private SharedOptions.Figures figures;
 
   @Mixin
-  private SharedOptions.Output outputFormat;
+  private SharedOptions.OutputWithProgress outputFormat;
 
   @Mixin
   private PerturbationArguments perturbation;
@@ -71,6 +72,9 @@ final class PerturbCommand extends BaseCommand {
       description = "Checkpoint to perturb: loop R, 'best' or 'latest' (default: " + SharedOptions.DEFAULT_CHECKPOINT + ").")
   private @Nullable String restore;
 
+  @Option(names = "--spikes", paramLabel = "all", description = "Keep the spikes of all neurons in the perturbed trials.")
+  private @Nullable String spikes;
+
   @Option(names = "--no-plot", description = "Draw no figure, and write no tables of single neurons.")
   private boolean noPlot;
 
@@ -80,17 +84,21 @@ final class PerturbCommand extends BaseCommand {
     if (!perturbation.given()) {
       throw new ConfigException("a perturbation is missing: give --silence, --drive, --cut, --shift, --strength, --mix or --perturbations");
     }
+    if (spikes != null && !spikes.equals("all")) {
+      throw new ConfigException("--spikes " + spikes + ": must be all, because the results of a perturbation contain all neurons");
+    }
     PerturbJob.Request request = new PerturbJob.Request(
         directory, PerturbationOutput.change(perturbation), from, to, TimeOrigin.ALIGNMENT_EVENT, perturbation.file, trials,
-        perturbation.controls, OptionConverters.Checkpoint.point(restore), null, perturbation.recording);
+        perturbation.controls, OptionConverters.Checkpoint.point(restore), spikes == null ? null : SpikeFormat.SONATA,
+        perturbation.recording);
     if (submission.given(spec())) {
       Job job = new Job.Perturb(
           perturbation.changes(), Objects.toString(perturbation.file, null), from, to, trials, perturbation.controls, restore,
-          Objects.toString(perturbation.recording, null), noPlot, figures.name());
+          Objects.toString(perturbation.recording, null), noPlot, figures.name(), spikes);
       return submission.submit(this, directory, job, outputFormat.json());
     }
     VerdictOutput
-        .run(request, screen(outputFormat.json()), noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
+        .run(request, outputFormat.screen(out(), err()), noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
     return ExitCode.OK;
   }
 }

@@ -113,8 +113,8 @@ final class JobStages {
     return new PerturbJob.Request(
         directory, Change.ofOption(perturb.change()), perturb.from(), perturb.to(), TimeOrigin.ALIGNMENT_EVENT,
         path(perturb.perturbations()),
-        Objects.requireNonNullElse(perturb.trials(), PerturbationOptions.TRIALS), perturb.controls(), checkpoint(perturb.restore()), null,
-        path(perturb.recording()));
+        Objects.requireNonNullElse(perturb.trials(), PerturbationOptions.TRIALS), perturb.controls(), checkpoint(perturb.restore()),
+        perturb.spikes() == null ? null : SpikeFormat.SONATA, path(perturb.recording()));
   }
 
   private static @Nullable Path path(@Nullable String file) {

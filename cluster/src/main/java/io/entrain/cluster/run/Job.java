@@ -1,11 +1,13 @@
 package io.entrain.cluster.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.PortablePaths;
+import io.entrain.files.SafeText;
 import io.entrain.fit.FitSpec;
 import io.entrain.provenance.InitSources;
 import io.entrain.sweep.SweptParameter;
@@ -246,6 +248,8 @@ public sealed interface Job {
    * {@code entrain perturb}.
    *
    * @param change one option with its value, such as {@code silence} with {@code 10%}; empty if there is a file of {@code perturbations}
+   * @param spikes {@code all} keeps the spikes of the perturbed trials; null: none are kept. It is then left out of JSON, because
+   *     earlier releases refuse this field
    */
   record Perturb(
       Map<String, String> change,
@@ -257,7 +261,8 @@ public sealed interface Job {
       @Nullable String restore,
       @Nullable String recording,
       boolean noPlot,
-      @Nullable String format) implements Job {
+      @Nullable String format,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String spikes) implements Job {
 
     /**
      * @throws ConfigException if there is not exactly one change or file, or a number is out of range
@@ -270,6 +275,16 @@ public sealed interface Job {
       change = Map.copyOf(change);
       requireAtLeast(1, "trials", trials);
       requireAtLeast(0, "controls", controls);
+      if (spikes != null && !spikes.equals("all")) {
+        throw new ConfigException("settings.job.spikes = " + SafeText.quoted(spikes) + ": must be all, or absent");
+      }
+    }
+
+    /** A job that keeps no spikes. */
+    public Perturb(
+        Map<String, String> change, @Nullable String perturbations, @Nullable String from, @Nullable String to, @Nullable Integer trials,
+        int controls, @Nullable String restore, @Nullable String recording, boolean noPlot, @Nullable String format) {
+      this(change, perturbations, from, to, trials, controls, restore, recording, noPlot, format, null);
     }
 
     @Override
@@ -279,14 +294,14 @@ public sealed interface Job {
 
     /** The same job with the recording that its network has learned. */
     public Perturb withRecording(String file) {
-      return new Perturb(change, perturbations, from, to, trials, controls, restore, file, noPlot, format);
+      return new Perturb(change, perturbations, from, to, trials, controls, restore, file, noPlot, format, spikes);
     }
 
     @Override
     public Perturb withFiles(UnaryOperator<String> rename) {
       return new Perturb(
           change, perturbations == null ? null : rename.apply(perturbations), from, to, trials, controls, restore,
-          recording == null ? null : rename.apply(recording), noPlot, format);
+          recording == null ? null : rename.apply(recording), noPlot, format, spikes);
     }
   }
 

@@ -25,7 +25,7 @@ class ControlProtocolTest {
         new Job.CrossValidate("s.h5", FitSpec.DEFAULT.withSeed(3L), 2),
         new Job.Fit("s.h5", new FitSpec(2, Inputs.CUES, List.of("go"), List.of(), null, true, 9, Long.MAX_VALUE, List.of("K = 9")), "png"),
         new Job.Test(3, "1:4", "best", "all", "npz", true, null),
-        new Job.Perturb(Map.of("silence", "10%"), null, "0s", "1s", 5, 2, null, "s.h5", false, "svg"))
+        new Job.Perturb(Map.of("silence", "10%"), null, "0s", "1s", 5, 2, null, "s.h5", false, "svg", "all"))
         .map(
             job -> new RunView(
                 "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null),
