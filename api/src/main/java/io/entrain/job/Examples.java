@@ -37,9 +37,21 @@ public final class Examples {
   /** Writes the synthetic recording unless the file exists. Returns whether it has areas; that of earlier releases has none. */
   public static boolean prepareRecording(Path file) {
     if (!Files.exists(file)) {
-      Directories.create(Directories.of(file));
-      ExampleSession.write(file, Release.signature());
+      writeRecording(file);
     }
     return ConversionAdvice.session(file).neurons().has(TestResults.AREA);
+  }
+
+  /**
+   * Writes the synthetic recording to a new file.
+   *
+   * @throws ConfigException if the file exists
+   */
+  public static void writeRecording(Path file) {
+    if (Files.exists(file)) {
+      throw new ConfigException(file + ": exists already; give the name of a new file");
+    }
+    Directories.create(Directories.of(file));
+    ExampleSession.write(file, Release.signature());
   }
 }

@@ -46,7 +46,7 @@ final class EntrainCommand implements Runnable {
           new Group(
               "Work step by step", PlanCommand.class, InitCommand.class, TrainCommand.class, TestCommand.class, CompareCommand.class,
               AnalyseCommand.class, SweepCommand.class, PlotCommand.class, PageCommand.class, ExportCommand.class, ImportCommand.class,
-              ResultsCommand.class, ParamCommand.class, ShellCommand.class),
+              ResultsCommand.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
           new Group(
               "Run a cluster", NodeCommand.class, CertsCommand.class, AccessCommand.class, NodesCommand.class, NodesCommand.Drain.class),
           new Group(

@@ -95,7 +95,7 @@ final class AnyInput {
           words.addAll(List.of("--config", folder.resolve("node.conf").toString(), "--token", folder.resolve("empty").toString()));
       case "access" -> words.addAll(List.of(text(), "--token", folder.resolve("token").toString())); // not the one of the user
       case "init" -> words.add(1, random.nextBoolean() ? described.toString() : folder.resolve("file").toString());
-      case "quickstart", "certs" -> words.add(1, one(List.of(described.toString(), folder.resolve("file").toString())));
+      case "quickstart", "example", "certs" -> words.add(1, one(List.of(described.toString(), folder.resolve("file").toString())));
       default -> {
         for (ArgSpec positional : command.positionalParameters()) {
           words.add(value(positional));

@@ -52,6 +52,15 @@ class QuickstartIT {
   }
 
   @Test
+  void shouldReplaceNoFileWithTheExampleRecording() throws IOException {
+    Path file = Files.writeString(temporary.resolve("session.h5"), "mine");
+    CommandRun run = CommandRun.of("example", file);
+    assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains(file + ": exists already");
+    assertThat(file).hasContent("mine");
+  }
+
+  @Test
   void shouldWriteAMissingParameterFileForInit() throws IOException {
     assertThat(NewParameterFile.writeIfMissing(temporary.resolve("new"), ConfigTemplate.DEFAULTS)).isTrue();
     CommandRun parameters = CommandRun.of("param", temporary.resolve("new"));
