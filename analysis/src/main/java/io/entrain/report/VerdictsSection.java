@@ -30,6 +30,7 @@ final class VerdictsSection {
       course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
       course.set("mean_change_hz", Series.numbers(mean.changeHz()));
       course.set("recovery", Series.numbers(mean.recovery()));
+      course.set("final_recovery", Series.numbers(mean.finalRecovery()));
     });
     return json;
   }

@@ -120,8 +120,9 @@ public final class PerturbationResultsFile {
    * The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks.
    *
    * @param recovery the {@link Recovery} in each bin; empty if it is not defined
+   * @param finalRecovery the same at the end of the trial, and its standard error; empty if it is not defined
    */
-  public record MeanTimeCourse(double[] timesMs, double[] rateHz, double[] changeHz, double[] recovery) {}
+  public record MeanTimeCourse(double[] timesMs, double[] rateHz, double[] changeHz, double[] recovery, double[] finalRecovery) {}
 
   /** Reads the mean time course that belongs to a table with verdicts; empty if its file is missing. */
   public static Optional<MeanTimeCourse> meanTimeCourse(Path verdicts) {
@@ -134,10 +135,11 @@ public final class PerturbationResultsFile {
       double[] edgesMs = file.doubles("bin_edges_ms");
       int bins = edgesMs.length - 1;
       double[] timesMs = IntStream.range(0, bins).mapToDouble(bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2).toArray();
+      boolean recovers = file.exists("recovery") && !Double.isNaN(file.doubles("recovery")[0]);
       return Optional.of(
           new MeanTimeCourse(
               timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins),
-              file.exists("recovery") && !Double.isNaN(file.doubles("recovery")[0]) ? file.doubles("recovery_course") : new double[0]));
+              recovers ? file.doubles("recovery_course") : new double[0], recovers ? file.doubles("recovery") : new double[0]));
     }
   }
 
