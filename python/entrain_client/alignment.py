@@ -5,24 +5,27 @@ import hashlib
 import json
 import re
 from pathlib import Path
-from typing import Any, Dict, List, NamedTuple, Optional
+from typing import Any, Container, Dict, List, NamedTuple, Optional, Sequence, Set
 
 import h5py
 import numpy as np
 
 from . import command, units
 from .identifiers import by_id
-from .record import Record
-from .tables import read_cells, read_table
+from .record import Record, with_columns
+from .tables import read_cells, read_column, read_table
 
 _MAX_LISTED_IDS = 8
+# The columns of neurons.csv that number the neurons.
+_OF_THE_NETWORK = ("neuron", "recorded_neuron")
 
 
 class Alignment(NamedTuple):
     """``start_s``: where the targets begin, after the ``event``. ``tasks``: the names of the conditions. ``ids``: those of the units.
 
     ``names``: the keys of the units, if these were no numbers. ``hidden``: the number of hidden neurons, which follow the units.
-    ``sessions``: the session of each unit, if they are named.
+    ``sessions``: the session of each unit, if they are named. ``directory``: that of the network. ``conditions``: a table with a row for
+    each task, and the columns of the trials that define it.
     """
 
     start_s: float = 0.0
@@ -32,6 +35,8 @@ class Alignment(NamedTuple):
     names: Optional[np.ndarray] = None
     hidden: int = 0
     sessions: Optional[np.ndarray] = None
+    directory: Optional[Path] = None
+    conditions: Optional[Record] = None
 
     def seconds(self, times_ms: np.ndarray) -> np.ndarray:
         """Converts ms after the end of the stimulus to seconds after the event."""
@@ -55,6 +60,22 @@ class Alignment(NamedTuple):
         numbers = np.arange(1, 1 + neurons - len(self.ids))
         hidden = np.char.add("hidden ", numbers.astype(str)) if self.ids.dtype.kind == "U" else min(0, self.ids.min()) - numbers
         return by_id(np.concatenate([self.ids, hidden]) if len(numbers) else self.ids)
+
+    def unit_table(self, neurons: int) -> Record:
+        """The ``unit_id`` of the first neurons of the network, and the columns that they have in the recording."""
+        ids = self.unit_ids(neurons)
+        table = Record() if self.directory is None else _read_neurons(self.directory)
+        if self.hidden and self.directory is not None and self.ids is not None and neurons == len(self.ids):
+            table = _read_neurons(self.directory, skip_rows=_hidden_rows(table))
+            del table["role"]
+        rows = np.argsort(table.neuron) if "neuron" in table else slice(None)
+        columns = {name: column[rows] for name, column in table.items() if len(column) == neurons and name not in _OF_THE_NETWORK}
+        return with_columns(Record(unit_id=ids), Record(columns, **({"id": ids} if "id" in columns else {})), "recorded_")
+
+    def trial_table(self, tasks: np.ndarray, conditions: Sequence[str]) -> Record:
+        """A row for each simulated trial: its index, its ``condition``, and the columns that define this in the recording."""
+        defining = Record((name, column[tasks]) for name, column in (self.conditions or {}).items())
+        return with_columns(Record(trial=np.arange(len(tasks)), condition=np.array(conditions)), defining, "recorded_")
 
     def session_column(self, neurons: np.ndarray) -> Dict[str, np.ndarray]:
         """The column ``session`` for a table of these neurons, if sessions are named. It is empty or NaN for hidden neurons."""
@@ -184,21 +205,41 @@ def _checksum(file: Path, _version: object) -> str:
 
 def of(directory: Path) -> Alignment:
     """The alignment of the network in a directory. Without a recording, times count from the end of the stimulus."""
-    table = directory / "neurons.csv"
-    neurons = read_table(table, whole_numbers=True) if table.is_file() else Record()
-    hidden = {row for row, role in enumerate(neurons.get("role", ())) if role == "hidden"}
+    neurons = _read_neurons(directory)
+    hidden = _hidden_rows(neurons)
     if hidden:
-        neurons = read_table(table, whole_numbers=True, skip_rows=hidden)
+        neurons = _read_neurons(directory, skip_rows=hidden)
         neurons.setdefault("id", neurons.neuron - 1)
     rows = np.argsort(neurons.neuron) if "neuron" in neurons else slice(None)
     ids, names, sessions = (neurons[column][rows] if column in neurons else None for column in ("id", "name", "session"))
     files = recording_files(directory)
     if not files:
-        return _without_recording(directory, ids)._replace(names=names, hidden=len(hidden), sessions=sessions)
+        return _without_recording(directory, ids)._replace(names=names, hidden=len(hidden), sessions=sessions, directory=directory)
     first_row = int((read_json(directory / "provenance.json").get("sources") or {}).get("rows", "0:").split(":")[0])
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
-        return Alignment(start_s, event_of(source), [str(task) for task in source["tasks"].asstr()[:]], ids, names, len(hidden), sessions)
+        tasks = [str(task) for task in source["tasks"].asstr()[:]]
+        return Alignment(start_s, event_of(source), tasks, ids, names, len(hidden), sessions, directory, _conditions(source))
+
+
+def _read_neurons(directory: Path, skip_rows: Container[int] = ()) -> Record:
+    table = directory / "neurons.csv"
+    return read_table(table, whole_numbers=True, skip_rows=skip_rows) if table.is_file() else Record()
+
+
+def _hidden_rows(neurons: Record) -> Set[int]:
+    return {row for row, role in enumerate(neurons.get("role", ())) if role == "hidden"}
+
+
+def _conditions(source: h5py.File) -> Record:
+    """For each task of a converted recording, the values of the columns ``by``. Empty unless each task has trials."""
+    trials = source.get("trial_attributes", {})
+    tasks = read_cells(trials["task"].asstr()[:]) if "task" in trials else np.empty(0)
+    numbers, first = np.unique(np.nan_to_num(tasks), return_index=True)
+    if np.count_nonzero(numbers) != len(source["tasks"]):
+        return Record()
+    names = str(origin(source).get("settings", {}).get("by", "")).split(",")
+    return Record((name, read_column(name, trials[name].asstr()[:])[first[numbers > 0]]) for name in names if name and name in trials)
 
 
 def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:

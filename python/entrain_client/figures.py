@@ -12,6 +12,8 @@ try:
 except ImportError as missing:
     raise ImportError("figures need Matplotlib: pip install matplotlib") from missing
 
+_MAX_NAMED_GROUPS = 20
+
 
 def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tuple[Figure, np.ndarray]:
     """The given axes in rows and columns, or those of a new figure."""
@@ -56,6 +58,23 @@ def raster(spikes: Sequence[np.ndarray], event: str, ax: Any) -> Figure:
     axes.set_xlabel(_time_label(event))
     axes.set_ylabel("tested neuron")
     axes.legend(loc="upper left", fontsize="small")
+    return figure
+
+
+def population_raster(
+    times_s: np.ndarray, neuron: np.ndarray, groups: np.ndarray, window_s: Tuple[float, float], event: str, title: str, ax: Any,
+) -> Figure:
+    """The spikes of one trial, with a row for each neuron. Neurons are sorted and coloured by their ``groups``."""
+    figure, ((axis,),) = _axes(ax, 1, 1, (7, 4))
+    names, group, sizes = np.unique(groups, return_inverse=True, return_counts=True)
+    row = np.argsort(np.argsort(group, kind="stable"))[neuron]
+    named = 1 < len(names) <= _MAX_NAMED_GROUPS
+    colors = [f"C{number}" for number in group[neuron]] if named else "black"
+    axis.vlines(times_s, row - 0.5, row + 0.5, colors=colors, linewidth=0.8)
+    if named:
+        axis.set_yticks(np.cumsum(sizes) - (sizes + 1) / 2, [_literal(str(name)) for name in names])
+    axis.set(xlim=window_s, ylim=(len(groups) - 0.5, -0.5), xlabel=_time_label(event), ylabel=f"{len(groups)} neurons")
+    axis.set_title(_literal(title), fontsize="medium")
     return figure
 
 

@@ -1,6 +1,6 @@
 """Results that Entrain gives as JSON objects."""
 
-from typing import Any, Dict, List
+from typing import Any, Container, Dict, List
 
 import numpy as np
 
@@ -38,3 +38,14 @@ class Records(List[Record]):
         import pandas
 
         return pandas.DataFrame([dict(record) for record in self])
+
+
+def with_columns(table: Record, others: Record, prefix: str, reserved: Container[str] = ()) -> Record:
+    """A table with further columns. One whose name is reserved, or is that of a different column of the table, gets the prefix."""
+    result = Record(table)
+    for name, column in others.items():
+        if name not in result or not np.array_equal(np.asarray(result[name]).astype(str), np.asarray(column).astype(str)):
+            while name in result or name in reserved:
+                name = prefix + name
+            result[name] = column
+    return result

@@ -15,11 +15,8 @@ def read_counts(group: h5py.Group, duration_s: float, width_s: float) -> np.ndar
     if "trials/rates" in group:
         counts = _rebinned(group, duration_s, width_s, bins)
     elif "trials/offsets" in group:
-        starts_ms = group["trials/start"][:]
-        trial = np.repeat(np.arange(len(starts_ms)), np.diff(group["trials/offsets"][:]))
-        times_s = (group["spikes/network/timestamps"][:] - starts_ms[trial]) / 1000
-        shape: Tuple[int, int, int] = (len(starts_ms), bins, int(group.attrs["neurons"]))
-        counts = histogram(trial, times_s, group["spikes/network/node_ids"][:].astype(int), shape, width_s)
+        shape: Tuple[int, int, int] = (len(group["trials/start"]), bins, int(group.attrs["neurons"]))
+        counts = histogram(*read_spikes(group), shape, width_s)
     else:
         raise EntrainError(f"{group.file.filename}: has only mean rates, and no single trials")
     if "trials/observed_ms" not in group:
@@ -27,6 +24,13 @@ def read_counts(group: h5py.Group, duration_s: float, width_s: float) -> np.ndar
     observed_s = group["trials/observed_ms"][:][:, None] / 1000
     begin_s = width_s * np.arange(bins)[:, None]
     return np.where((observed_s[..., 0] < begin_s + TOLERANCE_S) & (observed_s[..., 1] > begin_s + width_s - TOLERANCE_S), counts, np.nan)
+
+
+def read_spikes(group: h5py.Group) -> Tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """For each spike of the session in a group: its trial, its time in seconds from the beginning of the window, and its neuron."""
+    starts_ms = group["trials/start"][:]
+    trial = np.repeat(np.arange(len(starts_ms)), np.diff(group["trials/offsets"][:]))
+    return trial, (group["spikes/network/timestamps"][:] - starts_ms[trial]) / 1000, group["spikes/network/node_ids"][:].astype(int)
 
 
 def _rebinned(group: h5py.Group, duration_s: float, width_s: float, bins: int) -> np.ndarray:

@@ -16,8 +16,10 @@ from .messages import folder_for_arguments
 from .prediction import Prediction
 from .record import Record
 from .recorded_counts import read_counts
+from .recorded_trials import RecordedTrials
 from .results import long_table
 from .sessions import Session, Trials, session_file, stimulations_file, trials_file
+from .spikes import Spikes
 from .tables import Tables, read_column, read_table
 
 _COMPARED_RATES = "comparison-rates.h5"
@@ -74,7 +76,7 @@ class Recording:
         """
         with h5py.File(self.file, "r") as source:
             stored_s = float(source.attrs["bin_s"])
-            groups = [source[f"sessions/{self._sessions.index(name) + 1}"] for name in self._chosen(session)] or [source]
+            groups = self._groups(source, session)
             parts = [read_counts(group, stored_s * len(self.times_s), stored_s if bin_s is None else bin_s) for group in groups]
             if len(parts) == 1:
                 return parts[0]
@@ -96,6 +98,24 @@ class Recording:
     def conditions(self) -> List[str]:
         """The condition of each trial in :meth:`counts`."""
         return [self.tasks[int(task) - 1] for task in self.used_trials().task]
+
+    def spikes(self, session: Union[str, float, None] = None) -> Spikes:
+        """The spikes in the windows of the trials, as :meth:`Experiment.simulate` gives those of a network.
+
+        ``session``: as for :meth:`counts`, which also has the same order of trials.
+        """
+        trials = RecordedTrials(self, session)
+        if trials.binned:
+            raise EntrainError(f"{self.file}: has binned activity, and no spike times; use counts() or to_pynapple()")
+        return trials
+
+    def to_pynapple(self, gap_s: float = 1.0, *, session: Union[str, float, None] = None) -> Any:
+        """A ``TsGroup`` of the :meth:`spikes`, as :meth:`Spikes.to_pynapple` describes it. Binned activity gives a ``TsdFrame``."""
+        return RecordedTrials(self, session).to_pynapple(gap_s)
+
+    def _groups(self, source: h5py.File, session: Union[str, float, None]) -> List[h5py.Group]:
+        """The groups of the file with the activity of a session, or of each session."""
+        return [source[f"sessions/{self._sessions.index(name) + 1}"] for name in self._chosen(session)] or [source]
 
     def _chosen(self, session: Union[str, float, None]) -> List[str]:
         name = str(int(session) if isinstance(session, float) and session.is_integer() else session)

@@ -1,14 +1,18 @@
-"""The simulated spikes of all neurons."""
+"""The spikes of all neurons in simulated or recorded trials."""
 
 from pathlib import Path
-from typing import Any, List, Optional, Tuple
+from typing import TYPE_CHECKING, Any, List, Optional, Tuple
 
 import h5py
 import numpy as np
 
+from . import pynapple_objects
 from .alignment import Alignment
 from .command import EntrainError
-from .record import Record
+from .record import Record, with_columns
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
 
 # Far less than a time step, and more than the rounding error of a spike time.
 TOLERANCE_S = 1e-7
@@ -30,11 +34,15 @@ def histogram(trial: np.ndarray, times_s: np.ndarray, neuron: np.ndarray, shape:
 
 
 class Spikes:
-    """The spikes of all neurons in simulated trials, within the learned window. Created by :meth:`Experiment.simulate`.
+    """The spikes of all neurons within the window of some trials. Created by :meth:`Experiment.simulate` and :meth:`Recording.spikes`.
 
     ``times_s``, ``trial`` and ``neuron`` (spikes): the time of each spike after the alignment event, and the indices of its trial and its
     neuron. ``conditions`` (trials): the condition of each trial. ``unit_ids``: the id of each neuron in the recording. ``window_s``: the
     beginning and the end of the trials.
+
+    ``units``: a table with the ``unit_id`` of each neuron, and its columns in the recording. ``trials``: one with the index ``trial`` and
+    the ``condition`` of each trial. Recorded trials also have all their columns, and simulated ones those of ``by``. If the recording has
+    another column with one of these three names, it gets the prefix ``recorded_``.
     """
 
     def __init__(self, file: Path, alignment: Alignment, duration_ms: float, bin_ms: float, hidden: bool = False) -> None:
@@ -53,17 +61,28 @@ class Spikes:
         self.trial: np.ndarray = trial[inside]
         self.conditions: List[str] = [names[task] for task in tasks]
         self.window_s = (alignment.start_s, round(alignment.start_s + duration_ms / 1000, 9))
+        self.units: Record = alignment.unit_table(neurons)
+        self.trials: Record = alignment.trial_table(tasks, self.conditions)
         self._bin_s = bin_ms / 1000
         self._alignment = alignment
 
     def __repr__(self) -> str:
         return f"{len(self.times_s)} spikes of {len(self.unit_ids)} neurons in {len(self.conditions)} trials"
 
-    def to_pandas(self) -> Any:
-        """A DataFrame with a row for each spike: ``trial``, ``condition``, ``unit_id`` and ``time_s``. Needs pandas."""
+    def to_pandas(self, metadata: bool = False) -> Any:
+        """A DataFrame with a row for each spike: ``trial``, ``condition``, ``unit_id`` and ``time_s``. Needs pandas.
+
+        ``metadata``: whether it also has the columns of ``units`` and ``trials``. If a name is taken, as ``id`` may be, it gets the prefix
+        ``unit_`` or ``trial_``.
+        """
         conditions = np.array(self.conditions, dtype=object)[self.trial]
         table = Record(trial=self.trial, condition=conditions, unit_id=self.unit_ids[self.neuron], time_s=self.times_s)
-        return Record(table, **self._alignment.session_column(self.neuron)).to_pandas()
+        table.update(self._alignment.session_column(self.neuron))
+        if metadata:
+            for described, rows, prefix in ((self.units, self.neuron, "unit_"), (self.trials, self.trial, "trial_")):
+                own = [name for name in described if name not in ("trial", "condition", "unit_id", "session")]
+                table = with_columns(table, Record((name, np.asarray(described[name])[rows]) for name in own), prefix)
+        return table.to_pandas()
 
     def counts(self, bin_s: Optional[float] = None) -> np.ndarray:
         """The number of spikes in each bin, (trials, time, neurons). An incomplete last bin is left out.
@@ -75,21 +94,33 @@ class Spikes:
         return histogram(self.trial, self.times_s - self.window_s[0], self.neuron, shape, width_s)
 
     def to_pynapple(self, gap_s: float = 1.0) -> Any:
-        """A ``TsGroup`` whose keys are the ids of the units, or their indices if the ids are no integers. Needs pynapple.
+        """A ``TsGroup`` with the metadata ``units``, whose keys are their ids, or their indices if the ids are no integers. Needs pynapple.
 
-        The trials follow each other on one clock, ``gap_s`` apart. They are its ``time_support``, with the metadata ``condition`` and
-        ``event``, the time of the alignment event.
+        The windows of the trials are its ``time_support``, with the metadata ``trials``, and ``event``, the time of the alignment event.
+        The columns ``rate``, ``start_time`` and ``stop_time`` of the recording get the prefix ``recorded_``.
+
+        Simulated trials follow each other on one clock, ``gap_s`` apart. Recorded ones keep their times, unless their windows touch or are
+        of several sessions. Then they also follow each other, but the times in their columns stay those of the recording.
         """
-        import pynapple
+        return pynapple_objects.spike_trains(
+            self.times_s, self.trial, self.neuron, self.units, self.trials, self._events_s(gap_s), self.window_s)
 
-        if gap_s <= 0:
-            raise EntrainError(f"gap_s = {gap_s}: must be positive, because pynapple joins intervals that touch")
-        begin_s, end_s = self.window_s
-        events_s = (end_s - begin_s + gap_s) * np.arange(len(self.conditions)) - begin_s
-        trials = pynapple.IntervalSet(events_s + begin_s, events_s + end_s, metadata={"condition": self.conditions, "event": events_s})
-        order = np.argsort(self.neuron, kind="stable")
-        ends = np.cumsum(np.bincount(self.neuron, minlength=len(self.unit_ids)))
-        trains = np.split((self.times_s + events_s[self.trial])[order], ends[:-1])
-        keys = self.unit_ids if self.unit_ids.dtype.kind in "iu" else np.arange(len(self.unit_ids))
-        units = {int(key): pynapple.Ts(train, time_support=trials) for key, train in zip(keys, trains)}
-        return pynapple.TsGroup(units, time_support=trials)
+    def _events_s(self, gap_s: float) -> np.ndarray:
+        return pynapple_objects.event_times(len(self.conditions), self.window_s, gap_s)
+
+    def plot(self, trial: int = 0, ax: Any = None, *, by: Optional[str] = None) -> "Figure":
+        """Draws a raster of all neurons in one trial. Needs Matplotlib; returns its figure.
+
+        ``trial``: its index. ``by``: the column of ``units`` by which the neurons are sorted and coloured; by default ``area``, if there
+        is one.
+        """
+        from . import figures
+
+        if not 0 <= trial < len(self.conditions):
+            raise EntrainError(f"trial = {trial}: must be from 0 to {len(self.conditions) - 1}")
+        if by is not None and by not in self.units:
+            raise EntrainError(f"by = {by!r}: must be one of the columns of the units: {', '.join(self.units)}")
+        groups = np.asarray(self.units.get(by or "area", np.full(len(self.unit_ids), "")))
+        own = self.trial == trial
+        title = f"trial {trial}, {self.conditions[trial]}"
+        return figures.population_raster(self.times_s[own], self.neuron[own], groups, self.window_s, self._alignment.event, title, ax)
