@@ -147,7 +147,21 @@ class Experiment:
         return TestResults(self.directory / "test.h5", alignment.of(self.directory))
 
     def simulate(
-        self, trials: int = 20, *, seed: Optional[int] = None, restore: Optional[Checkpoint] = None, hidden: bool = False
+        self,
+        trials: int = 20,
+        *,
+        seed: Optional[int] = None,
+        restore: Optional[Checkpoint] = None,
+        hidden: bool = False,
+        silence: Neurons = None,
+        drive: Optional[Tuple[Neurons, float]] = None,
+        cut: Optional[str] = None,
+        during: Optional[Tuple[Union[float, str], Union[float, str]]] = None,
+        during_s: Optional[Tuple[float, float]] = None,
+        shift: Optional[Tuple[str, float]] = None,
+        strength: Optional[Tuple[str, float]] = None,
+        mix: Optional[Mapping[str, float]] = None,
+        **options: Any,
     ) -> Spikes:
         """Simulates independent trials of each condition with frozen weights, and returns the spikes of all neurons.
 
@@ -158,20 +172,35 @@ class Experiment:
         :meth:`results` and :func:`compare` then use these trials. A fit keeps those that it has scored, with its score, its report and its
         figures, unless ``restore`` is given.
 
+        The other arguments are those of :meth:`perturb`, and give perturbed trials, whose ``effect`` has the verdicts. With the same seed,
+        each has the noise of the unperturbed trial with its index. They replace no stored result.
+
         >>> network.simulate(20, seed=1).to_pandas()
+        >>> network.simulate(20, seed=1, silence="area == 'A'", during_s=(0.2, 0.6)).plot()
         """
         directory = self._ready()
         if seed is None and (earlier := next(_simulations[directory.resolve()])):
             seed = _FIRST_UNNAMED_SEED + earlier
+        change = dict(silence=silence, drive=drive, cut=cut, during=during, during_s=during_s, shift=shift, strength=strength, mix=mix)
+        if any(value is not None for value in change.values()):
+            return self._perturbed_spikes(trials, hidden, {**options, **change, "seed": seed, "restore": restore})
         scored = restore is None and all(
             (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
         folder = directory / stored.SIMULATED if scored else directory
         given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder, "independent": True}
-        command.run("test", directory, *command.options(given))
+        command.run("test", directory, *command.options({**options, **given}))
         if scored:
             (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")
         results = TestResults(folder / "test.h5")
         return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms, hidden)
+
+    def _perturbed_spikes(self, trials: int, hidden: bool, options: Mapping[str, Any]) -> Spikes:
+        """The standard errors of an effect need two pairs of trials, so a single trial is the first of two."""
+        with tempfile.TemporaryDirectory() as folder:
+            spikes = self.perturb(2 if trials == 1 else trials, **{**options, "spikes": "all", "save_in": folder}).spikes(hidden)
+        if trials == 1:
+            spikes._keep(np.arange(0, len(spikes.conditions), 2))
+        return spikes
 
     def perturb(
         self,
@@ -204,7 +233,8 @@ class Experiment:
         others.
 
         ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
-        checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare`. Other options are those of ``entrain test``.
+        checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare` and :meth:`PerturbationResults.spikes`. Other options
+        are those of ``entrain test``.
         """
         aligned = alignment.of(self._ready())
         arguments.check_period(during, during_s)
@@ -281,6 +311,22 @@ class Experiment:
         file = self._file("test.h5", "run test() first")
         stored.check(self.directory, file.name)
         return TestResults(file, alignment.of(self.directory))
+
+    @property
+    def perturbations(self) -> List[str]:
+        """The names of the stored perturbations."""
+        return sorted(file.stem for file in self._ready().glob("perturbations/*.h5"))
+
+    def perturbation(self, name: str) -> PerturbationResults:
+        """Opens a stored perturbation. Warns if it is not one of the default checkpoint, and fails if its weights were replaced since.
+
+        ``name``: one of :attr:`perturbations`, as the ``name`` of a result has it.
+        """
+        if name not in self.perturbations:
+            known = ", ".join(self.perturbations) or "there are none"
+            raise EntrainError(f"name = {name!r}: must be one of the perturbations in {self.directory}: {known}")
+        stored.check(self.directory, f"perturbations/{name}-verdicts.csv")
+        return PerturbationResults._stored(self.directory / "perturbations" / f"{name}.h5", alignment.of(self.directory))
 
     def learning_curve(self) -> Record:
         """The learning curve: a record with an array for each column of ``learning-curve.csv``."""

@@ -62,7 +62,8 @@ def raster(spikes: Sequence[np.ndarray], event: str, ax: Any) -> Figure:
 
 
 def population_raster(
-    times_s: np.ndarray, neuron: np.ndarray, groups: np.ndarray, window_s: Tuple[float, float], event: str, title: str, ax: Any,
+    times_s: np.ndarray, neuron: np.ndarray, groups: np.ndarray, window_s: Tuple[float, float], during_s: Optional[Tuple[float, float]],
+    event: str, title: str, ax: Any,
 ) -> Figure:
     """The spikes of one trial, with a row for each neuron. Neurons are sorted and coloured by their ``groups``."""
     figure, ((axis,),) = _axes(ax, 1, 1, (7, 4))
@@ -71,6 +72,8 @@ def population_raster(
     named = 1 < len(names) <= _MAX_NAMED_GROUPS
     colors = [f"C{number}" for number in group[neuron]] if named else "black"
     axis.vlines(times_s, row - 0.5, row + 0.5, colors=colors, linewidth=0.8)
+    if during_s is not None:
+        axis.axvspan(*during_s, color="0.9", zorder=0)
     if named:
         axis.set_yticks(np.cumsum(sizes) - (sizes + 1) / 2, [_literal(str(name)) for name in names])
     axis.set(xlim=window_s, ylim=(len(groups) - 0.5, -0.5), xlabel=_time_label(event), ylabel=f"{len(groups)} neurons")

@@ -7,12 +7,13 @@ from typing import TYPE_CHECKING, Any, Collection, Optional, Sequence, Tuple, Un
 import h5py
 import numpy as np
 
-from .alignment import Alignment
+from .alignment import Alignment, read_json
 from .command import EntrainError
 from .record import Record
+from .spikes import Spikes
 from .tables import read_table
 from .units import Neurons
-from .verdicts import Verdicts
+from .verdicts import Verdicts, read_tables
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -169,6 +170,7 @@ class PerturbationResults:
             perturbation = source.attrs["perturbation"]
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
             self.pairs = int(source.attrs["trials"])
+            self._origin = _origin(source)
             self.neurons: np.ndarray = source["neurons"][:]
             self.edges_ms: np.ndarray = source["bin_edges_ms"][:]
             self.rates_hz: np.ndarray = source["rate_hz"][:]
@@ -201,6 +203,27 @@ class PerturbationResults:
         self.name = Path(file).stem
         self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
         self._alignment = alignment
+        self._file = Path(file)
+
+    @classmethod
+    def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
+        """Reads the results with the verdicts and warnings beside them. Releases before 0.8.0 have stored no warnings."""
+        review = read_json(file.with_suffix(".json")) or read_tables(file)
+        return cls(str(file), review.warnings, review.effects, alignment, review.sessions)
+
+    def spikes(self, hidden: bool = False) -> Spikes:
+        """The spikes in the perturbed trials, if ``spikes="all"`` has kept them. ``hidden``: whether hidden neurons are included."""
+        file = self._file.with_suffix("") / "spikes.h5"
+        directory = self._alignment.directory or self._file.parents[1]
+        if not file.is_file():
+            raise EntrainError(f"{file}: there is no such file; repeat the perturbation with spikes='all'")
+        with h5py.File(file, "r") as source:
+            if _origin(source) != self._origin:
+                raise EntrainError(f"{file}: has other trials or weights than this result; repeat the perturbation with spikes='all'")
+        bin_ms = float(read_json(directory / "param.json").learn_every.removesuffix(" ms"))
+        spikes = Spikes(file, self._alignment, self.edges_ms[-1], bin_ms, hidden)
+        spikes.effect = self
+        return spikes
 
     def __repr__(self) -> str:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
@@ -247,6 +270,11 @@ class PerturbationResults:
         title = "\n".join([self._title(), *map(_verdict_line, self.verdicts)])
         times_s = self._alignment.seconds(self.times_ms)
         return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax)
+
+
+def _origin(source: h5py.File) -> Tuple[object, ...]:
+    """What the results of a perturbation have in common with its spikes."""
+    return tuple(source.attrs.get(name) for name in ("trials", "checkpoint_loop", "weights_digest", "parameters_digest"))
 
 
 def _period_s(verdicts: Path) -> Optional[Tuple[float, float]]:

@@ -43,7 +43,11 @@ class Spikes:
     ``units``: a table with the ``unit_id`` of each neuron, and its columns in the recording. ``trials``: one with the index ``trial`` and
     the ``condition`` of each trial. Recorded trials also have all their columns, and simulated ones those of ``by``. If the recording has
     another column with one of these three names, it gets the prefix ``recorded_``.
+
+    ``effect``: for perturbed trials, the :class:`PerturbationResults` with their verdicts; otherwise None.
     """
+
+    effect: Any = None
 
     def __init__(self, file: Path, alignment: Alignment, duration_ms: float, bin_ms: float, hidden: bool = False) -> None:
         with h5py.File(file, "r") as source:
@@ -67,7 +71,15 @@ class Spikes:
         self._alignment = alignment
 
     def __repr__(self) -> str:
-        return f"{len(self.times_s)} spikes of {len(self.unit_ids)} neurons in {len(self.conditions)} trials"
+        size = f"{len(self.times_s)} spikes of {len(self.unit_ids)} neurons in {len(self.conditions)} trials"
+        return size if self.effect is None else f"{size}\n{self.effect}"
+
+    def _keep(self, trials: np.ndarray) -> None:
+        """Removes all trials but those with these indices, which ascend."""
+        kept = np.isin(self.trial, trials)
+        self.times_s, self.neuron, self.trial = self.times_s[kept], self.neuron[kept], np.searchsorted(trials, self.trial[kept])
+        self.conditions = [self.conditions[trial] for trial in trials]
+        self.trials = Record({name: column[trials] for name, column in self.trials.items()}, trial=np.arange(len(trials)))
 
     def to_pandas(self, metadata: bool = False) -> Any:
         """A DataFrame with a row for each spike: ``trial``, ``condition``, ``unit_id`` and ``time_s``. Needs pandas.
@@ -109,7 +121,7 @@ class Spikes:
         return pynapple_objects.event_times(len(self.conditions), self.window_s, gap_s)
 
     def plot(self, trial: int = 0, ax: Any = None, *, by: Optional[str] = None) -> "Figure":
-        """Draws a raster of all neurons in one trial. Needs Matplotlib; returns its figure.
+        """Draws a raster of all neurons in one trial, and the period of its perturbation. Needs Matplotlib; returns its figure.
 
         ``trial``: its index. ``by``: the column of ``units`` by which the neurons are sorted and coloured; by default ``area``, if there
         is one.
@@ -122,5 +134,7 @@ class Spikes:
             raise EntrainError(f"by = {by!r}: must be one of the columns of the units: {', '.join(self.units)}")
         groups = np.asarray(self.units.get(by or "area", np.full(len(self.unit_ids), "")))
         own = self.trial == trial
-        title = f"trial {trial}, {self.conditions[trial]}"
-        return figures.population_raster(self.times_s[own], self.neuron[own], groups, self.window_s, self._alignment.event, title, ax)
+        title = f"trial {trial}, {self.conditions[trial]}" + ("" if self.effect is None else f"\n{self.effect._title()}")
+        during_s = None if self.effect is None else self.effect.during_s
+        return figures.population_raster(
+            self.times_s[own], self.neuron[own], groups, self.window_s, during_s, self._alignment.event, title, ax)

@@ -17,7 +17,9 @@ SIMULATED = ".simulated"
 
 def state(directory: Path, file: str) -> Record:
     """What ``entrain results`` says of a file: its ``state`` and a ``message``. A file that it does not list counts as current."""
-    return _listed(directory, version(directory)).get(file, Record(state="current", message=""))
+    # Perturbations are no part of the version, because they leave all other results as they are.
+    verdicts = _stamps(directory, "perturbations/*-verdicts.csv") if file.startswith("perturbations/") else ()
+    return _listed(directory, version(directory) + verdicts).get(file, Record(state="current", message=""))
 
 
 def check(directory: Path, file: str) -> None:
