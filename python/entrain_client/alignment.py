@@ -47,8 +47,16 @@ class Alignment(NamedTuple):
         return round(1000 * (time_s - self.start_s), 6)
 
     def task_names(self, tasks: int) -> List[str]:
-        """The names of the conditions, or numbers from 1 if there are none."""
-        return self.tasks if self.tasks is not None and len(self.tasks) == tasks else [f"task {task + 1}" for task in range(tasks)]
+        """The names of the conditions, or numbers from 1 if there are none. Perturbations leave out the last, stimulated tasks."""
+        if self.tasks is not None and (len(self.tasks) == tasks or len(self.tasks) == tasks + self._stimulated_tasks()):
+            return self.tasks[:tasks]
+        return [f"task {task + 1}" for task in range(tasks)]
+
+    def _stimulated_tasks(self) -> int:
+        if self.directory is None or not (self.directory / "stimulation.h5").is_file():
+            return 0
+        with h5py.File(self.directory / "stimulation.h5", "r") as source:
+            return len(source["stimulation/task"])
 
     def unit_ids(self, neurons: int) -> np.ndarray:
         """The id of each neuron in the recording, or its number from 0 if there are no ids.
@@ -219,7 +227,7 @@ def of(directory: Path) -> Alignment:
     with h5py.File(files[-1], "r") as source:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
         tasks = [str(task) for task in source["tasks"].asstr()[:]]
-        return Alignment(start_s, event_of(source), tasks, ids, names, len(hidden), sessions, directory, _conditions(source))
+        return Alignment(start_s, event_of(source), tasks, ids, names, len(hidden), sessions, directory, _conditions(source) or None)
 
 
 def _read_neurons(directory: Path, skip_rows: Container[int] = ()) -> Record:
