@@ -13,6 +13,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Callable, Generator, List, Mapping, Sequence, Set
 
+from .caveats import Caveats
 from .messages import for_python
 from .process import started
 from .progress import Progress
@@ -106,11 +107,14 @@ def lines(*words: object, ended: Callable[[], None] = lambda: None) -> Generator
     If the caller stops early or is interrupted, the command is asked to end: training then finishes the current loop and saves a
     checkpoint. This waits for it. A second interrupt ends the command at once. ``ended`` is called before warnings are issued.
     """
+    caveats = Caveats(str(words[0]), words[1] if len(words) > 1 else "")
     with tempfile.TemporaryFile("w+", encoding="utf-8", errors="replace") as messages:
         with started(ready(), [*map(str, words), "--output", "json"], subprocess.DEVNULL, subprocess.PIPE, messages) as engine:
             try:
                 for line in engine.process.stdout or ():
-                    yield json.loads(line, object_hook=Record)
+                    result = json.loads(line, object_hook=Record)
+                    caveats.find_in(result)
+                    yield result
                 code = engine.process.wait()
             finally:
                 engine.stop()
@@ -120,7 +124,9 @@ def lines(*words: object, ended: Callable[[], None] = lambda: None) -> Generator
         if code != 0:
             raise _error(words, code, text)
         for message in filter(None, map(str.strip, re.split("(?m)^entrain: ", text))):
-            warn(for_python(message, str(words[0])))
+            if not caveats.is_repeated(message):
+                warn(for_python(message, str(words[0])))
+                caveats.mark_as_shown(message)
 
 
 def follow(*words: object) -> List[Record]:
