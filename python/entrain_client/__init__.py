@@ -13,7 +13,7 @@ Indices of neurons, tasks and trials count from 0, and loops from 1. Join and se
 
 from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
-from .cross_validation import CrossValidation, cross_validate
+from .cross_validation import CrossValidation, FoldEffects, cross_validate
 from .data_directory import Experiment
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .identifiers import by_id
@@ -28,7 +28,7 @@ from .training import Training
 __version__ = "0.8.0"
 
 __all__ = [
-    "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "PerturbationResults",
-    "Prediction", "Record", "Recording", "Run", "Spikes", "Synapses", "TestResults", "Training", "by_id", "compare", "connect",
-    "convert", "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
+    "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "FoldEffects",
+    "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Spikes", "Synapses", "TestResults", "Training",
+    "by_id", "compare", "connect", "convert", "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

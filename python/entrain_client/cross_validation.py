@@ -2,17 +2,73 @@
 
 import os
 import re
+from collections import Counter
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
-from . import alignment, arguments, command, stored
+from . import alignment, arguments, command, display, stored
 from .command import EntrainError
 from .record import Record, Records
 from .recordings import FittedNetwork
+from .results import recovery_note
 from .tables import Tables
 from .units import Neurons
+from .verdicts import percent
+
+
+class FoldEffects(Tables):
+    """What a perturbation changes in the fits of a cross-validation. Created by :meth:`CrossValidation.perturb`.
+
+    ``folds``: a table with the ``change_hz`` and the ``verdict`` of each ``group`` of neurons in each fit. ``mean``: one with the mean
+    ``change_hz`` of each group over folds, and its standard error ``error_hz``.
+
+    ``recovery``: a table with the ``recovery`` of each fit and its standard ``error``; None unless all fits have one. ``agreement``: one
+    with the ``correlation`` between the effects of two fits on single ``units``, as the mean over all pairs, and its ``lowest`` and
+    ``highest`` value; None if too few units are left. Agreement never makes an effect supported. Loops leave out these two tables.
+    """
+
+    recovery: Optional[Record] = None
+    agreement: Optional[Record] = None
+
+    def __repr__(self) -> str:
+        return "\n".join([*display.text_table(self._means()), *map(display.wrapped, self._notes())])
+
+    def _repr_html_(self) -> str:
+        return display.table(self._means()) + display.paragraphs(*self._notes())
+
+    def _means(self) -> Dict[str, List[str]]:
+        """Perturbations that differ only in their times have the same name, so the fits of a group are found by their order."""
+        mean = self["mean"]
+        verdicts = [Counter(texts) for texts in np.array_split(self["folds"].verdict_text, len(mean.group))]
+        return {
+            "perturbation": list(mean.perturbation),
+            "group": list(mean.group),
+            "change ± s.e. (Hz)": [f"{change:+.2f} ± {error:.2f}" for change, error in zip(mean.change_hz, mean.error_hz)],
+            "verdicts": ["; ".join(f"{count} of {sum(each.values())}: {text}" for text, count in each.items()) for each in verdicts],
+        }
+
+    def _notes(self) -> List[str]:
+        notes = []
+        if (recovery := self.recovery) is not None:
+            for name in dict.fromkeys(recovery.perturbation):
+                rows = recovery.perturbation == name
+                notes.append(f"recovery of each fit after {name}: {', '.join(map(percent, recovery.recovery[rows], recovery.error[rows]))} %")
+            notes.append(recovery_note(self.warnings))
+        if (agreement := self.agreement) is not None:
+            for name, units, correlation in zip(agreement.perturbation, agreement.units, agreement.correlation):
+                notes.append(f"agreement after {name}: r = {correlation:.2f} between two fits for {units} units, which supports no effect")
+        return notes
+
+    def plot(self, ax: Any = None) -> Any:
+        """Draws the effect and the verdict in each fit, and its recovery if there is one. Needs Matplotlib; returns its figure.
+
+        ``ax``: axes to draw on, one for the effects, and perhaps one for the recovery.
+        """
+        from . import figures
+
+        return figures.fold_effects(self["folds"], self.recovery, ax)
 
 
 class CrossValidation:
@@ -57,6 +113,10 @@ class CrossValidation:
             baseline += f", denoised baseline {denoised}"
         return f"noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
 
+    def _repr_html_(self) -> str:
+        shown = ("fold", "seed", "explained", "error", "baseline", "denoised_baseline", "determined")
+        return display.paragraphs(repr(self)) + display.table({name: self.scores[name] for name in shown if name in self.scores})
+
     def to_pandas(self) -> Any:
         """The ``scores`` as a DataFrame. Needs pandas."""
         return self.scores.to_pandas()
@@ -69,12 +129,14 @@ class CrossValidation:
     def plot(self, effects: Optional[Tables] = None, ax: Any = None) -> Any:
         """Draws the score of each fit beside its baseline, and whether it has passed the connectivity check.
 
-        ``effects``: a result of :meth:`perturb`, for a second panel with the effect and the verdict in each fit. ``ax``: axes to draw on,
+        ``effects``: a result of :meth:`perturb`, for the panels of :meth:`FoldEffects.plot` beside this one. ``ax``: axes to draw on,
         one for each panel. Needs Matplotlib; returns its figure.
         """
         from . import figures
 
-        return figures.folds(self.scores, None if effects is None else effects["folds"], ax)
+        if effects is None:
+            return figures.folds(self.scores, None, ax)
+        return figures.folds(self.scores, effects["folds"], ax, effects.get("recovery"))
 
     @property
     def networks(self) -> List[FittedNetwork]:
@@ -94,16 +156,10 @@ class CrossValidation:
         strength: Union[str, Tuple[str, float], None] = None,
         mix: Union[str, Mapping[str, float], None] = None,
         **options: object,
-    ) -> Tables:
-        """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`. Returns tables.
+    ) -> FoldEffects:
+        """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`.
 
-        ``folds`` has the ``change_hz`` and the ``verdict`` of each ``group`` of neurons in each fit. ``mean`` has the mean ``change_hz`` of
-        each group over folds, and its standard error ``error_hz``. Other options are those of ``entrain perturb``.
-
-        The result also has two attributes. ``recovery`` is a table with the ``recovery`` of each fit and its standard ``error``; None
-        unless all fits have one. ``agreement`` is one with the ``correlation`` between the effects of two fits on single ``units``, as
-        the mean over all pairs, and its ``lowest`` and ``highest`` value; None if too few units are left. Agreement never
-        makes an effect supported.
+        Other options are those of ``entrain perturb``.
 
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
@@ -134,7 +190,7 @@ class CrossValidation:
             for fold, seed, fit in zip(self.scores.fold, self.scores.seed, each.fits)
         ]
         agreements = [{**each, "perturbation": named(each.perturbation)} for each in result.agreement]
-        tables = Tables(folds=_table(folds), mean=_table(means), warnings=result.warnings)
+        tables = FoldEffects(folds=_table(folds), mean=_table(means), warnings=result.warnings)
         vars(tables).update(recovery=_table(recoveries) if recoveries else None, agreement=_table(agreements) if agreements else None)
         return tables
 

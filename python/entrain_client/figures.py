@@ -97,10 +97,17 @@ def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str],
 
 def effect(
     times_s: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray, names: Sequence[str], which: str, event: str,
-    during_s: Optional[Tuple[float, float]], title: str, ax: Any,
+    during_s: Optional[Tuple[float, float]], title: str, ax: Any, recovery: Optional[Tuple[np.ndarray, np.ndarray]] = None,
 ) -> Figure:
-    """The mean rate of the neurons that ``which`` names, with and without the perturbation, for each task."""
-    figure, axes = _axes(ax, 1, len(names), (max(7.5, 1 + 3.5 * len(names)), 3.2 + 0.2 * len(title.splitlines())))
+    """The mean rate of the neurons that ``which`` names, with and without the perturbation, for each task.
+
+    ``recovery``: its course and standard error, for a further panel.
+    """
+    panels = _effect_panels(recovery, ax, len(names))
+    size = (max(7.5, 1 + 3.5 * panels), 3.2 + 0.2 * len(title.splitlines()))
+    figure, axes = _axes(_with_shared_rates(len(names), size) if ax is None and recovery is not None else ax, 1, panels, size)
+    if recovery is not None and panels > len(names):
+        _recovery_course(axes[0, -1], times_s, *recovery, during_s, event)
     if ax is None:
         figure.suptitle(_literal(title), fontsize="medium")
     else:  # the figure may have other panels
@@ -115,6 +122,27 @@ def effect(
     axes[0, 0].set_ylabel(f"mean rate of {which} (Hz)")
     axes[0, 0].legend(fontsize="small")
     return figure
+
+
+def _with_shared_rates(tasks: int, size: Tuple[float, float]) -> np.ndarray:
+    """New axes for the rates in each task, and one with another scale."""
+    axes: np.ndarray = plt.subplots(1, tasks + 1, figsize=size, sharex=True, layout="constrained")[1]
+    for axis in axes[1:-1]:
+        axis.sharey(axes[0])
+        axis.tick_params(labelleft=False)
+    return axes
+
+
+def _recovery_course(
+    axis: Any, times_s: np.ndarray, course: np.ndarray, error: np.ndarray, during_s: Optional[Tuple[float, float]], event: str
+) -> None:
+    axis.axhline(100, color="black")
+    axis.axhline(0, color="black", linewidth=0.5)
+    axis.plot(times_s, 100 * course, color="tab:red")
+    axis.fill_between(times_s, 100 * (course - error), 100 * (course + error), color="tab:red", alpha=0.3, linewidth=0)
+    if during_s is not None:
+        axis.axvspan(*during_s, color="0.9", zorder=0)
+    axis.set(title="recovery", xlabel=_time_label(event), ylabel="difference between conditions (%)")
 
 
 def trajectories(
@@ -136,14 +164,13 @@ def trajectories(
     return figure
 
 
-def folds(scores: Record, effects: Optional[Record], ax: Any) -> Figure:
-    """The scores of a cross-validation, and perhaps the effects of a perturbation. Both tables have a row for each fit."""
-    panels = 1 if effects is None else 2
+def folds(scores: Record, effects: Optional[Record], ax: Any, recovery: Optional[Record] = None) -> Figure:
+    """The scores of a cross-validation, and perhaps the effects of a perturbation and its recovery. The tables have rows for each fit."""
+    panels = 1 if effects is None else _effect_panels(recovery, ax, 2)
     height = 4 if effects is None else max(4, 0.5 * len(set(effects.group)))
     given = plt.subplots(1, panels, figsize=(5.5 * panels, height), layout="constrained")[1] if ax is None else ax
     figure, ((axis, *others),) = _axes(given, 1, panels, (0, 0))
-    seeds = np.unique(scores.seed, return_inverse=True)[1]
-    x = scores.fold + 0.5 * (seeds - seeds.mean()) / (seeds.max() + 1)
+    x = _beside_folds(scores)
     denoised = np.isfinite(scores.get("denoised_baseline", np.nan)).any()
     baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.baseline, "PSTH baseline")
     axis.plot(x, 100 * baseline, "_", color="black", markersize=16, label=name)
@@ -155,11 +182,50 @@ def folds(scores: Record, effects: Optional[Record], ax: Any) -> Figure:
                 x[chosen], 100 * scores.explained[chosen], 100 * scores.error[chosen], fmt="o", color="C0", markerfacecolor=face,
                 label=f"network ± s.e., connectivity check {result} ({chosen.sum()} of {len(x)})")
     axis.set(xlabel="held-out fold", ylabel="noise-corrected R² (%)", xticks=np.unique(scores.fold))
+    _legend_below(axis)
     if effects is not None:
-        _effects_of_folds(others[0], effects)
-    for each in (axis, *others):
-        each.legend(fontsize="small", loc="upper center", bbox_to_anchor=(0.5, -0.18), frameon=False)
+        fold_effects(effects, recovery, others)
     return figure
+
+
+def fold_effects(effects: Record, recovery: Optional[Record], ax: Any) -> Figure:
+    """The effects of a perturbation in the fits of a cross-validation, and their recovery if there is one."""
+    panels = _effect_panels(recovery, ax, 1)
+    size = (5.5 * panels, max(4, 0.5 * len(set(effects.group))))
+    given = plt.subplots(1, panels, figsize=size, layout="constrained")[1] if ax is None else ax
+    figure, ((axis, *others),) = _axes(given, 1, panels, size)
+    _effects_of_folds(axis, effects)
+    _legend_below(axis)
+    if recovery is not None and others:
+        _recovery_of_folds(others[0], recovery)
+    return figure
+
+
+def _effect_panels(recovery: object, ax: Any, without: int) -> int:
+    """The number of panels. Among axes that are given, one for the recovery is optional."""
+    return without + (recovery is not None if ax is None else np.size(ax) == without + 1)
+
+
+def _legend_below(axis: Any) -> None:
+    axis.legend(fontsize="small", loc="upper center", bbox_to_anchor=(0.5, -0.18), frameon=False)
+
+
+def _recovery_of_folds(axis: Any, recovery: Record) -> None:
+    for name in dict.fromkeys(recovery.perturbation):
+        rows = recovery.perturbation == name
+        label = _literal(f"{name} ± s.e.")
+        axis.errorbar(_beside_folds(recovery)[rows], 100 * recovery.recovery[rows], 100 * recovery.error[rows], fmt="o", label=label)
+    for level in (0, 100):
+        axis.axhline(level, color="black", linewidth=0.8)
+    axis.set(xlabel="held-out fold", ylabel="recovery (%)", xticks=np.unique(recovery.fold))
+    axis.set_title("recovery, without a verdict", fontsize="medium")
+    _legend_below(axis)
+
+
+def _beside_folds(fits: Record) -> np.ndarray:
+    """The position of each fit: its fold, with the seeds side by side."""
+    seeds = np.unique(fits.seed, return_inverse=True)[1]
+    return np.asarray(fits.fold + 0.5 * (seeds - seeds.mean()) / (seeds.max() + 1))
 
 
 def _effects_of_folds(axis: Any, effects: Record) -> None:

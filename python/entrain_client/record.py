@@ -1,8 +1,10 @@
 """Results that Entrain gives as JSON objects."""
 
-from typing import Any, Container, Dict, List
+from typing import Any, Container, Dict, List, Optional
 
 import numpy as np
+
+from . import display
 
 
 class Record(Dict[str, Any]):
@@ -29,6 +31,14 @@ class Record(Dict[str, Any]):
     def __repr__(self) -> str:
         return ", ".join(f"{name}={value!r}" for name, value in self.items())
 
+    def _repr_html_(self) -> Optional[str]:
+        """Notebooks show a table as such, and any other record as text."""
+        first = next(iter(self.values()), None)
+        if not isinstance(first, np.ndarray) or first.ndim != 1:
+            return None
+        columns = {name: np.asarray(each, dtype=object) for name, each in self.items()}
+        return display.table(columns) if all(each.shape == first.shape for each in columns.values()) else None
+
 
 class Records(List[Record]):
     """A list of records with the same entries."""
@@ -38,6 +48,9 @@ class Records(List[Record]):
         import pandas
 
         return pandas.DataFrame([dict(record) for record in self])
+
+    def _repr_html_(self) -> Optional[str]:
+        return display.table({name: [record.get(name) for record in self] for name in self[0]}) if self else None
 
 
 def with_columns(table: Record, others: Record, prefix: str, reserved: Container[str] = ()) -> Record:

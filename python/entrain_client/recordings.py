@@ -7,7 +7,7 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Union, cast
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command, pooling, stored
+from . import alignment, arguments, command, display, pooling, stored
 from .arguments import Time
 from .command import EntrainError
 from .data_directory import Experiment
@@ -174,6 +174,12 @@ class Comparison(Tables):
         baselines = {"baseline": self.baseline, "denoised baseline": self.denoised_baseline}
         known = ", ".join(f"{name} {value:.1f} %" for name, value in baselines.items() if not np.isnan(value))
         return f"noise-corrected R² {self.explained:.1f} %" + (f" ({known})" if known else "")
+
+    def _repr_html_(self) -> str:
+        """The scores of the areas if there are several, or else of all neurons."""
+        table = self.get("areas", self["variance"])
+        shown = ("group", "neurons", "explained", "psth_explained", "denoised_explained")
+        return display.paragraphs(repr(self)) + display.table({name: table[name] for name in shown if name in table})
 
 
 class FittedNetwork(Experiment):

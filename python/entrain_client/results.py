@@ -2,21 +2,26 @@
 
 import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Collection, Optional, Sequence, Tuple, Union
+from typing import TYPE_CHECKING, Any, Collection, List, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
+from . import display
 from .alignment import Alignment, read_json
 from .command import EntrainError
 from .record import Record
-from .spikes import Spikes
+from .spikes import TOLERANCE_S, Spikes
 from .tables import read_table
 from .units import Neurons
-from .verdicts import Verdicts, read_tables
+from .verdicts import Verdicts, percent, read_tables
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
+
+_UNCHECKED_RECOVERY = "No verdict covers the recovery: networks with equal scores differ widely in it."
+_BUILT_IN_RECOVERY = "The inputs restore the condition, so the recovery shows no memory."
+_NO_RECOVERY = "There is no recovery to measure, because the conditions do not differ clearly at the end of the trials."
 
 
 class TestResults:
@@ -142,10 +147,10 @@ class PerturbationResults:
     end nearer to another task.
 
     ``recovery`` and ``recovery_error``: the fraction of the usual difference between the conditions with which the trials end, and its
-    standard error; NaN if the perturbation lasts to the end, or if the conditions do not differ then. ``recovery_course`` (time): that
-    fraction in each bin. ``recovery_draws``: the recovery for random sets of neurons, if a percentage of a network with pulses was
-    perturbed. No verdict vouches for them. ``time_jump``: the ``share`` of the trials that go on at another time after the perturbation,
-    and their lag ``ahead_ms``; None if there are hardly any.
+    standard error; NaN if the perturbation lasts to the end, or if the conditions do not differ then. ``recovery_course`` and
+    ``recovery_course_error`` (time): both in each bin. ``recovery_draws``: the recovery for random sets of neurons, if a percentage of a
+    network with pulses was perturbed. No verdict vouches for them. ``time_jump``: the ``share`` of the trials that go on at another time
+    after the perturbation, and their lag ``ahead_ms``; None if there are hardly any.
 
     ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval of sampling
     noise ``low_hz`` to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an
@@ -193,6 +198,8 @@ class PerturbationResults:
             self.nearer_other_changed: np.ndarray = source["nearer_other_changed"][:]
             self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
             self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
+            self.recovery_course_error = np.array(source.get("recovery_course_error", np.full(len(self.edges_ms) - 1, np.nan)))
+            self._has_recovery = "recovery" in source  # since release 0.7.0
             self.recovery_draws = np.array(source.get("recovery_draws", ()))
             jump = source.get("time_jump")
             self.time_jump: Optional[Record] = None if jump is None else Record(share=float(jump[0]), ahead_ms=float(jump[1]))
@@ -204,12 +211,16 @@ class PerturbationResults:
         self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
         self._alignment = alignment
         self._file = Path(file)
+        self._caveats: Sequence[Record] = read_json(self._file.with_suffix(".json")).get("caveats", ())
 
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
         """Reads the results with the verdicts and warnings beside them. Releases before 0.8.0 have stored no warnings."""
         review = read_json(file.with_suffix(".json")) or read_tables(file)
-        return cls(str(file), review.warnings, review.effects, alignment, review.sessions)
+        results = cls(str(file), review.warnings, review.effects, alignment, review.sessions)
+        if not results.verdicts and results._has_recovery:  # the first releases had neither
+            raise EntrainError(f"{file}: has no verdicts, because the perturbation was interrupted; repeat it")
+        return results
 
     def spikes(self, hidden: bool = False) -> Spikes:
         """The spikes in the perturbed trials, if ``spikes="all"`` has kept them. ``hidden``: whether hidden neurons are included."""
@@ -226,13 +237,27 @@ class PerturbationResults:
         return spikes
 
     def __repr__(self) -> str:
+        verdicts = [repr(self.verdicts)] if self.verdicts else []
+        return "\n".join([*self._summary(), *map(display.wrapped, self._recovery_notes()), *verdicts])
+
+    def _repr_html_(self) -> str:
+        return display.paragraphs(*self._summary(), *self._recovery_notes()) + (self.verdicts._repr_html_() or "")
+
+    def _summary(self) -> List[str]:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
         lines = [f"{self._title()}: {neurons}{self.pairs} pairs of trials"]
         if not np.isnan(self.recovery):
-            lines.append(f"recovery {100 * self.recovery:.0f} ± {100 * self.recovery_error:.0f} %")
+            lines.append(f"recovery {percent(self.recovery, self.recovery_error)} %")
         if len(draws := 100 * self.recovery_draws):
             lines.append(f"with {len(draws)} random draws of as many neurons: {draws.min():.0f} to {draws.max():.0f} %")
-        return "\n".join(lines)
+        return lines
+
+    def _recovery_notes(self) -> List[str]:
+        """What the recovery is worth, or why there is none although the perturbation has ended."""
+        if not np.isnan(self.recovery):
+            return [recovery_note(self._caveats)]
+        ended = self.during_s is not None and self.during_s[1] < self._alignment.seconds(self.edges_ms[-1]) - TOLERANCE_S
+        return [_NO_RECOVERY] if ended and self._has_recovery and len(self.task_names) > 1 else []
 
     def _title(self) -> str:
         """The perturbation, with the ids of its units, and times that count from the alignment event."""
@@ -253,10 +278,11 @@ class PerturbationResults:
             self.task_names, self.times_s, units, self.unit_ids, self._alignment, **{name: hz[..., units] for name, hz in columns.items()})
 
     def plot(self, ax: Any = None, *, neurons: Neurons = None) -> "Figure":
-        """Draws a mean rate with and without the perturbation, its period, and the verdicts. Needs Matplotlib; returns its figure.
+        """Draws a mean rate with and without the perturbation, its period, the verdicts, and the course of the recovery if there is one.
 
-        ``ax``: axes to draw on, one for each task. ``neurons``: those to average, as rows of a table, indices or a Boolean mask; by default
-        all that are not perturbed. Only their mean has a band for its standard error.
+        ``ax``: axes to draw on, one for each task, and perhaps one more for the recovery. ``neurons``: those to average, as rows of a
+        table, indices or a Boolean mask; by default all that are not perturbed. Only their mean has a band for its standard error. Needs
+        Matplotlib; returns its figure.
         """
         from . import figures
 
@@ -267,9 +293,19 @@ class PerturbationResults:
             rates_hz, change_hz = (table[:, :, chosen] for table in (self.rates_hz, self.change_hz))
             curves = (rates_hz.mean(axis=2), change_hz.mean(axis=2), np.zeros_like(self.mean_rate_hz))
             which = f"{rates_hz.shape[2]} neurons"
-        title = "\n".join([self._title(), *map(_verdict_line, self.verdicts)])
+        lines = [self._title(), *map(_verdict_line, self.verdicts)]
+        course = None
+        if not np.isnan(self.recovery):
+            course = (self.recovery_course, self.recovery_course_error)
+            lines += [f"recovery {percent(self.recovery, self.recovery_error)} %", recovery_note(self._caveats)]
+        title = "\n".join(lines)
         times_s = self._alignment.seconds(self.times_ms)
-        return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax)
+        return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax, course)
+
+
+def recovery_note(warnings: Sequence[Record]) -> str:
+    """What a recovery is worth in a network with these warnings."""
+    return _BUILT_IN_RECOVERY if any(warning.kind == "built_in_recovery" for warning in warnings) else _UNCHECKED_RECOVERY
 
 
 def _origin(source: h5py.File) -> Tuple[object, ...]:

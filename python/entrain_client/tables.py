@@ -3,10 +3,11 @@
 import csv
 import re
 from pathlib import Path
-from typing import Any, Container, Iterable, Sequence
+from typing import Any, Container, Iterable, Optional, Sequence
 
 import numpy as np
 
+from . import display
 from .record import Record
 
 _NAMES = ("session", "recorded_session", "name", "source", "block")
@@ -35,6 +36,10 @@ class Tables(Record):
     def to_pandas(self) -> Any:
         """A DataFrame of the main table: ``neurons`` if there is one, otherwise the first. Each table has this method, too."""
         return self["neurons" if "neurons" in self else next(iter(self))].to_pandas()
+
+    def _repr_html_(self) -> Optional[str]:
+        shown = {name: table._repr_html_() for name, table in self.items() if isinstance(table, Record)}
+        return "".join(display.paragraphs(name) + table for name, table in shown.items() if table) or None
 
 
 def read_table(path: Path, whole_numbers: bool = False, skip_rows: Container[int] = ()) -> Record:

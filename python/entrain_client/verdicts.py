@@ -1,13 +1,13 @@
 """The verdicts on the effects of a perturbation."""
 
-import textwrap
+import math
 from pathlib import Path
-from typing import Dict, List
+from typing import Dict, List, Optional, Tuple
 
+from . import display
 from .record import Record, Records
 from .tables import read_table
 
-_WIDTH = 100
 _COLUMNS = ("session", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "reason", "explanation", "learned")
 
 
@@ -17,13 +17,20 @@ class Verdicts(Records):
     def __repr__(self) -> str:
         if not self:
             return super().__repr__()
+        columns, notes = self._columns()
+        return "\n".join([*display.text_table(columns), *(display.wrapped(note, indent="    ") for note in notes)])
+
+    def _repr_html_(self) -> Optional[str]:
+        if not self:
+            return None
+        columns, notes = self._columns()
+        return display.table(columns) + display.paragraphs(*notes)
+
+    def _columns(self) -> Tuple[Dict[str, List[str]], List[str]]:
+        """The cells of each column, and the numbered explanations."""
         notes = list(dict.fromkeys(effect.explanation for effect in self))
-        cells = [_cells(effect, notes.index(effect.explanation) + 1) for effect in self]
-        rows = [list(cells[0]), *(list(row.values()) for row in cells)]
-        widths = [max(map(len, column)) for column in zip(*rows)]
-        lines = ["   ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
-        explained = [textwrap.fill(f"[{number}] {note}", _WIDTH, subsequent_indent="    ") for number, note in enumerate(notes, 1)]
-        return "\n".join([*lines, *explained])
+        rows = [_cells(effect, notes.index(effect.explanation) + 1) for effect in self]
+        return {name: [row[name] for row in rows] for name in rows[0]}, [f"[{number}] {note}" for number, note in enumerate(notes, 1)]
 
 
 def read_tables(results: Path) -> Record:
@@ -58,3 +65,8 @@ def _cells(effect: Record, note: int) -> Dict[str, str]:
         "sampling noise (95 %)": f"{number('low_hz', '+.2f')} to {number('high_hz', '+.2f')}",
         "verdict": f"{effect.get('verdict_text', effect.verdict)} [{note}]",
     }
+
+
+def percent(fraction: float, error: float) -> str:
+    """A fraction with its standard error, in percent, and without that sign."""
+    return "-" if math.isnan(fraction) else f"{round(100 * fraction)} ± {100 * error:.0f}"
