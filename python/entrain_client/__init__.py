@@ -21,6 +21,7 @@ from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
 from .results import PerturbationResults, TestResults
+from .scan import Scan
 from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
@@ -29,6 +30,6 @@ __version__ = "0.8.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "FoldEffects",
-    "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Spikes", "Synapses", "TestResults", "Training",
+    "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes", "Synapses", "TestResults", "Training",
     "by_id", "compare", "connect", "convert", "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

@@ -16,7 +16,7 @@ from typing import Any, Callable, Dict, Iterable, Iterator, List, Mapping, Optio
 
 import numpy as np
 
-from . import arguments, command, http_download, http_upload, transfer
+from . import arguments, command, http_download, http_upload, scan_request, transfer
 from .command import EntrainError
 from .record import Record
 
@@ -219,6 +219,7 @@ class Cluster:
         controls: int = 0,
         restore: Union[int, str, None] = None,
         recording: Union[str, "os.PathLike[str]", None] = None,
+        spikes: Optional[str] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
@@ -227,7 +228,7 @@ class Cluster:
         """Lets the cluster do what ``entrain perturb`` does, and returns the run. Its events have the table of verdicts.
 
         The perturbation is given as for :meth:`Experiment.perturb`, with filter expressions for neurons, or as a CSV file of
-        ``perturbations``. ``recording``: the converted recording, if it has moved since the fit.
+        ``perturbations``. ``recording``: the converted recording, if it has moved since the fit. ``spikes="all"`` keeps the spikes.
         """
         changes = {"silence": silence, "drive": None if drive is None else f"{drive[0]}: {drive[1]}", "cut": cut}
         begin, end = (None, None) if during_s is None else during_s
@@ -235,9 +236,24 @@ class Cluster:
             "kind": "perturb", "change": {kind: value for kind, value in changes.items() if value is not None}, "trials": trials,
             "from": arguments.time(begin), "to": arguments.time(end), "controls": controls, "restore": _text(restore),
         }  # fmt: skip
+        if spikes is not None:  # releases before 0.8.0 refuse this field
+            job["spikes"] = spikes
         for field, file in (("perturbations", perturbations), ("recording", recording)):
             job[field] = None if file is None else os.fspath(file)
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
+
+    def submit_scan(self, directory: Union[str, Path], trials: Optional[int] = None, *, name: str = "scan", **options: Any) -> "Run":
+        """Lets the cluster do what :meth:`Experiment.scan` does, for a network or a cross-validation, and returns the run.
+
+        Neurons must be filter expressions unless this machine has the directory. Other options are those of :meth:`submit_perturb`.
+
+        >>> run = cluster.submit_scan("my-network", silence="area == 'A'", during_s=[(0, 0.4), (0.4, 0.8)])
+        >>> run.wait()
+        >>> scan = entrain.Scan.open(run.fetch())
+        """
+        changes, others = scan_request.split(options)
+        with scan_request.table_file(name, changes, scan_request.networks(Path(directory))[0][1]) as file:
+            return self.submit_perturb(directory, trials, perturbations=file, **others)
 
     def directories(self, everybody: bool = False) -> List[Record]:
         """Your directories on the cluster, or those of everybody: their ``name``, ``owner``, ``bytes`` and ``shared_with``."""

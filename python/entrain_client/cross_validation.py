@@ -8,11 +8,12 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
-from . import alignment, arguments, command, display, stored
+from . import alignment, arguments, command, display, scan_request, stored
 from .command import EntrainError
 from .record import Record, Records
 from .recordings import FittedNetwork
 from .results import recovery_note
+from .scan import Scan, run_scan
 from .tables import Tables
 from .units import Neurons
 from .verdicts import percent
@@ -29,8 +30,8 @@ class FoldEffects(Tables):
     ``highest`` value; None if too few units are left. Agreement never makes an effect supported. Loops leave out these two tables.
     """
 
-    recovery: Optional[Record] = None
-    agreement: Optional[Record] = None
+    recovery: Any = None
+    agreement: Any = None
 
     def __repr__(self) -> str:
         return "\n".join([*display.text_table(self._means()), *map(display.wrapped, self._notes())])
@@ -54,7 +55,8 @@ class FoldEffects(Tables):
         if (recovery := self.recovery) is not None:
             for name in dict.fromkeys(recovery.perturbation):
                 rows = recovery.perturbation == name
-                notes.append(f"recovery of each fit after {name}: {', '.join(map(percent, recovery.recovery[rows], recovery.error[rows]))} %")
+                of_fits = ", ".join(map(percent, recovery.recovery[rows], recovery.error[rows]))
+                notes.append(f"recovery of each fit after {name}: {of_fits} %")
             notes.append(recovery_note(self.warnings))
         if (agreement := self.agreement) is not None:
             for name, units, correlation in zip(agreement.perturbation, agreement.units, agreement.correlation):
@@ -193,6 +195,10 @@ class CrossValidation:
         tables = FoldEffects(folds=_table(folds), mean=_table(means), warnings=result.warnings)
         vars(tables).update(recovery=_table(recoveries) if recoveries else None, agreement=_table(agreements) if agreements else None)
         return tables
+
+    def scan(self, trials: Optional[int] = None, *, name: str = "scan", **options: Any) -> Scan:
+        """Scans each fit, with the arguments of :meth:`Experiment.scan`."""
+        return run_scan(self.directory, trials, name, *scan_request.split(options))
 
 
 def cross_validate(

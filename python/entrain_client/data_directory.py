@@ -19,6 +19,7 @@ from .checkpoints import Checkpoint
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults, TestResults
+from .scan import Scan, run_scan
 from .spikes import Spikes
 from .synapses import Synapses
 from .tables import Tables, read_table
@@ -173,7 +174,8 @@ class Experiment:
         figures, unless ``restore`` is given.
 
         The other arguments are those of :meth:`perturb`, and give perturbed trials, whose ``effect`` has the verdicts. With the same seed,
-        each has the noise of the unperturbed trial with its index. They replace no stored result.
+        each has the noise of the unperturbed trial with its index. They replace no stored result. A spike has the time at which its step
+        ends, so one can lie exactly at the beginning of a silence.
 
         >>> network.simulate(20, seed=1).to_pandas()
         >>> network.simulate(20, seed=1, silence="area == 'A'", during_s=(0.2, 0.6)).plot()
@@ -197,7 +199,8 @@ class Experiment:
     def _perturbed_spikes(self, trials: int, hidden: bool, options: Mapping[str, Any]) -> Spikes:
         """The standard errors of an effect need two pairs of trials, so a single trial is the first of two."""
         with tempfile.TemporaryDirectory() as folder:
-            spikes = self.perturb(2 if trials == 1 else trials, **{**options, "spikes": "all", "save_in": folder}).spikes(hidden)
+            options = {**options, "spikes": "all", "save_in": folder}
+            spikes = self.perturb(2 if trials == 1 else trials, **options).spikes(hidden)
         if trials == 1:
             spikes._keep(np.arange(0, len(spikes.conditions), 2))
         return spikes
@@ -248,6 +251,35 @@ class Experiment:
         given.update(arguments.changed_inputs(shift, strength, mix))
         shown = command.run("test", self._ready(), *command.options({**given, **options}))
         return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned, shown[0].get("sessions", ()))
+
+    def scan(
+        self,
+        trials: Optional[int] = None,
+        *,
+        silence: Any = None,
+        drive: Optional[Tuple[Any, Any]] = None,
+        cut: Union[str, Sequence[str], None] = None,
+        during_s: Any = None,
+        shift: Optional[Tuple[Any, Any]] = None,
+        strength: Optional[Tuple[Any, Any]] = None,
+        mix: Union[Mapping[str, float], Sequence[Mapping[str, float]], None] = None,
+        name: str = "scan",
+        **options: object,
+    ) -> Scan:
+        """Tests many perturbations of one kind in one job, which simulates the unperturbed trials only once.
+
+        The arguments are those of :meth:`perturb`, with a list in place of what is scanned; all combinations are tested. ``silence``: a
+        list of filters or sets of neurons; a list of numbers is one set. ``during_s``: a list of periods. ``drive``, ``shift`` and
+        ``strength``: a pair, in which both parts may be lists. ``name``: that under which :meth:`Scan.open` finds it again. Other options
+        are those of ``entrain perturb``, such as ``spikes="all"``.
+
+        Each perturbation is stored as soon as it is complete. A repeated call simulates all of them again.
+
+        >>> network.scan(silence=["area == 'A'", "area == 'B'"], during_s=[(0, 0.4), (0.2, 0.6), (0.4, 0.8)]).plot()
+        >>> network.scan(drive=("type == 'inh'", [0.1, 0.2, 0.4]), during_s=(0.2, 0.6)).to_pandas()
+        """
+        given = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
+        return run_scan(self._ready(), trials, name, given, options)
 
     def sweep(
         self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object
@@ -320,7 +352,7 @@ class Experiment:
     def perturbation(self, name: str) -> PerturbationResults:
         """Opens a stored perturbation. Warns if it is not one of the default checkpoint, and fails if its weights were replaced since.
 
-        ``name``: one of :attr:`perturbations`, as the ``name`` of a result has it.
+        ``name``: one of ``perturbations``, as the ``name`` of a result has it.
         """
         if name not in self.perturbations:
             known = ", ".join(self.perturbations) or "there are none"

@@ -1,0 +1,186 @@
+"""Many perturbations that differ in their times, strengths or neurons."""
+
+import os
+import re
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+
+import numpy as np
+
+from . import alignment, command, display, scan_request, stored
+from .command import EntrainError
+from .record import Record
+from .results import PerturbationResults
+from .verdicts import percent
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
+
+# For each kind of perturbation with a number: its column, and the unit with which the command writes it.
+_AMOUNTS = {"drive": ("current", ""), "shift": ("shift_ms", " ms"), "strength": ("strength", "%")}
+
+
+class Scan:
+    """The effects of many perturbations. Created by :meth:`Experiment.scan`, :meth:`CrossValidation.scan` or :meth:`Scan.open`.
+
+    ``effects``: the :class:`PerturbationResults` of each perturbation; in a cross-validation, fit after fit. A loop over the scan gives
+    them, too. ``warnings``: those of all effects.
+
+    ``table``: a row for each perturbation and ``group`` of neurons, with the entries of its verdict, and with the ``recovery`` and its
+    ``recovery_error``. Its other columns are the ``name`` of the stored perturbation, its ``kind``, the neurons, synapses, event or mixture
+    (``target``), the ``current``, ``shift_ms`` or ``strength``, the times ``from_s`` and ``to_s``, and in a cross-validation the ``fold``
+    and the ``seed``.
+    """
+
+    def __init__(self, effects: Sequence[Tuple[Record, PerturbationResults]]) -> None:
+        """Each effect comes with the columns that name its fit."""
+        self.effects: List[PerturbationResults] = [effect for _, effect in effects]
+        self.warnings: List[Record] = list({each.message: each for effect in self.effects for each in effect.warnings}.values())
+        rows = [
+            Record(name=effect.name, **fit, **_variables(effect), **verdict, recovery=effect.recovery, recovery_error=effect.recovery_error)
+            for fit, effect in effects
+            for verdict in effect.verdicts
+        ]
+        names = dict.fromkeys(name for row in rows for name in row)
+        self.table: Record = Record(
+            (name, np.array([np.nan if row.get(name) is None else row[name] for row in rows])) for name in names)
+
+    @classmethod
+    def open(cls, directory: Union[str, "os.PathLike[str]"], name: str = "scan") -> "Scan":  # noqa: A003
+        """Opens a complete scan of a network or of a cross-validation. Fails if its weights were replaced since.
+
+        ``name``: that of the scan; for ``entrain perturb --perturbations``, that of the file without ``.csv``.
+        """
+        scan = _read(Path(directory), name)
+        for effect in scan.effects:
+            stored.check(effect._file.parents[1], f"perturbations/{effect.name}-verdicts.csv")
+        return scan
+
+    def __len__(self) -> int:
+        return len(self.effects)
+
+    def __iter__(self) -> Iterator[PerturbationResults]:
+        return iter(self.effects)
+
+    def __getitem__(self, index: int) -> PerturbationResults:
+        return self.effects[index]
+
+    def __repr__(self) -> str:
+        columns, notes = self._shown()
+        return "\n".join([self._common_title(), *display.text_table(columns), *(display.wrapped(note, indent="    ") for note in notes)])
+
+    def _repr_html_(self) -> str:
+        columns, notes = self._shown()
+        return display.paragraphs(self._common_title()) + display.table(columns) + display.paragraphs(*notes)
+
+    def _shown(self) -> Tuple[Dict[str, List[str]], List[str]]:
+        """The cells of the main columns, and the notes below them."""
+        table = self.table
+        labels = [*self._independent_variables(), *self._varying_fits(), "group"]
+        columns = {name: [f"{cell:g}" if isinstance(cell, float) else str(cell) for cell in table[name].tolist()] for name in labels}
+        columns["change (Hz)"] = [f"{change:+.2f} ± {high - change:.2f}" for change, high in zip(table.change_hz, table.high_hz)]
+        reasons = [f"{text}: {explanation}" for text, explanation in zip(table.verdict_text, table.explanation)]
+        numbers = {reason: number for number, reason in enumerate(dict.fromkeys(reasons), 1)}
+        columns["verdict"] = [f"{verdict} [{numbers[reason]}]" for verdict, reason in zip(table.verdict, reasons)]
+        if np.isfinite(table.recovery).any():
+            columns["recovery ± s.e. (%)"] = list(map(percent, table.recovery, table.recovery_error))
+        notes = [f"[{number}] {reason}" for reason, number in numbers.items()]
+        return columns, [*notes, "Changes have the 95 % interval of sampling noise.", *self._notes()]
+
+    def _notes(self) -> List[str]:
+        return list(dict.fromkeys(note for effect in self.effects for note in effect._recovery_notes()))
+
+    def _varying_fits(self) -> List[str]:
+        return [name for name in ("fold", "seed") if name in self.table and not self._follows(name)]
+
+    def to_pandas(self) -> Any:
+        """The ``table`` as a DataFrame. Needs pandas."""
+        return self.table.to_pandas()
+
+    def plot(self, ax: Any = None, *, x: Optional[str] = None, groups: Union[str, Sequence[str], None] = None) -> "Figure":
+        """Draws the change of each group of neurons with its verdict, and the recovery if there is one. Needs Matplotlib.
+
+        ``ax``: axes to draw on, one for each group, and perhaps one more for the recovery. ``x``: the column of the ``table`` on the
+        horizontal axis; by default the first that varies among the times, the number and the target. ``groups``: those to draw; by default
+        all.
+        """
+        from . import scan_figure
+
+        known = list(dict.fromkeys(self.table.group.tolist()))
+        chosen = known if groups is None else [groups] if isinstance(groups, str) else list(groups)
+        if not chosen or not set(chosen) <= set(known):
+            raise EntrainError(f"groups = {groups!r}: must be some of {', '.join(known)}")
+        variables = self._independent_variables()
+        if x is not None and x not in self.table:
+            raise EntrainError(f"x = {x!r}: must be a column of the table, such as {variables[0]}")
+        x = x or variables[0]
+        series = [name for name in [*variables, *self._varying_fits()] if not self._follows(name, x)]
+        title = "\n".join([self._common_title(), *self._notes()])
+        return scan_figure.draw(self.table, x, series, chosen, self.effects[0]._alignment.event, title, ax)
+
+    def _independent_variables(self) -> List[str]:
+        """The columns that tell the perturbations apart, without those that follow from an earlier one, as the end from the beginning."""
+        # The times of changed inputs are not given, but follow from the event and its shift.
+        times = ["from_s", "to_s"] if set(self.table.kind) & {"silence", "drive"} else []
+        found: List[str] = []
+        for name in [*times, *(column for column, _ in _AMOUNTS.values() if column in self.table), "target", "kind"]:
+            if not self._follows(name, *found):
+                found.append(name)
+        return found or ["target"]
+
+    def _follows(self, name: str, *others: str) -> bool:
+        """Whether the other columns determine this one. Without any, whether it is constant."""
+        def distinct(*names: str) -> int:
+            return len(set(zip(*(self.table[each].astype(str) for each in names)))) or 1
+
+        return distinct(name, *others) == distinct(*others)
+
+    def _common_title(self) -> str:
+        """What all perturbations have in common."""
+        table = self.table
+        words = [str(table[name][0]) for name in ("kind", "target") if self._follows(name)]
+        words += [f"with {name} {table[name][0]:g}" for name, _ in _AMOUNTS.values() if name in table and self._follows(name)]
+        durations_s = np.round(table.to_s - table.from_s, 6)
+        if self._follows("from_s") and self._follows("to_s"):
+            words.append(f"from {table.from_s[0]:g} s to {table.to_s[0]:g} s")
+        elif len(set(durations_s)) == 1:
+            words.append(f"for {durations_s[0]:g} s")
+        return " ".join(words)
+
+
+def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[str, Any], options: Mapping[str, object]) -> Scan:
+    """Scans a network, or each fit of a cross-validation. ``given``: the changes, and ``during_s``."""
+    if "during" in options:
+        raise EntrainError("during: a scan takes its periods as during_s, in seconds or as texts such as 'go+100ms'")
+    with scan_request.table_file(name, given, scan_request.networks(directory)[0][1]) as file:
+        words = command.options({"ntrials": trials, "perturbations": file, "no_plot": True, **options}, joined=True)
+        command.follow("perturb", directory, *words)
+    return _read(directory, name)
+
+
+def _read(directory: Path, name: str) -> Scan:
+    effects, listed = [], []
+    for fit, network in scan_request.networks(directory):
+        folder = network / "perturbations"
+        if not (folder / f"{name}-scan.txt").is_file():
+            known = ", ".join(sorted(file.name.removesuffix("-scan.txt") for file in folder.glob("*-scan.txt"))) or "there are none"
+            raise EntrainError(f"name = {name!r}: must be one of the complete scans in {network}: {known}")
+        listed.append((folder / f"{name}-scan.txt").read_text(encoding="utf-8").splitlines())
+        if listed[-1] != listed[0]:
+            raise EntrainError(f"{network}: has another scan with the name {name!r} than the first fit; repeat the scan of {directory}")
+        aligned = alignment.of(network)
+        effects += [(fit, PerturbationResults._stored(folder / f"{each}.h5", aligned)) for each in listed[-1]]
+    return Scan(effects)
+
+
+def _variables(effect: PerturbationResults) -> Dict[str, object]:
+    """The parts of a perturbation, from its text, such as ``drive area == 'A': 0.2 from 100 ms to 300 ms``."""
+    text = re.sub(r"( from -?[\d.E-]+ ms)?( to -?[\d.E-]+ ms)?$", "", effect._alignment.with_ids(effect.perturbation))
+    kind, target = text.split(" ", 1)
+    amount = {}
+    if kind in _AMOUNTS:
+        column, unit = _AMOUNTS[kind]
+        target, number = target.rsplit(": ", 1)
+        amount[column] = round(float(number.removesuffix(unit)) / (100 if unit == "%" else 1), 9)
+    from_s, to_s = effect.during_s or (np.nan, np.nan)
+    return {"kind": kind, "target": target, **amount, "from_s": round(from_s, 9), "to_s": round(to_s, 9)}

@@ -1,0 +1,84 @@
+"""The figure of a scan. Needs Matplotlib."""
+
+import itertools
+from typing import Any, Sequence
+
+import numpy as np
+
+from .figures import Figure, _axes, _effect_panels, _literal, plt
+from .record import Record
+
+_PANELS_IN_A_ROW = 4
+_MAX_SERIES_IN_LEGEND = 10
+# A verdict has several texts, such as "inconclusive" and "not checked".
+_MARKERS = {"supported": "oph8", "doubted": "X", "unchecked": "sD"}
+
+
+def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], event: str, title: str, ax: Any) -> Figure:
+    """A panel for each group, and one for the recovery. Rows that agree in the columns ``series`` are joined by a line."""
+    recovers = np.isfinite(table.recovery)
+    figure, axes = _panels(_effect_panels(True if recovers.any() else None, ax, len(groups)), ax)
+    numeric = table[x].dtype.kind in "iuf"
+    categories = list(dict.fromkeys(table[x].tolist()))
+    positions = table[x] if numeric else np.array([categories.index(value) for value in table[x].tolist()])
+    labels = np.array([", ".join(_label(name, table[name][row]) for name in series) for row in range(len(positions))])
+    colors = {label: f"C{number}" for number, label in enumerate(dict.fromkeys(labels))}
+
+    def lines(axis: Any, rows: np.ndarray, y: np.ndarray, error: np.ndarray, marker: str) -> None:
+        for label, color in colors.items():
+            own = np.flatnonzero(rows & (labels == label))
+            own = own[np.argsort(positions[own], kind="stable")]
+            axis.errorbar(positions[own], y[own], error[own], color=color, linestyle="-" if numeric else "", linewidth=1, marker=marker)
+        axis.axhline(0, color="black", linewidth=0.8)
+        axis.set_xlabel(_literal(_axis_label(x, event)))
+        if not numeric:
+            axis.set_xticks(range(len(categories)), [_literal(str(each)) for each in categories], rotation=30, ha="right")
+            axis.set_xlim(-0.5, len(categories) - 0.5)
+
+    unused = {verdict: itertools.cycle(shapes) for verdict, shapes in _MARKERS.items()}
+    markers = {text: next(unused[verdict]) for text, verdict in dict(zip(table.verdict_text, table.verdict)).items()}
+    for axis, group in zip(axes, groups):
+        lines(axis, table.group == group, table.change_hz, table.high_hz - table.change_hz, "")
+        for text, marker in markers.items():
+            rows = (table.group == group) & (table.verdict_text == text)
+            axis.scatter(positions[rows], table.change_hz[rows], c=[colors[label] for label in labels[rows]], marker=marker, zorder=3)
+        axis.set(title=_literal(f"effect on {group}"), ylabel="change (Hz), with 95 % sampling noise")
+    if len(axes) > len(groups):
+        lines(axes[-1], recovers, 100 * table.recovery, 100 * table.recovery_error, ".")
+        axes[-1].axhline(100, color="black", linewidth=0.8)
+        axes[-1].set(title="recovery", ylabel="recovery ± s.e. (%)")
+    keys = [plt.Line2D([], [], color="0.3", linestyle="", marker=marker, label=text) for text, marker in markers.items()]
+    if series and len(colors) <= _MAX_SERIES_IN_LEGEND:
+        keys += [plt.Line2D([], [], color=color, label=_literal(label)) for label, color in colors.items()]
+    if ax is None:
+        figure.suptitle(_literal(title), fontsize="medium")
+        axes[min(len(axes), _PANELS_IN_A_ROW) - 1].legend(handles=keys, fontsize="small", loc="upper left", bbox_to_anchor=(1, 1))
+    else:  # the figure may have other panels
+        axes[0].legend(handles=keys, fontsize="small", title=_literal(title), title_fontsize="x-small")
+    return figure
+
+
+def _panels(count: int, ax: Any) -> "tuple[Figure, np.ndarray]":
+    """The given axes, or new ones in as many rows as they need."""
+    if ax is None:
+        rows, columns = -(-count // _PANELS_IN_A_ROW), min(count, _PANELS_IN_A_ROW)
+        size = (max(8, 2.5 + 3.5 * columns), 0.5 + 3.4 * rows)
+        grid = plt.subplots(rows, columns, figsize=size, sharex=True, squeeze=False, layout="constrained")[1].ravel()
+        for unused in grid[count:]:
+            unused.remove()
+        ax = grid[:count]
+        for axis in ax:
+            axis.tick_params(labelbottom=True)
+    figure, (axes,) = _axes(ax, 1, count, (0, 0))
+    return figure, axes
+
+
+def _label(column: str, value: Any) -> str:
+    return str(value) if column in ("target", "kind") else f"{column} = {value:g}"
+
+
+def _axis_label(column: str, event: str) -> str:
+    return {
+        "from_s": f"beginning (s after {event})", "to_s": f"end (s after {event})", "current": "current (threshold)",
+        "shift_ms": "shift (ms)", "target": "",
+    }.get(column, column)
