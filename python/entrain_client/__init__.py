@@ -2,11 +2,11 @@
 
     import entrain_client as entrain
 
-    recording = entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
+    recording = entrain.example_recording()  # or your own, from entrain.convert()
     network = entrain.fit("my-network", recording)
     print(network.comparison)
     network.plot()
-    effect = network.perturb(40, silence="area == 'ALM'")
+    effect = network.perturb(40, silence="area == 'A'")
 
 Indices of neurons, tasks and trials count from 0, and loops from 1. Join and select tables by their columns ``unit_id`` and ``condition``.
 """
@@ -15,6 +15,7 @@ from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
 from .cross_validation import CrossValidation, FoldEffects, cross_validate
 from .data_directory import Experiment
+from .example import example_recording
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .identifiers import by_id
 from .prediction import Prediction
@@ -31,5 +32,5 @@ __version__ = "0.8.0"
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "FoldEffects",
     "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes", "Synapses", "TestResults", "Training",
-    "by_id", "compare", "connect", "convert", "cross_validate", "fit", "import_run", "inspect", "open", "perturb",
+    "by_id", "compare", "connect", "convert", "cross_validate", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

@@ -1,0 +1,42 @@
+"""A recording for a first try."""
+
+import os
+import shutil
+import tempfile
+from pathlib import Path
+from typing import Optional, Tuple, Union
+
+from . import command
+from .command import EntrainError
+from .recordings import Recording, convert
+
+
+def example_recording(
+    target: Union[str, "os.PathLike[str]"] = "example.h5", *, window: Optional[Tuple[float, float]] = None
+) -> Recording:
+    """Writes the synthetic recording of the quickstart to the file ``target``, as :func:`convert` would.
+
+    An animal hears a ``tone`` on the left or the right ``side``, and waits for a ``go`` cue 1 s later. There are 150 trials in five folds,
+    and 100 units in the areas A and B. Area A responds to the tone, the delay and the movement, and drives area B, which sends nothing
+    back.
+
+    ``window``: the part to learn, in seconds after the tone; by default and at most from -0.5 to 2. A recovery needs one that ends while
+    the conditions differ, such as ``(-0.2, 1)``.
+
+    >>> network = entrain.fit("my-network", entrain.example_recording())
+    """
+    with tempfile.TemporaryDirectory() as folder:
+        command.run("example", Path(folder) / "example.h5")
+        if window is None:
+            shutil.copyfile(Path(folder) / "example.h5", target)
+            return Recording(target)
+        whole = Recording(Path(folder) / "example.h5")
+        spikes = whole.spikes()
+    first_s, last_s = spikes.window_s
+    if len(window) != 2 or not first_s <= window[0] < window[1] <= last_s:
+        raise EntrainError(f"window = {window}: must be a beginning and a later end from {first_s:g} to {last_s:g} s after the tone")
+    times_s = spikes.times_s + spikes.trials.tone[spikes.trial]
+    trains = [sorted(times_s[spikes.neuron == unit]) for unit in range(len(spikes.unit_ids))]
+    trials = {name: whole.trials[name] for name in ("start_time", "stop_time", "tone", "go", "side")}
+    units = {name: whole.neurons[name] for name in ("area", "responds_to", "type")}
+    return convert(trains, target, trials, units=units, align="tone", window=window, by="side", folds=5)
