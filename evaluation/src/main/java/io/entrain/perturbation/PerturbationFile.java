@@ -25,10 +25,12 @@ public final class PerturbationFile {
    */
   public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials, TimeOrigin origin) {
     AttributeTable table = AttributeCsv.read(file);
+    // A time may have a decimal comma, but 9,10 are two neurons.
+    AttributeTable changes = AttributeCsv.readTexts(file);
     List<PerturbationChoice> choices = new ArrayList<>();
     for (int row = 0; row < table.rows(); row++) {
       try {
-        choices.add(choice(table, row, trials, origin));
+        choices.add(choice(table, changes, row, trials, origin));
       } catch (ConfigException e) {
         throw new ConfigException(file + ", perturbation " + (row + 1) + ": " + e.getMessage(), e);
       }
@@ -42,12 +44,13 @@ public final class PerturbationFile {
     return choices;
   }
 
-  private static PerturbationChoice choice(AttributeTable table, int row, Optional<RecordedTrials> trials, TimeOrigin origin) {
+  private static PerturbationChoice choice(
+      AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials, TimeOrigin origin) {
     List<String> given = Change.KINDS.stream().filter(column -> !table.textOr(column, row, "").isEmpty()).toList();
     if (given.size() != 1) {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
     }
-    Change change = Change.parse(given.getFirst(), table.text(given.getFirst(), row));
+    Change change = Change.parse(given.getFirst(), changes.text(given.getFirst(), row));
     String from = table.textOr("from", row, "");
     String to = table.textOr("to", row, "");
     return PerturbationChoice.of(

@@ -117,6 +117,13 @@ class PerturbationChoiceTest {
   }
 
   @Test
+  void shouldNotTakeTwoNeuronsForADecimalNumber() throws IOException {
+    Path file = Files.writeString(folder.resolve("several.csv"), "silence;from\n9,10;100,5\n");
+    assertThat(PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END))
+        .containsExactly(new PerturbationChoice("", new Change.Silence("9,10"), 100.5, null));
+  }
+
+  @Test
   void shouldNameTheRowThatIsWrong() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence,cut\n50%,\n10%,from.neuron == 1\n");
     assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END)).isInstanceOf(ConfigException.class)
