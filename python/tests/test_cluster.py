@@ -72,6 +72,18 @@ class TransferTest(unittest.TestCase):
         self.cluster.remove("py-swept")
         self.assertEqual(self.cluster.runs("py-swept"), [])
 
+    def test_scans_as_this_machine_does(self) -> None:
+        network = entrain.open(self.network("py-scanned"))
+        network.init()
+        network.train(1).wait()
+        periods = [(0, 0.05), (0.05, 0.1)]
+        run = self.cluster.submit_scan(network.directory, 2, silence=[0, 5], during_s=periods, spikes="all", name="times")
+        run.wait()
+        fetched = entrain.Scan.open(run.fetch(self.folder / "copy"), "times")
+        local = network.scan(2, silence=[0, 5], during_s=periods, spikes="all")
+        self.assertEqual(fetched.table.change_hz.tolist(), local.table.change_hz.tolist())
+        self.assertEqual(fetched[1].spikes().times_s.tolist(), local[1].spikes().times_s.tolist())
+
     def test_runs_the_python_of_the_guide(self) -> None:
         entrain.open(self.network("my-network")).init()
         self.addCleanup(os.chdir, os.getcwd())

@@ -46,6 +46,11 @@ class PulsesTest(unittest.TestCase):
         self.assertAlmostEqual(effects.recovery.recovery[0], first.recovery)
         self.assertIn("with 8 random draws", repr(first))
         self.assertIn("doubted_recovery", [warning.kind for warning in first.warnings])
+        self.assertRegex(repr(effects), rf"2 of 2: Do not rely\nrecovery of each fit after silence 30%: {100 * first.recovery:.0f} ± ")
+        self.assertEqual([len(figure.axes) for figure in (effects.plot(), study.plot(effects))], [2, 3])
+        scan = study.scan(10, silence="1:3", during_s=[(0.1, 0.15), (0.15, 0.2)])
+        self.assertEqual(list(zip(scan.table.fold, scan.table.from_s)), [(1, 0.1), (1, 0.15), (2, 0.1), (2, 0.15)])
+        self.assertEqual(scan.table.recovery[3], study.networks[1].perturbation(scan[3].name).recovery)
 
     def test_generates_mean_rates_and_measures_the_recovery(self) -> None:
         ramp = np.linspace(0, 30, 40)[:, None]

@@ -99,6 +99,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldRunVirtualExperiments() throws IOException, InterruptedException {
+    assertThat(run(on(engine), python, TESTS.resolve("test_experiment.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldPoolSessionsInMemory() throws IOException, InterruptedException {
     assertThat(run(on(engine), python, TESTS.resolve("test_pooling.py").toString())).endsWith("OK\n");
   }

@@ -1,0 +1,242 @@
+"""Tests of virtual experiments: perturbed and recorded spikes, scans, and how results are shown. They need the entrain command.
+
+Most use the stored fits of earlier releases, so that nothing has to be fitted. Those of pynapple use a stand-in unless it is installed.
+"""
+
+import importlib.util
+import sys
+import tempfile
+import types
+import unittest
+import warnings
+import zipfile
+from pathlib import Path
+from typing import Any, Dict, List
+from unittest import mock
+
+import numpy as np
+import pandas as pd
+from test_releases import STORED
+
+import entrain_client as entrain
+
+SILENCING: Dict[str, Any] = {"silence": "area == 'A'", "during_s": (0.05, 0.15)}
+
+
+class WithMetadata(Dict[int, Any]):
+    """Stands in for the classes of pynapple, as far as the client and these tests use them."""
+
+    def __init__(self, members: Any = (), metadata: Any = (), **attributes: Any) -> None:
+        super().__init__(members)
+        self.get_info, self.metadata_columns = dict(metadata).__getitem__, list(metadata)
+        vars(self).update(attributes)
+
+    def as_dataframe(self) -> pd.DataFrame:
+        limits = {name: vars(self)[name] for name in ("start", "end")}
+        return pd.DataFrame({**limits, **{name: self.get_info(name) for name in self.metadata_columns}})
+
+
+STAND_IN = types.SimpleNamespace(
+    IntervalSet=lambda start, end, metadata: WithMetadata((), metadata, start=start, end=end),
+    Ts=lambda t, time_support: types.SimpleNamespace(t=t),
+    TsGroup=lambda members, time_support, metadata: WithMetadata(members, metadata, time_support=time_support),
+    TsdFrame=lambda t, d, metadata, **others: WithMetadata((), metadata, t=t, d=d, **others))
+
+
+class StoredFits(unittest.TestCase):
+    def setUp(self) -> None:
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.folder = Path(temporary.name)
+        warnings.simplefilter("ignore", entrain.EntrainWarning)
+
+    def stored(self, release: str, name: str) -> entrain.FittedNetwork:
+        with zipfile.ZipFile(STORED / f"jobs/{release}.zip") as source:
+            source.extractall(self.folder / release)
+        return entrain.FittedNetwork.open(self.folder / release / name)
+
+    def with_pulses(self) -> entrain.FittedNetwork:
+        """It has 4 units in area A and 8 in B, and 96 hidden neurons. Its trials last from -0.1 to 0.4 s."""
+        return self.stored("8458bc76", "generated")
+
+    def pooled(self) -> entrain.FittedNetwork:
+        return self.stored("98a61585", "fitted")
+
+
+class PerturbedSpikesTest(StoredFits):
+    def test_simulates_independent_trials_in_a_fit_whose_tests_are_antithetic(self) -> None:
+        totals = self.stored("8458bc76", "fitted").simulate(200, seed=1).counts()[:200].sum(axis=(1, 2)).reshape(-1, 4)
+        self.assertLess(abs(np.corrcoef(totals[:, :2].ravel(), totals[:, 2:].ravel())[0, 1]), 0.3)
+
+    def test_pairs_perturbed_trials_with_those_of_the_same_seed_and_stores_nothing(self) -> None:
+        network = self.pooled()
+        stored = network.perturbations
+        alone, silenced = network.simulate(3, seed=1), network.simulate(3, seed=1, **SILENCING)
+        np.testing.assert_array_equal(silenced.counts(0.05)[:, :3], alone.counts(0.05)[:, :3])
+        areas = [set(each.to_pandas(metadata=True).query("0.05 < time_s <= 0.15").area) for each in (alone, silenced)]
+        self.assertEqual(areas, [{"A", "B"}, {"B"}])
+        self.assertEqual(network.perturbations, stored)
+        self.assertEqual((alone.effect, silenced.effect and silenced.effect.verdicts[0].group), (None, "B"))
+        single = network.simulate(1, seed=1, **SILENCING)
+        np.testing.assert_array_equal(single.counts(), silenced.counts()[[0, 3]])
+        self.assertEqual(single.trials.side.tolist(), ["left", "right"])
+        self.assertFalse(np.array_equal(network.simulate(1, seed=2, **SILENCING).counts(), single.counts()))
+        axis = silenced.plot(3).axes[0]
+        self.assertEqual(len(axis.collections[0].get_segments()), silenced.counts()[3].sum())
+        self.assertIn("side=right\nsilence area == 'A' from 0.05 s", axis.get_title())
+
+    def test_names_the_conditions_of_a_fit_with_stimulations(self) -> None:
+        network = self.stored("8458bc76", "stimulated")
+        self.assertEqual(network.simulate(2, silence="10%").conditions, 2 * network.recording.tasks[:1])
+
+    def test_opens_a_stored_perturbation_while_it_is_current(self) -> None:
+        network = self.with_pulses()
+        (earlier,) = network.perturbations
+        self.assertEqual([(each.group, each.verdict) for each in network.perturbation(earlier).verdicts], [("B", "doubted")])
+        effect = network.perturb(8, spikes="all", **SILENCING)
+        opened = entrain.open(network.directory).perturbation(effect.name)
+        self.assertEqual((opened.verdicts, opened.warnings, str(opened)), (effect.verdicts, effect.warnings, str(effect)))
+        self.assertIn("doubted_recovery", [warning.kind for warning in opened.warnings])
+        spikes = opened.spikes(hidden=True)
+        np.testing.assert_array_equal(spikes.counts(), network.simulate(8, hidden=True, **SILENCING).counts())
+        self.assertEqual(np.count_nonzero(spikes.units.area == "A"), 4 + 32)
+        self.assertRaisesRegex(entrain.EntrainError, "other trials or weights", network.perturb(2, **SILENCING).spikes)
+        self.assertRaisesRegex(entrain.EntrainError, "'typo': must be one of .*" + earlier, network.perturbation, "typo")
+        network.train(1).wait()
+        self.assertRaisesRegex(entrain.EntrainError, "stale", network.perturbation, effect.name)
+        self.assertEqual(network.perturbation(network.perturb(2, **SILENCING).name).pairs, 2)
+        for ending in ".json", "-verdicts.csv":
+            (network.directory / "perturbations" / (effect.name + ending)).unlink()
+        self.assertRaisesRegex(entrain.EntrainError, "was interrupted", network.perturbation, effect.name)
+
+
+class SameCodeTest(StoredFits):
+    def setUp(self) -> None:
+        super().setUp()
+        if importlib.util.find_spec("pynapple") is None:
+            sys.modules["pynapple"] = STAND_IN  # type: ignore[assignment]
+            self.addCleanup(sys.modules.pop, "pynapple")
+
+    def test_gives_recorded_and_simulated_trials_of_pooled_sessions_the_same_columns(self) -> None:
+        network = self.pooled()
+        recorded, simulated = network.recording.spikes(), network.simulate(2, seed=1)
+        pd.testing.assert_frame_equal(simulated.units.to_pandas(), recorded.units.to_pandas(), check_like=True)
+        self.assertEqual(list(simulated.to_pandas()), ["trial", "condition", "unit_id", "time_s", "session"])
+        for spikes in recorded, simulated:
+            table = spikes.to_pandas(metadata=True).query("area == 'B' and side == 'right' and session == 'day2'")
+            chosen = (spikes.units.area == "B") & (spikes.units.session == "day2")
+            self.assertEqual(len(table), np.nansum(spikes.counts()[spikes.trials.side == "right"][..., chosen]))
+            self.assertEqual(set(table.unit_id), set(spikes.unit_ids[chosen]))
+        with self.assertWarnsRegex(entrain.EntrainWarning, "not all units were observed.*one session"):
+            groups = [network.recording.to_pynapple(), simulated.to_pynapple()]
+        for group, spikes in zip(groups, (recorded, simulated)):
+            for column in "unit_id", "area", "session":
+                self.assertEqual(list(group.get_info(column)), spikes.units[column].tolist())
+            self.assertEqual(list(group.time_support.get_info("side")), spikes.trials.side.tolist())
+            self.assertEqual([len(group[key].t) for key in group.keys()], np.nansum(spikes.counts(), axis=(0, 1)).tolist())
+        second = network.recording.spikes("day2")
+        self.assertEqual((set(second.units.session), set(second.trials.session)), ({"day2"}, {"day2"}))
+        self.assertEqual(np.bincount(second.neuron).tolist(), second.counts().sum(axis=(0, 1)).tolist())
+
+    def test_goes_to_pynapple_and_back_with_the_times_of_the_recording(self) -> None:
+        times = {7: [0.25, 5.3, 10.2], 3: [0.45, 5.15, 5.9]}
+        trials = {"start_time": [0, 5, 10], "stop_time": [1, 6, 11], "cue": [0.2, 5.1, 10.1], "condition": [2, 1, 2], "trial": [4, 5, 6]}
+        options: Dict[str, Any] = {"window": (-0.1, 0.4), "smooth": "none"}
+        recording = entrain.convert(times, self.folder / "a.h5", trials, units={"area": ["X", "Y"]}, align="cue", by="condition", **options)
+        self.assertEqual(recording.spikes().trials.recorded_trial.tolist(), [5, 4, 6])
+        group = recording.to_pynapple()
+        self.assertEqual((group[7].t.tolist(), group[3].t.tolist()), ([0.25, 5.3, 10.2], [0.45, 5.15]))
+        self.assertEqual(dict(zip(group.keys(), group.get_info("area"))), {7: "X", 3: "Y"})
+        self.assertEqual(list(group.time_support.get_info("recorded_condition")), [2, 1, 2])
+        back = entrain.convert(group, self.folder / "b.h5", group.time_support, align="event", by="recorded_condition", **options)
+        returned, original = (each.counts()[..., np.argsort(each.unit_ids)] for each in (back, recording))
+        np.testing.assert_array_equal(returned, original)
+
+    def test_gives_binned_activity_as_a_frame(self) -> None:
+        recording = self.stored("8458bc76", "imaged").recording
+        in_time = np.argsort(recording.used_trials().start_time)
+        np.testing.assert_array_equal(recording.to_pynapple().d, np.concatenate(recording.counts()[in_time]))
+        self.assertRaisesRegex(entrain.EntrainError, "binned activity", recording.spikes)
+
+    def test_cuts_the_example_recording_to_a_window(self) -> None:
+        recording = entrain.example_recording(self.folder / "example.h5", window=(0, 1))
+        self.assertEqual((recording.tasks, recording.counts(0.5).shape), (["side=left", "side=right"], (150, 2, 100)))
+        counts = recording.counts(0.5)
+        np.testing.assert_array_equal(entrain.example_recording(self.folder / "example.h5").counts(0.5)[:, 1:3], counts)
+
+
+class ShownTest(StoredFits):
+    def test_prints_and_draws_the_recovery(self) -> None:
+        network = self.with_pulses()
+        effect = network.perturbation(network.perturbations[0])
+        for text in str(effect), effect._repr_html_():
+            self.assertRegex(text, "(?s)recovery 110 ± 11 %.*No verdict covers the recovery.*the weights are not determined")
+        figure = effect.plot()
+        self.assertEqual([axis.get_title() for axis in figure.axes], ["side=left", "side=right", "recovery"])
+        np.testing.assert_array_equal(figure.axes[2].lines[-1].get_ydata(), 100 * effect.recovery_course)
+        self.assertIs(effect.plot(figure.axes[:2]), figure)
+        self.assertIn(f'"final_recovery":[{effect.recovery:.4g},', network.report().read_text(encoding="utf-8"))
+
+    def test_shows_tables_in_notebooks(self) -> None:
+        table = entrain.Record(name=np.array(["<b>"] * 50), rate_hz=np.arange(50) / 3)._repr_html_() or ""
+        self.assertEqual((table.count("<tr>"), table.count("&lt;b&gt;")), (12, 10))
+        self.assertIn("<td>16.333</td></tr></tbody></table><p>50 rows</p>", table)
+        self.assertIsNone(entrain.Record(loop=1)._repr_html_())
+
+    def test_warns_once_of_what_holds_for_the_kind_of_fit(self) -> None:
+        cases = (self.with_pulses(), "learns mean responses only", "The synapses"), (self.pooled(), "tell it the condition", "Do not rely")
+        for network, caveat, other in cases:
+            counts: List[List[int]] = []
+            for _ in range(2):
+                with warnings.catch_warnings(record=True) as caught:
+                    warnings.simplefilter("always")
+                    effect = network.perturb(8, silence="1:2", during_s=(0.05, 0.15))
+                counts.append([sum(text in str(each.message) for each in caught) for text in (caveat, other)])
+            self.assertEqual(counts, [[1, 1], [0, 1]])
+            self.assertIn("doubted", [each.verdict for each in effect.verdicts])
+
+
+class ScanTest(StoredFits):
+    def test_gives_what_single_calls_give(self) -> None:
+        network = self.with_pulses()
+        periods = [(begin, begin + 0.1) for begin in np.arange(0.05, 0.2, 0.1)]
+        scan = network.scan(8, silence=["area == 'A'", entrain.by_id(["3-1", "3-2"])], during_s=periods, spikes="all", name="areas")
+        table = scan.to_pandas().query("group == 'B'")
+        self.assertEqual(table.target.tolist(), 2 * ["area == 'A'"] + 2 * ["units 3-1, 3-2"])
+        self.assertEqual((table.from_s.tolist(), table.to_s.tolist()), (2 * [0.05, 0.15], 2 * [0.15, 0.25]))
+        single = network.perturb(8, silence="area == 'A'", during_s=(0.15, 0.25), spikes="all")
+        self.assertEqual((table.change_hz.iloc[1], table.recovery.iloc[1]), (single.verdicts[0].change_hz, single.recovery))
+        np.testing.assert_array_equal(scan[1].spikes().counts(), single.spikes().counts())
+        pd.testing.assert_frame_equal(entrain.Scan.open(network.directory, "areas").to_pandas(), scan.to_pandas())
+        self.assertRaisesRegex(entrain.EntrainError, "'scan': must be one of .*: areas", entrain.Scan.open, network.directory)
+        self.assertRegex(str(scan), r"(?s)^silence for 0.1 s\nfrom_s +target +group.*110 ± 11.*No verdict covers")
+        axes = scan.plot(groups="B").axes
+        self.assertEqual([axis.get_title() for axis in axes], ["effect on B", "recovery"])
+        np.testing.assert_array_equal(axes[0].lines[0].get_xydata(), table[["from_s", "change_hz"]][:2])
+
+    def test_scans_the_numbers_of_currents_and_events(self) -> None:
+        network = self.pooled()
+        scan = network.scan(2, drive=("area == 'A'", np.arange(-0.2, 0.5, 0.3)), during_s=("cue", "cue+200ms"))
+        driven = scan.to_pandas().query("group == 'driven'")
+        self.assertEqual((driven.current.tolist(), driven.change_hz.is_monotonic_increasing), ([-0.2, 0.1, 0.4], True))
+        self.assertEqual((len(scan[0].sessions) > 0, scan.plot().axes[0].get_xlabel()), (True, "current (threshold)"))
+        self.assertEqual(sorted(set(network.scan(2, strength=("cue", [0, 0.3])).table.strength)), [0, 0.3])
+        self.assertEqual(network.scan(2, shift=("cue", [-20, 40])).plot().axes[0].get_xlabel(), "shift (ms)")
+
+    def test_refuses_what_is_no_scan(self) -> None:
+        mistakes: Dict[str, Dict[str, Any]] = {
+            "exactly one of .* it has silence and cut": {"silence": "10%", "cut": "from.excitatory"},
+            "drive = '10%': must be a pair": {"drive": "10%"},
+            r"during_s = \[0, 0.1, 0.2\]: must be a beginning and an end": {"silence": "10%", "during_s": [0, 0.1, 0.2]},
+            r"the period \(0.4, 0\) must end later": {"silence": "10%", "during_s": [(0, 0.4), (0.4, 0)]},
+            "silence: is empty": {"silence": []},
+            "name = '../up': is used for a file": {"silence": "10%", "name": "../up"},
+        }
+        for message, given in mistakes.items():
+            with self.assertRaisesRegex(entrain.EntrainError, message), mock.patch("entrain_client.command.lines") as started:
+                entrain.Experiment(self.folder).scan(**given)
+            started.assert_not_called()
+
+
+if __name__ == "__main__":
+    unittest.main()
