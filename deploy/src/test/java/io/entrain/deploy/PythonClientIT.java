@@ -231,7 +231,6 @@ class PythonClientIT {
   @Test
   @Tag("slow")
   void shouldRunTheCodeOfTheFirstPage() throws IOException, InterruptedException {
-    run(Map.of(), python, Path.of("src/test/resources/make_nwb.py").toAbsolutePath().toString());
     MarkdownCode code =
         MarkdownCode.in(folder.resolve("README.md")).stream().filter(block -> block.language().equals("python")).findFirst().orElseThrow();
     run(Map.of(), python, "-c", code.text());
