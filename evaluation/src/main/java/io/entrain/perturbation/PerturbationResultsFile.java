@@ -184,9 +184,15 @@ public final class PerturbationResultsFile {
     return directory.resolve(FOLDER).resolve(choice.fileName());
   }
 
-  /** Writes results to a data directory. The file of an earlier test of the same perturbation is replaced. */
+  /**
+   * Writes results to a data directory. The file of an earlier test of the same perturbation is replaced. Its verdicts are deleted, so that
+   * an interruption does not leave them beside other numbers.
+   */
   static void write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
+    Path review = reviewFile(directory, results.choice());
+    Directories.remove(review);
+    Directories.remove(review.resolveSibling(results.choice().fileName() + VERDICTS_SUFFIX));
     List<TaskEffects> tasks = results.tasks();
     Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
     int neurons = results.ratesHz().length;

@@ -163,6 +163,19 @@ class PerturbationRunnerTest {
   }
 
   @Test
+  void shouldNotLeaveEarlierVerdictsBesideNewResults() throws IOException {
+    new SmallExperiment(directory, "").init();
+    Change half = new Change.Silence("50%");
+    Path review = PerturbationResultsFile.reviewFile(directory, test(half, null, null, pairs(2, 1)).choice());
+    List<Path> verdicts = List.of(
+        Files.writeString(review, "{}"), Files.writeString(review.resolveSibling("silence-50-percent-verdicts.csv"), "verdict\n"));
+
+    test(half, null, null, pairs(3, 1));
+
+    assertThat(verdicts).noneMatch(Files::exists);
+  }
+
+  @Test
   void shouldRefuseTimesOutsideOfTheTrial() throws IOException {
     new SmallExperiment(directory, "").init();
     assertThatThrownBy(() -> test(new Change.Silence("10%"), 100.0, 300.0, pairs(2, 1))).isInstanceOf(ConfigException.class)
