@@ -29,7 +29,7 @@ public final class TrialMatrices {
     if (!sameRows && !sameColumns) {
       throw new ConfigException(name + " has matrices that differ in both dimensions; all trials must have the same units");
     }
-    boolean unitsFirst = options.axes().map(axes -> axes.strip().startsWith("unit")).orElse(sameRows);
+    boolean unitsFirst = options.axes().map(axes -> axes.matches("\\s*(trials?\\s*,\\s*)?unit.*")).orElse(sameRows);
     log.note(
         name + " has a matrix for each trial, whose " + (unitsFirst ? "rows" : "columns") + " are taken as units; --axes "
             + (unitsFirst ? "time,unit" : "unit,time") + " says otherwise");
