@@ -49,7 +49,10 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
         keys = list(getattr(session, "columns", ())) or None
     elif not hasattr(session, "items") and (binned or _is_binned(session) or _has_matrices(session)):
         with h5py.File(file, "w") as target:
-            target["activity"] = _padded(session) if _has_matrices(session) else np.asarray(session, dtype=float)
+            if _has_matrices(session):
+                _save_matrices(session, target)
+            else:
+                target["activity"] = np.asarray(session, dtype=float)
     else:
         keys = list(dict(session.items())) if hasattr(session, "items") else None
         _save_units(dict(session.items()) if hasattr(session, "items") else dict(enumerate(session)), file)
@@ -99,15 +102,16 @@ def _has_matrices(session: Any) -> bool:
     return is_list and all(getattr(each, "ndim", 0) == 2 for each in session) and any(min(each.shape) > 1 for each in session)
 
 
-def _padded(matrices: Any) -> np.ndarray:
-    """One array of all trials, in which NaN fills up the short ones."""
+def _save_matrices(matrices: Any, target: h5py.File) -> None:
+    """Saves trials of equal length as one array. Others stay a list, as in a MATLAB file, so that their lengths show the axis of time."""
     rows, columns = zip(*(matrix.shape for matrix in matrices))
     if len(set(rows)) > 1 and len(set(columns)) > 1:
         raise EntrainError("session: its matrices differ in both dimensions; all trials must have the same units")
-    padded = np.full((len(matrices), max(rows), max(columns)), np.nan)
-    for trial, matrix in enumerate(matrices):
-        padded[trial, : rows[trial], : columns[trial]] = matrix
-    return padded
+    if len(set(rows)) == len(set(columns)) == 1:
+        target["activity"] = np.array(list(matrices), dtype=float)
+        return
+    trials = [target.create_dataset(f"#refs#/{trial}", data=np.asarray(matrix, dtype=float)).ref for trial, matrix in enumerate(matrices)]
+    target.create_dataset("spikes", data=trials, dtype=h5py.ref_dtype)
 
 
 def _is_binned(session: Any) -> bool:

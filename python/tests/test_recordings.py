@@ -56,8 +56,9 @@ class RecordingsTest(unittest.TestCase):
         for table in columns, without_zeros, without_zeros.groupby(["trial", "unit", "bin"])["count"].sum():
             np.testing.assert_allclose(self.convert(table, source_bin=0.02).rates_hz[0], counts.mean(axis=0) / 0.02, rtol=1e-5)
         trials = [own[: 25 - 5 * (index % 2)] for index, own in enumerate(counts)]
-        for matrices in trials, [own.T for own in trials]:
-            rates_hz = self.convert(matrices, source_bin=0.02).rates_hz[0]
+        transposed = [own.T for own in trials]
+        for matrices, axes in (trials, None), (transposed, None), (transposed, "trial,unit,time"):
+            rates_hz = self.convert(matrices, source_bin=0.02, axes=axes).rates_hz[0]
             np.testing.assert_allclose(rates_hz[:20], counts[:, :20].mean(axis=0) / 0.02, rtol=1e-5)
             np.testing.assert_allclose(rates_hz[20:], counts[::2, 20:].mean(axis=0) / 0.02, rtol=1e-5)
 
