@@ -2,6 +2,7 @@ package io.entrain.fit.calibration;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.Roots;
 import io.entrain.recording.CellTypes;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.DoseResponse;
@@ -51,7 +52,7 @@ public final class StimulationCurrents {
   /** The search for a current, in units of the threshold. The result is rounded, so that users can type it. */
   private static final double STEPS_PER_THRESHOLD = 1000;
   private static final double MAX_CURRENT = 4;
-  private static final int BISECTIONS = 20;
+  private static final double TOLERANCE = 1e-6;
 
   private final Draft draft;
   /** The stimulations that have neighbours, whose rates could show their effect. */
@@ -180,17 +181,9 @@ public final class StimulationCurrents {
     double[] inputs = new double[stimulated.length];
     Arrays.setAll(inputs, i -> draft.cells()[stimulated[i]].meanInput(meanHz(light, Stimulation::undisturbed, new int[] {stimulated[i]})));
     double wantedHz = (1 + change) * totalHz(stimulated, i -> inputs[i]);
-    double low = -MAX_CURRENT;
-    double high = MAX_CURRENT;
-    for (int step = 0; step < BISECTIONS; step++) {
-      double current = (low + high) / 2;
-      if (totalHz(stimulated, i -> inputs[i] + current) < wantedHz) {
-        low = current;
-      } else {
-        high = current;
-      }
-    }
-    return Math.rint(STEPS_PER_THRESHOLD * (low + high) / 2) / STEPS_PER_THRESHOLD;
+    double current =
+        Roots.ofIncreasing(added -> totalHz(stimulated, i -> inputs[i] + added) - wantedHz, -MAX_CURRENT, MAX_CURRENT, TOLERANCE);
+    return Math.rint(STEPS_PER_THRESHOLD * current) / STEPS_PER_THRESHOLD;
   }
 
   private double totalHz(int[] neurons, IntToDoubleFunction input) {

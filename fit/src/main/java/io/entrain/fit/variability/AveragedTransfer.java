@@ -1,13 +1,12 @@
 package io.entrain.fit.variability;
 
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.linalg.Roots;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
-import org.hipparchus.analysis.UnivariateFunction;
-import org.hipparchus.analysis.solvers.BrentSolver;
 
 /**
  * The transfer function of a cell, averaged over trials whose input is normally distributed.
@@ -26,7 +25,6 @@ record AveragedTransfer(RicciardiTransfer cell, double deviation) {
 
   private static final double SLOPE_RANGE = 0.02;
   private static final double TOLERANCE = 1e-4;
-  private static final int MAX_EVALUATIONS = 200;
 
   /** The distance of the inputs between which {@link #compensated} interpolates. */
   private static final double GRID = 0.1;
@@ -34,10 +32,10 @@ record AveragedTransfer(RicciardiTransfer cell, double deviation) {
   /** The transfer function with which the rate at an input keeps its mean and has this variance, Hz², as far as that is permitted. */
   static AveragedTransfer withVariance(RicciardiTransfer cell, double input, double variance) {
     double meanHz = cell.rate(input);
-    return new AveragedTransfer(cell, variance <= 0 ? 0 : root(deviation -> {
+    return new AveragedTransfer(cell, variance <= 0 ? 0 : Roots.ofIncreasing(deviation -> {
       AveragedTransfer tried = new AveragedTransfer(cell, deviation);
       return Math.sqrt(tried.average(input + tried.shift(input), hz -> (hz - meanHz) * (hz - meanHz))) - Math.sqrt(variance);
-    }, 0, MAX_DEVIATION));
+    }, 0, MAX_DEVIATION, TOLERANCE));
   }
 
   /** The slope of the mean rate, Hz for each unit of current, where it equals the rate of the cell at this input. */
@@ -62,7 +60,7 @@ record AveragedTransfer(RicciardiTransfer cell, double deviation) {
 
   private double shift(double input) {
     double wantedHz = cell.rate(input);
-    return root(shift -> average(input + shift, hz -> hz) - wantedHz, -REACH * deviation, deviation);
+    return Roots.ofIncreasing(shift -> average(input + shift, hz -> hz) - wantedHz, -REACH * deviation, deviation, TOLERANCE);
   }
 
   private double average(double meanInput, DoubleUnaryOperator ofRate) {
@@ -71,13 +69,5 @@ record AveragedTransfer(RicciardiTransfer cell, double deviation) {
       sum += DENSITIES[z + REACH] * ofRate.applyAsDouble(cell.rate(meanInput + z * deviation));
     }
     return sum;
-  }
-
-  /** The root of an increasing function, or the bound that is nearest to it. */
-  private static double root(UnivariateFunction function, double low, double high) {
-    if (high - low < TOLERANCE || function.value(low) >= 0) {
-      return low;
-    }
-    return function.value(high) <= 0 ? high : new BrentSolver(TOLERANCE).solve(MAX_EVALUATIONS, function, low, high);
   }
 }
