@@ -89,7 +89,7 @@ record FitEvaluation(
   private void warnOfContradictedTypes(FitPreparation.Prepared prepared) {
     FitSpec spec = prepared.plan().spec();
     if (spec.excitatory() != null && design.start().stimulations()) {
-      TrainingSet training = TrainingSet.of(recording, prepared.heldOutFold().orElse(0), spec.predict());
+      TrainingSet training = estimates.of(prepared.heldOutFold().orElse(0), spec).training();
       TypeContradictions.of(training, spec.excitatory(), ExperimentFiles.stimulations(directory.path()))
           .forEach(message -> reporter.warn(Warning.Kind.CELL_TYPES, message));
     }

@@ -34,10 +34,14 @@ public final class TypeContradictions {
     CellTypes types = CellTypes.of(all, excitatory);
     List<String> warnings = new ArrayList<>();
     for (TrainingTrials session : training.sessions()) {
-      int[] neurons = session.part().neurons();
       List<Stimulation> learned = session.part().stimulations(ofNetwork).stream().filter(Stimulation::learned).toList();
+      if (learned.isEmpty()) {
+        continue;
+      }
+      AttributeTable neurons = all.select(session.part().neurons());
+      CellTypes ownTypes = types.select(session.part().neurons());
       for (StimulationResponse response : StimulationResponse.of(session.read(), learned)) {
-        contradiction(response, all.select(neurons), types.select(neurons)).ifPresent(warnings::add);
+        contradiction(response, neurons, ownTypes).ifPresent(warnings::add);
       }
     }
     return warnings.stream().distinct().toList();
