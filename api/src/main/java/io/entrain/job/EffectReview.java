@@ -177,7 +177,7 @@ final class EffectReview {
       case NOT_RECORDED_TOGETHER -> "To settle it, fit a session in which the perturbed neurons and these were recorded together.";
       case CONTRADICTED -> "Believe the recorded trials with this perturbation. A fit without `predict` learns them.";
       case UNKNOWN_DIRECTION -> "Light that excites interneurons can lower their rates, so the recorded rates do not show its direction. "
-          + "State it in the column direction of the table of `stimulations`, convert, and fit again.";
+          + "State it in the column direction of the table of `stimulations`, convert, and fit in a new directory.";
       case PARADOXICAL_RESPONSE ->
           "Believe the recorded trials. Feedback that the network lacks has reversed the response of the stimulated neurons.";
       case OUTSIDE_RECORDING -> "Only recorded trials with this perturbation can settle it.";

@@ -65,7 +65,8 @@ public final class TypeContradictions {
 
   private static String text(Stimulation stimulation, int cellType, Direction direction, String area, double changeHz) {
     String remedy = cellType < 0 && stimulation.dose().direction().isEmpty()
-        ? "This may be the paradoxical effect: state the direction of the light in the table of `stimulations`, convert, and fit again."
+        ? "This may be the paradoxical effect: state the direction of the light in the table of `stimulations`, convert, "
+            + "and fit in a new directory."
         : "It may pass through neurons that were not recorded. Check the types, or fit without `excitatory`.";
     return ("Stimulation %s contradicts `excitatory`: its %s neurons fire %s, and the rate of the other neurons%s %s. Weights of that "
         + "type cannot cause this, so the network misses the effect. %s").formatted(
